@@ -1,1 +1,1 @@
-../jetbridge/cli/example-fleet.yaml
+../jetbridge/cli/demo/example-fleet.yaml

@@ -7,11 +7,16 @@ from fastapi.telemetry import TelemetryConfig
 
 from jetbridge import __version__
 from jetbridge.accelerator.service import AcceleratorService
-from jetbridge.api import accelerator, compute_routes, errors, identity, image, network, openapi
-from jetbridge.api.auth import AuthenticationMiddleware, Authenticator
-from jetbridge.api.guards import HostGuard
-from jetbridge.api.http import RequestFrame
+from jetbridge.api import errors, openapi
+from jetbridge.api.accelerator import routes as accelerator
+from jetbridge.api.compute import routes as compute_routes
+from jetbridge.api.identity import routes as identity
+from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import hosts, servers, status, vgpus
+from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
+from jetbridge.api.middleware.guards import HostGuard
+from jetbridge.api.middleware.http import RequestFrame
+from jetbridge.api.network import routes as network
 from jetbridge.api.one_server import OneServer
 from jetbridge.api.services import ApiServices
 

@@ -15,9 +15,9 @@ from starlette.responses import Response
 from starlette.routing import Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from jetbridge.api import servers
 from jetbridge.api.call import Call, compute_call
-from jetbridge.api.compute_versions import VERSION_PREFIX
+from jetbridge.api.compute import servers
+from jetbridge.api.compute.versions import VERSION_PREFIX
 
 HANDLERS: Mapping[str, Callable[[str, Call], Response]] = {"GET": servers.show, "DELETE": servers.delete}
 PATH = re.compile(rf"{re.escape(VERSION_PREFIX)}/servers/([0-9a-f]{{8}}(?:-[0-9a-f]{{4}}){{3}}-[0-9a-f]{{12}})")

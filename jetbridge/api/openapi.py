@@ -7,8 +7,8 @@ from typing import Any
 from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 
+from jetbridge.api.compute.server_queries import PARAMETERS
 from jetbridge.api.microversions import COMPUTE_HEADER, MAXIMUM, MINIMUM, SERVICE_HEADER
-from jetbridge.api.server_queries import PARAMETERS
 
 _ERROR = {
     "type": "object",

@@ -8,21 +8,8 @@ from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli import (
-    audit,
-    database,
-    demo,
-    devices,
-    fleet,
-    inventory,
-    journey,
-    scan,
-    servers,
-    services,
-    status,
-    up,
-    vgpu,
-)
+from jetbridge.cli import audit, database, devices, fleet, inventory, journey, scan, servers, services, status, up, vgpu
+from jetbridge.cli.demo import command as demo
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.help import with_plain_values
 from jetbridge.errors import JetbridgeError

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.provider_source import Contribution
+from jetbridge.compute.reporting.provider_source import Contribution
 from jetbridge.db import accelerators, arqs, compute_nodes, pci_devices, servers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection

@@ -8,19 +8,21 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 
-from jetbridge.compute import cleaning, interfaces, power
+from jetbridge.compute import cleaning
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.build import build_server
-from jetbridge.compute.delete import DeleteContext, begin_delete, finish_delete
 from jetbridge.compute.glance import Glances
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.nics import tell_changed_ports
-from jetbridge.compute.provider_source import ProviderSource
-from jetbridge.compute.providers import ProviderReport
+from jetbridge.compute.operations import interface as interfaces
+from jetbridge.compute.operations import power
+from jetbridge.compute.operations.build import build_server
+from jetbridge.compute.operations.delete import DeleteContext, begin_delete, finish_delete
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.record import action_event
-from jetbridge.compute.report_queue import ReportQueue
 from jetbridge.compute.reported_host import FleetProviders, ReportedHost
+from jetbridge.compute.reporting.provider_source import ProviderSource
+from jetbridge.compute.reporting.providers import ProviderReport
+from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.db import actions, compute_nodes, pci_devices, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, ServerInvalidState, ServerNotFound

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from jetbridge.compute.allocations import judge
 from jetbridge.compute.holders import holders_of, stray_domains
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.reporting.allocations import judge
 from jetbridge.compute.vgpu_cards import look, provider_name
 from jetbridge.db import builds, compute_nodes, pci_devices, providers, servers, vgpus
 from jetbridge.db.compute_nodes import ComputeNode

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.one_time_use import after_report
-from jetbridge.compute.provider_source import Contribution
+from jetbridge.compute.reporting.provider_source import Contribution
 from jetbridge.db import compute_nodes, pci_devices, providers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection

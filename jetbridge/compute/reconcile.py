@@ -13,13 +13,13 @@ from datetime import timedelta
 
 from jetbridge.compute import domain, tracker
 from jetbridge.compute.arqs import drop_stray_accelerators
-from jetbridge.compute.build import BUILD_STEPS, BuildContext, end_build, give_error
-from jetbridge.compute.delete import delete_server
 from jetbridge.compute.holders import holders_of, note_holders, stray_domains
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.interfaces import take_out_lost
 from jetbridge.compute.nics import release_ports
-from jetbridge.compute.power import info_of, record_state, state_for
+from jetbridge.compute.operations.build import BUILD_STEPS, BuildContext, end_build, give_error
+from jetbridge.compute.operations.delete import delete_server
+from jetbridge.compute.operations.interface import take_out_lost
+from jetbridge.compute.operations.power import info_of, record_state, state_for
 from jetbridge.compute.vgpu_reconcile import reconcile_vgpus
 from jetbridge.db import actions, builds, compute_nodes, hosts, interfaces, pci_devices, servers
 from jetbridge.db.builds import RETURNED, Build

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from jetbridge.compute.build import BUILD_STEPS
-from jetbridge.compute.delete import DELETE_STEPS
-from jetbridge.compute.interfaces import ATTACH_STEPS, DETACH_STEPS
+from jetbridge.compute.operations.build import BUILD_STEPS
+from jetbridge.compute.operations.delete import DELETE_STEPS
+from jetbridge.compute.operations.interface import ATTACH_STEPS, DETACH_STEPS
 from jetbridge.steps.runtime import Step
 
 FLOWS: Mapping[str, Sequence[Step[Any]]] = {

@@ -6,9 +6,9 @@ import threading
 import time
 from collections.abc import Callable, Mapping
 
-from jetbridge.compute.allocations import reconcile_allocations
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.providers import ProviderReport, Quiet
+from jetbridge.compute.reporting.allocations import reconcile_allocations
+from jetbridge.compute.reporting.providers import ProviderReport, Quiet
 from jetbridge.errors import JetbridgeError
 from jetbridge.placement.client import PlacementClient
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from jetbridge.accelerator.ownership import Claims
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.provider_source import Contribution
+from jetbridge.compute.reporting.provider_source import Contribution
 from jetbridge.db import accelerators, compute_nodes, pci_devices, vgpu_cards, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection

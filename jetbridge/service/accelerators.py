@@ -15,7 +15,7 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.service import SERVICE_ROLE, AcceleratorService, BoundEvent
 from jetbridge.accelerator.session import GROUP, embedded_adapter, external_adapter
 from jetbridge.api.app import create_accelerator_door
-from jetbridge.api.auth import Authenticator, PasswordEntry, Principal, stable_id
+from jetbridge.api.middleware.auth import Authenticator, PasswordEntry, Principal, stable_id
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.journey.seams import Seams

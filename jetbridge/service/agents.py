@@ -19,10 +19,10 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.locks import ServerLocks
-from jetbridge.compute.provider_sources import SOURCES
-from jetbridge.compute.providers import retire_hosts
-from jetbridge.compute.report_queue import ReportQueue
 from jetbridge.compute.reported_host import FleetProviders
+from jetbridge.compute.reporting.provider_sources import SOURCES
+from jetbridge.compute.reporting.providers import retire_hosts
+from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.engine import Database

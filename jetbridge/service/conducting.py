@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable, Collection, Mapping
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.compute.providers import retire_hosts
+from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
 from jetbridge.conductor.ledger import Ledger
 from jetbridge.conductor.manager import ConductorManager

@@ -11,9 +11,9 @@ from pathlib import Path
 
 from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.compute.agent import ComputeAgent
-from jetbridge.compute.build import BUILD_STEPS
 from jetbridge.compute.inventory import offered
 from jetbridge.compute.locks import ServerLocks
+from jetbridge.compute.operations.build import BUILD_STEPS
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import OF_AGENTS, SETTINGS
 from jetbridge.config.origin import naming_origin

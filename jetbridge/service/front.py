@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable
 
 from jetbridge.api.app import create_app
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
 from jetbridge.pci.request import AliasTable
 from jetbridge.service.http import HttpServer

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Protocol
 
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.db.sqlite_file import fold, prepare
 from jetbridge.errors import DatabaseUnusable, JetbridgeError
 from jetbridge.service.http import bound, reachable_at

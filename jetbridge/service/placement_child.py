@@ -17,8 +17,8 @@ from pathlib import Path
 
 import waitress.server
 
-from jetbridge.api.auth import Authenticator, basic_credentials, parse_user
-from jetbridge.api.guards import complaint_about, is_loopback
+from jetbridge.api.middleware.auth import Authenticator, basic_credentials, parse_user
+from jetbridge.api.middleware.guards import complaint_about, is_loopback
 from jetbridge.errors import Unauthorized
 from jetbridge.placement.application import load_application
 from jetbridge.placement.door import Caller, Door

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api.auth import Authenticator
-from jetbridge.api.guards import check_listen
+from jetbridge.api.middleware.auth import Authenticator
+from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.settings import Settings
 from jetbridge.service.placement import EmbeddedPlacement, spawn_process
 from jetbridge.service.process import Process

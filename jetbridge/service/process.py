@@ -17,7 +17,7 @@ from pathlib import Path
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
-from jetbridge.compute.report_queue import AT_ONCE
+from jetbridge.compute.reporting.report_queue import AT_ONCE
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
 from jetbridge.db import builds, commits, services, spans, verdicts

@@ -15,7 +15,7 @@ from typing import Any
 
 import yaml
 
-from jetbridge.api.extra_specs import check_extra_specs, ineffective
+from jetbridge.api.compute.extra_specs import check_extra_specs, ineffective
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides

@@ -64,10 +64,11 @@ def _path() -> str:
 
 
 def _prepare() -> Run:
-    import jetbridge.cli.demo_accelerator
-    import jetbridge.cli.demo_placement
-    import jetbridge.cli.demo_story
-    import jetbridge.cli.demo_vgpu
+    import jetbridge.cli.demo.accelerator
+    import jetbridge.cli.demo.placement
+    import jetbridge.cli.demo.story
+    import jetbridge.cli.demo.vgpu
+
     import jetbridge.db.migrations.runner
     import jetbridge.service.allinone
     import jetbridge.service.api

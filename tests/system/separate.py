@@ -14,7 +14,7 @@ from pathlib import Path
 
 import httpx
 
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.options import SETTINGS
 from jetbridge.config.setting import default_of

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.compute import interfaces
+from jetbridge.compute.operations import interface as interfaces
 from tests.system.clients import OpenStack, openstack_client
 from tests.system.cloud import T4, T4_ALIAS, Cloud, gpu, host
 from tests.system.conftest import deployed

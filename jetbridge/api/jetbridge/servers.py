@@ -7,7 +7,7 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api.call import ContextOf
-from jetbridge.api.extra_specs import ineffective
+from jetbridge.api.compute.extra_specs import ineffective
 from jetbridge.api.jetbridge.access import PREFIX, find_server, require_admin
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.services import ApiServices

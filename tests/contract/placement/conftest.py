@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.settings import Settings
 from jetbridge.journey.seams import Seams
 from jetbridge.model.events import SeamEvent

@@ -11,7 +11,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError

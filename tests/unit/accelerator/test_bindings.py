@@ -15,7 +15,7 @@ from jetbridge.accelerator.inventory import declared
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_accelerator_door
-from jetbridge.api.auth import Authenticator
+from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.conductor.accelerators import drop_strays
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, builds, compute_nodes, server_arqs, servers

@@ -16,9 +16,9 @@ from fastapi import APIRouter, FastAPI
 from fastapi.testclient import TestClient
 
 from jetbridge.api import errors
-from jetbridge.api.auth import AuthenticationMiddleware, Authenticator
-from jetbridge.api.guards import HostGuard
-from jetbridge.api.http import RequestFrame
+from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
+from jetbridge.api.middleware.guards import HostGuard
+from jetbridge.api.middleware.http import RequestFrame
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.image.store import ImageDirectory

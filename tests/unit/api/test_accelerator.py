@@ -12,7 +12,7 @@ import pytest
 from httpx import Response
 
 from jetbridge.accelerator.service import AcceleratorService
-from jetbridge.api import accelerator
+from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.services import ApiServices
 from tests.unit.api.doors import Door, PasswordFile, open_door
 

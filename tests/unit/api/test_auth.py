@@ -11,9 +11,9 @@ from fastapi import APIRouter
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from jetbridge.api import identity
-from jetbridge.api.auth import TOKEN_SECONDS, Authenticator, basic_credentials, read_password_file
 from jetbridge.api.call import ContextOf
+from jetbridge.api.identity import routes as identity
+from jetbridge.api.middleware.auth import TOKEN_SECONDS, Authenticator, basic_credentials, read_password_file
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import yaml
 
-from jetbridge.api.auth import Authenticator, read_password_file
+from jetbridge.api.middleware.auth import Authenticator, read_password_file
 
 PAGE = (Path(__file__).parents[3] / "docs" / "auth.md").read_text()
 

@@ -11,9 +11,9 @@ from fastapi import FastAPI
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from jetbridge.api import compute_routes
-from jetbridge.api.http import BODY_LIMIT
+from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.microversions import MAXIMUM
+from jetbridge.api.middleware.http import BODY_LIMIT
 from tests.unit.api.clouds import IMAGE, Cloud, message
 
 PREFIX = "/compute/v2.1"

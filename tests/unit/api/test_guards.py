@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.api import image
-from jetbridge.api.guards import check_listen, host_of, is_loopback
+from jetbridge.api.image import routes as image
+from jetbridge.api.middleware.guards import check_listen, host_of, is_loopback
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from tests.unit.api.doors import PasswordFile, open_door

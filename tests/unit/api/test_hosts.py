@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api.auth import stable_id
+from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db import servers
 from jetbridge.db import services as service_rows
 from jetbridge.model.context import ADMIN_ID

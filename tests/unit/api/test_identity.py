@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api import identity, image
+from jetbridge.api.identity import routes as identity
+from jetbridge.api.image import routes as image
 from jetbridge.model.context import ADMIN_ID
 from tests.unit.api.doors import URL, Door, PasswordFile, open_door
 

@@ -7,8 +7,8 @@ from typing import Any
 import anyio
 import pytest
 
-from jetbridge.api import image
-from jetbridge.api.image import PATCH_TYPES
+from jetbridge.api.image import routes as image
+from jetbridge.api.image.routes import PATCH_TYPES
 from jetbridge.image.tiny import tiny_disk
 from tests.unit.api.doors import Door, PasswordFile, open_door
 from tests.unit.image.files import qcow2

@@ -10,8 +10,8 @@ from urllib.parse import quote
 
 import pytest
 
-from jetbridge.api import network
 from jetbridge.api.jetbridge import hosts, servers, status, vgpus
+from jetbridge.api.network import routes as network
 from jetbridge.config.settings import Settings
 from jetbridge.db import services as service_rows
 from jetbridge.errors import Invalid

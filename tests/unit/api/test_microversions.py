@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from fastapi import Request
 
-from jetbridge.api import flavor_views, hypervisors, limits, server_views
 from jetbridge.api.call import Call
+from jetbridge.api.compute import flavor_views, hypervisors, limits, server_views
 from jetbridge.api.microversions import (
     MAXIMUM,
     MINIMUM,

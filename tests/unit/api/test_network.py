@@ -9,7 +9,7 @@ from typing import Any
 import bcrypt
 import pytest
 
-from jetbridge.api import network
+from jetbridge.api.network import routes as network
 from jetbridge.config.settings import Settings
 from jetbridge.network.embedded import network_id
 from tests.unit.api.doors import Door, open_door

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api.server_create import hostname_of
+from jetbridge.api.compute.server_create import hostname_of
 from jetbridge.db import actions, flavors, request_specs, servers
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.embedded import network_id

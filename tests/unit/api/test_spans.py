@@ -9,7 +9,7 @@ from fastapi import APIRouter, FastAPI
 from fastapi.testclient import TestClient
 
 from jetbridge.api import errors
-from jetbridge.api.http import RequestFrame
+from jetbridge.api.middleware.http import RequestFrame
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.events import Seam
 from tests.unit.journey.spans import Recorder

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.compute.build import build_server
+from jetbridge.compute.operations.build import build_server
 from jetbridge.db import builds, servers
 from jetbridge.db.builds import RETURNED
 from jetbridge.model.server import TaskState, VmState

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.interfaces import attach_interface
 from jetbridge.compute.nics import bind_port, function_of, release_ports, tell_changed_ports
+from jetbridge.compute.operations.interface import attach_interface
 from jetbridge.config.settings import Settings
 from jetbridge.db import interfaces, servers
 from jetbridge.errors import InterfaceAttachPciClaimFailed

@@ -7,8 +7,8 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from jetbridge.compute import tracker
-from jetbridge.compute.build import FIRST
 from jetbridge.compute.locks import ServerLocks
+from jetbridge.compute.operations.build import FIRST
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.db import builds, servers
 from jetbridge.db.connection import Connection

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
-from jetbridge.compute.report_queue import ReportQueue
+from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.errors import ServiceUnavailable
 
 Work = Callable[[], None]

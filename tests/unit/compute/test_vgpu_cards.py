@@ -11,7 +11,7 @@ import pytest
 from jetbridge.compute import vgpus
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.inventory import take_inventory
-from jetbridge.compute.provider_source import Contribution
+from jetbridge.compute.reporting.provider_source import Contribution
 from jetbridge.compute.vgpu_cards import VgpuProviders
 from jetbridge.db import compute_nodes
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidConfiguration, InvalidLibvirtMdevConfig

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api import network
+from jetbridge.api.network import routes as network
 from jetbridge.network.embedded import network_id
 from tests.unit.api.doors import open_door
 from tests.unit.network.test_embedded import report

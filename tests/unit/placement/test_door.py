@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api.guards import complaint_about
+from jetbridge.api.middleware.guards import complaint_about
 from jetbridge.errors import Unauthorized
 from jetbridge.placement.door import Caller, Door
 

@@ -1,0 +1,49 @@
+"""Everything under /compute."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+
+from jetbridge.api.compute import (
+    external_events,
+    flavor_extra_specs,
+    flavors,
+    hypervisors,
+    instance_actions,
+    keypairs,
+    limits,
+    server_actions,
+    server_details,
+    server_interfaces,
+    servers,
+    usage,
+)
+from jetbridge.api.compute import lists as compute_lists
+from jetbridge.api.compute import services as compute_services
+from jetbridge.api.compute import versions as compute_versions
+from jetbridge.api.services import ApiServices
+
+_NOUNS = (
+    servers,  # first: routes are tried in order, at every request
+    flavors,
+    flavor_extra_specs,
+    server_actions,
+    server_details,
+    server_interfaces,
+    instance_actions,
+    hypervisors,
+    compute_services,
+    keypairs,
+    limits,
+    usage,
+    compute_lists,
+    external_events,
+)
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter()
+    for noun in _NOUNS:
+        routes.include_router(noun.router, prefix=compute_versions.VERSION_PREFIX)
+    routes.include_router(compute_versions.router)
+    return routes

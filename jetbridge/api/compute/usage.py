@@ -1,0 +1,129 @@
+"""What the servers of a project took over a time: CPU hours and the like, by the time between launch and end."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import groupby
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query
+from pydantic import BaseModel, ConfigDict
+
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_views import microseconds
+from jetbridge.api.paging import MAX_LIMIT, Limit
+from jetbridge.api.times import parse_time
+from jetbridge.db import servers
+from jetbridge.db.clock import utcnow
+from jetbridge.db.servers import ServerFilter
+from jetbridge.errors import Invalid
+from jetbridge.model.server import Server
+
+router = APIRouter(tags=["usage"])
+
+PAGES_SINCE = 40
+HOUR = 3600.0
+
+
+@dataclass(frozen=True)
+class Period:
+    start: datetime
+    stop: datetime
+
+    def hours_of(self, server: Server) -> float:
+        """How long it was there in this time, so far; one that never ran took nothing."""
+        if server.launched_at is None:
+            return 0.0
+        began, ended = max(server.launched_at, self.start), min(server.terminated_at or utcnow(), self.stop)
+        return max((ended - began).total_seconds(), 0.0) / HOUR
+
+
+class Asked(BaseModel):
+    """The query of both: a page is one of servers, ordered by their ids."""
+
+    model_config = ConfigDict(frozen=True)
+
+    start: str | None = None
+    end: str | None = None
+    limit: Limit | None = None
+    marker: str | None = None
+
+    def period(self) -> Period:
+        """Raises ``Invalid``."""
+        now = utcnow()
+        period = Period(parse_time("start", self.start) or now, parse_time("end", self.end) or now)
+        if period.start > period.stop:
+            raise Invalid(f"Invalid start time {self.start}: it is after the end, {self.end or 'now'}.")
+        return period
+
+
+def _servers(call: Call, asked: Asked, period: Period, project: str | None) -> Sequence[Server]:
+    """Those that were there in that time."""
+    with call.services.database.read() as conn:
+        living = servers.find(conn, ServerFilter(project_id=project))
+        gone = servers.find(conn, ServerFilter(project_id=project, deleted=True, changes_since=period.start))
+    found = sorted((server for server in (*living, *gone) if period.hours_of(server)), key=lambda server: server.uuid)
+    if not call.at_least(PAGES_SINCE):
+        return found
+    return [server for server in found if server.uuid > (asked.marker or "")][: asked.limit or MAX_LIMIT]
+
+
+def _usage(project: str, found: Sequence[Server], period: Period, *, detailed: bool) -> dict[str, Any]:
+    hours = [(server, period.hours_of(server)) for server in found]
+    total = {
+        "tenant_id": project,
+        "start": microseconds(period.start),
+        "stop": microseconds(period.stop),
+        "total_hours": sum(each for _, each in hours),
+        "total_vcpus_usage": sum(server.flavor.vcpus * each for server, each in hours),
+        "total_memory_mb_usage": sum(server.flavor.memory_mb * each for server, each in hours),
+        "total_local_gb_usage": sum(_disk(server) * each for server, each in hours),
+    }
+    return {**total, "server_usages": [_of_server(*each) for each in hours]} if detailed else total
+
+
+def _disk(server: Server) -> int:
+    return server.flavor.root_gb + server.flavor.ephemeral_gb
+
+
+def _of_server(server: Server, hours: float) -> dict[str, Any]:
+    assert server.launched_at is not None
+    ended = server.terminated_at
+    return {
+        "instance_id": server.uuid,
+        "name": server.display_name,
+        "tenant_id": server.project_id,
+        "flavor": server.flavor.name,
+        "vcpus": server.flavor.vcpus,
+        "memory_mb": server.flavor.memory_mb,
+        "local_gb": _disk(server),
+        "state": "terminated" if ended else server.vm_state.value,
+        "started_at": microseconds(server.launched_at),
+        "ended_at": microseconds(ended),
+        "hours": hours,
+        "uptime": int(((ended or utcnow()) - server.launched_at).total_seconds()),
+    }
+
+
+@router.get("/os-simple-tenant-usage")
+def usages(call: ComputeCall, asked: Annotated[Asked, Query()], detailed: str = "0") -> dict[str, Any]:
+    call.require("os_compute_api:os-simple-tenant-usage:list")
+    period = asked.period()
+    by_project = sorted(_servers(call, asked, period, None), key=lambda server: server.project_id)
+    return {
+        "tenant_usages": [
+            _usage(project, list(found), period, detailed=detailed.lower() in ("1", "true"))
+            for project, found in groupby(by_project, key=lambda server: server.project_id)
+        ]
+    }
+
+
+@router.get("/os-simple-tenant-usage/{project_id}")
+def usage(project_id: str, call: ComputeCall, asked: Annotated[Asked, Query()]) -> dict[str, Any]:
+    if project_id != call.context.project:
+        call.require("os_compute_api:os-simple-tenant-usage:list")
+    period = asked.period()
+    found = _servers(call, asked, period, project_id)
+    return {"tenant_usage": _usage(project_id, found, period, detailed=True) if found else {}}

@@ -1,0 +1,1 @@
+"""Middleware that every API request passes through."""

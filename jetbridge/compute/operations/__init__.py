@@ -1,0 +1,1 @@
+"""The operations that the compute agent runs on servers."""

@@ -1,0 +1,1 @@
+"""Reports a host's resource providers and allocations to Placement."""

@@ -1,0 +1,90 @@
+"""The alias table that keeps released modules importable by their old paths."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Sequence
+from importlib import import_module
+from importlib.machinery import ModuleSpec
+from importlib.util import find_spec
+from types import ModuleType
+from typing import Any
+
+MOVED = {
+    "jetbridge.api.accelerator": "jetbridge.api.accelerator.routes",
+    "jetbridge.api.accelerator_views": "jetbridge.api.accelerator.views",
+    "jetbridge.api.auth": "jetbridge.api.middleware.auth",
+    "jetbridge.api.compute_lists": "jetbridge.api.compute.lists",
+    "jetbridge.api.compute_routes": "jetbridge.api.compute.routes",
+    "jetbridge.api.compute_services": "jetbridge.api.compute.services",
+    "jetbridge.api.compute_versions": "jetbridge.api.compute.versions",
+    "jetbridge.api.external_events": "jetbridge.api.compute.external_events",
+    "jetbridge.api.extra_specs": "jetbridge.api.compute.extra_specs",
+    "jetbridge.api.flavor_extra_specs": "jetbridge.api.compute.flavor_extra_specs",
+    "jetbridge.api.flavor_views": "jetbridge.api.compute.flavor_views",
+    "jetbridge.api.flavors": "jetbridge.api.compute.flavors",
+    "jetbridge.api.guards": "jetbridge.api.middleware.guards",
+    "jetbridge.api.http": "jetbridge.api.middleware.http",
+    "jetbridge.api.hypervisors": "jetbridge.api.compute.hypervisors",
+    "jetbridge.api.identity": "jetbridge.api.identity.routes",
+    "jetbridge.api.image": "jetbridge.api.image.routes",
+    "jetbridge.api.image_views": "jetbridge.api.image.views",
+    "jetbridge.api.instance_actions": "jetbridge.api.compute.instance_actions",
+    "jetbridge.api.keypairs": "jetbridge.api.compute.keypairs",
+    "jetbridge.api.limits": "jetbridge.api.compute.limits",
+    "jetbridge.api.network": "jetbridge.api.network.routes",
+    "jetbridge.api.network_views": "jetbridge.api.network.views",
+    "jetbridge.api.ports": "jetbridge.api.network.ports",
+    "jetbridge.api.server_actions": "jetbridge.api.compute.server_actions",
+    "jetbridge.api.server_create": "jetbridge.api.compute.server_create",
+    "jetbridge.api.server_details": "jetbridge.api.compute.server_details",
+    "jetbridge.api.server_interfaces": "jetbridge.api.compute.server_interfaces",
+    "jetbridge.api.server_profiles": "jetbridge.api.compute.server_profiles",
+    "jetbridge.api.server_queries": "jetbridge.api.compute.server_queries",
+    "jetbridge.api.server_requests": "jetbridge.api.compute.server_requests",
+    "jetbridge.api.server_views": "jetbridge.api.compute.server_views",
+    "jetbridge.api.servers": "jetbridge.api.compute.servers",
+    "jetbridge.api.usage": "jetbridge.api.compute.usage",
+    "jetbridge.cli.demo": "jetbridge.cli.demo.command",
+    "jetbridge.cli.demo_accelerator": "jetbridge.cli.demo.accelerator",
+    "jetbridge.cli.demo_placement": "jetbridge.cli.demo.placement",
+    "jetbridge.cli.demo_story": "jetbridge.cli.demo.story",
+    "jetbridge.cli.demo_vgpu": "jetbridge.cli.demo.vgpu",
+    "jetbridge.compute.allocations": "jetbridge.compute.reporting.allocations",
+    "jetbridge.compute.build": "jetbridge.compute.operations.build",
+    "jetbridge.compute.delete": "jetbridge.compute.operations.delete",
+    "jetbridge.compute.interfaces": "jetbridge.compute.operations.interface",
+    "jetbridge.compute.outdated": "jetbridge.compute.reporting.outdated",
+    "jetbridge.compute.power": "jetbridge.compute.operations.power",
+    "jetbridge.compute.provider_source": "jetbridge.compute.reporting.provider_source",
+    "jetbridge.compute.provider_sources": "jetbridge.compute.reporting.provider_sources",
+    "jetbridge.compute.provider_writer": "jetbridge.compute.reporting.provider_writer",
+    "jetbridge.compute.providers": "jetbridge.compute.reporting.providers",
+    "jetbridge.compute.report_queue": "jetbridge.compute.reporting.report_queue",
+    "jetbridge.compute.server_allocations": "jetbridge.compute.reporting.server_allocations",
+}
+
+
+class MovedModules:
+    """Import hook that resolves an old path to the same module object as the new path."""
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        # Subclassing importlib.abc.Loader would slow down the start of every command.
+        return ModuleSpec(name, self) if name in MOVED else None  # type: ignore[arg-type]
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        sys.modules[module.__name__] = import_module(MOVED[module.__name__])
+
+
+def former_names(package: str) -> Callable[[str], Any]:
+    """Return a ``__getattr__`` for a package that replaced a module of the same name."""
+
+    def lookup(name: str) -> Any:
+        if name.startswith("__") or find_spec(f"{package}.{name}"):
+            raise AttributeError(f"module {package!r} has no attribute {name!r}")
+        return getattr(import_module(MOVED[package]), name)
+
+    return lookup
