@@ -21,11 +21,11 @@ test-services: setup-test
 test-placement: setup-test
 	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest tests/system/test_placement_*.py || exit 1; done
 
-# SIGKILL at every moment of every step: docs/tests.md.
+# SIGKILL at every moment of every step: docs/development/tests.md.
 test-kill: setup-test
 	$(BIN)/pytest -n 2 tests/kill
 
-COME_AND_GO := test_105_and_d25_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one
+COME_AND_GO := test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one
 # 200 servers at once on 100 devices, on every database, in one process and in many; races and restarts on database servers.
 test-load: setup-test
 	$(BIN)/pytest tests/long/test_load.py
@@ -42,11 +42,11 @@ check: setup-test
 	$(BIN)/mypy jetbridge
 	$(BIN)/lint-imports
 
-# Thousands of questions, asked of Nova's released package too: docs/tests.md.
+# Thousands of questions, asked of Nova's released package too: docs/development/tests.md.
 test-peer: setup-test setup-peer
 	$(BIN)/pytest tests/peer
 
-# Figures beside Nova's, taken in one run: docs/performance.md.
+# Figures beside Nova's, taken in one run: docs/reference/performance.md.
 BENCHMARKS := filter_pass pools numa_fit claim boots "boots --mode placement" placement_boot
 bench: setup-test setup-peer
 	@for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
@@ -60,7 +60,7 @@ test-cyborg: setup-test .venv-cyborg/.ready
 	.venv-cyborg/bin/pip install --quiet --disable-pip-version-check --no-deps -r tests/cyborg/requirements.lock
 	@touch $@
 
-# Real VFIO in an emulated machine: docs/lab.md.
+# Real VFIO in an emulated machine: docs/development/lab.md.
 lab: setup-lab
 	$(BIN)/pytest tests/lab
 
@@ -100,3 +100,13 @@ lock: setup-test
 
 clean:
 	rm -rf $(VENV) .venv-cyborg .peer .lab build *.egg-info
+
+.PHONY: docs reference
+
+# Builds the manual into site/. A broken link fails the build.
+docs: setup
+	$(BIN)/mkdocs build --strict
+
+# Regenerates the reference pages from the code.
+reference: setup
+	$(BIN)/python -m scripts.reference

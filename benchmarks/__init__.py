@@ -1,1 +1,1 @@
-"""Figures side by side with Nova's released package, taken in one run: `make bench` and docs/performance.md."""
+"""Figures side by side with Nova's released package, taken in one run: `make bench` and docs/reference/performance.md."""

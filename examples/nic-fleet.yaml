@@ -1,4 +1,4 @@
-# One host for docs/network.md and docs/accelerators.md: network cards whose virtual functions are for ports, and cards that the
+# One host for docs/how-to/sriov-ports.md and docs/how-to/accelerators.md: network cards whose virtual functions are for ports, and cards that the
 # accelerator service owns.
 #   jetbridge up --fleet examples/nic-fleet.yaml
 hosts:

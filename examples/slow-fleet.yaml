@@ -1,4 +1,4 @@
-# One host whose guests take ten seconds to start: slow enough to see a device claimed (docs/operate.md).
+# One host whose guests take ten seconds to start: slow enough to see a device claimed (docs/how-to/trace-a-request.md).
 hosts:
   - name: gpu1
     numa: {cells: 2, cpus_per_cell: 16, threads_per_core: 2, memory_mb_per_cell: 65536, sockets: 2}

@@ -1,4 +1,4 @@
-# A host with cards that are given away in parts (docs/vgpu.md, Try it):
+# A host with cards that are given away in parts (docs/how-to/vgpus.md):
 #   jetbridge up --fleet examples/vgpu-fleet.yaml
 hosts:
   - name: gpu1

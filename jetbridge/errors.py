@@ -1,7 +1,7 @@
 """The errors of Jetbridge: one base class, a message template and a stable code each.
 
 Every error that a person can meet names the field, the value and the fix. ``http_status`` is what
-an API caller sees when the error reaches one synchronously (docs/reference.md, Errors).
+an API caller sees when the error reaches one synchronously (docs/reference/errors.md).
 """
 
 from __future__ import annotations
@@ -182,7 +182,7 @@ class PciDeviceDetachFailed(JetbridgeError):
 
 
 class DeviceIdentityMismatch(JetbridgeError):
-    """The device at an address is not the one the server owns (F28)."""
+    """The device at an address is not the one the server owns."""
 
     template = (
         "Server {server} owns {recorded} on host {host}, but that address now holds {found}: the server is not started"
@@ -198,7 +198,7 @@ class PlacementPciException(Invalid):
 class PlacementPciDependentDeviceException(PlacementPciException):
     template = (
         "Failed to report PCI devices to Placement: [pci]device_spec offers {device} beside {current}: a physical function and its"
-        " virtual functions exclude each other, write a line for the one or the others (docs/models.md: by product_id, or by function)"
+        " virtual functions exclude each other, write a line for the one or the others (docs/concepts/alias-passthrough.md: by product_id, or by function)"
     )
 
 

@@ -1,7 +1,7 @@
 """The embedded accelerator service: device profiles, requests (ARQs) and who has which attach handle.
 
 A request's life: Initial -> BindStarted -> Bound or BindFailed -> Unbound -> gone. Binding and giving back lock the host, as claims of
-PCI devices do: so that a card and its virtual functions are given once, whichever way they are asked for (docs/models.md, Accelerators).
+PCI devices do: so that a card and its virtual functions are given once, whichever way they are asked for (docs/concepts/cyborg.md).
 """
 
 from __future__ import annotations

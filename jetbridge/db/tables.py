@@ -1,4 +1,4 @@
-"""Every table. Names and columns are those operators know from SQL snippets; see docs/reference.md, Tables.
+"""Every table. Names and columns are those operators know from SQL snippets; see docs/reference/database.md.
 
 Times are UTC without zone. Soft-deleted rows carry ``deleted = id`` (0: alive), so that unique keys hold
 among the living. JSON columns hold canonical JSON text (sorted keys, no blanks).

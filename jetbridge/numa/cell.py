@@ -1,4 +1,4 @@
-"""Does one guest cell fit on one host cell, and on which CPUs and pages? (docs/models.md, Guest topology)"""
+"""Does one guest cell fit on one host cell, and on which CPUs and pages? (docs/concepts/numa.md)"""
 
 from __future__ import annotations
 

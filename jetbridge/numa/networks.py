@@ -1,4 +1,4 @@
-"""Host cells that have the NICs of networks, and guests that have ports there (docs/models.md, Guest topology)."""
+"""Host cells that have the NICs of networks, and guests that have ports there (docs/concepts/numa.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""In which order host cells are tried for a guest (docs/models.md, Guest topology)."""
+"""In which order host cells are tried for a guest (docs/concepts/numa.md)."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def ordered_cells(
 
     A guest without devices keeps away from cells with devices while another fits. A guest with devices goes where most of them are, whatever
     ``packing`` says of memory and CPUs; one with a single cell then where they are nearest to each other and break the fewest whole groups;
-    and of equal cells all go where the fewest devices are left for others (F13). With no cell to spare the order stays the host's.
+    and of equal cells all go where the fewest devices are left for others. With no cell to spare the order stays the host's.
     """
     if len(host.cells) <= len(guest.cells):
         return host.cells

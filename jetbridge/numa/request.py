@@ -1,4 +1,4 @@
-"""What flavor and image ask of the guest's NUMA cells, CPUs and pages (docs/models.md, Guest topology)."""
+"""What flavor and image ask of the guest's NUMA cells, CPUs and pages (docs/concepts/numa.md)."""
 
 from __future__ import annotations
 

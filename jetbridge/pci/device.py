@@ -34,7 +34,7 @@ class DeviceType(enum.StrEnum):
 
 
 class Status(enum.StrEnum):
-    """The seven words of the field (docs/models.md, Life of a device)."""
+    """The seven words of the field (docs/concepts/devices.md)."""
 
     AVAILABLE = "available"
     CLAIMED = "claimed"
@@ -94,7 +94,7 @@ class PciDevice:
 
     @property
     def identity(self) -> str:
-        """What the device is, beyond where it is: ids and serial (F28)."""
+        """What the device is, beyond where it is: ids and serial."""
         serial = f" serial {self.serial}" if self.serial else ""
         return f"{self.address} [{self.vendor_id}:{self.product_id}{serial}]"
 

@@ -1,6 +1,6 @@
 """Network ports as a source of device requests: what a port asks for, and what its binding profile says of the device it got.
 
-The kinds are the ``binding:vnic_type`` words of the Network API (docs/models.md, Ports).
+The kinds are the ``binding:vnic_type`` words of the Network API (docs/concepts/networking.md).
 """
 
 from __future__ import annotations

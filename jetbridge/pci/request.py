@@ -9,7 +9,7 @@ from typing import Any
 
 
 class NumaPolicy(enum.StrEnum):
-    """How near to the guest's cells a device has to be (docs/models.md, NUMA policies)."""
+    """How near to the guest's cells a device has to be (docs/concepts/numa.md)."""
 
     REQUIRED = "required"
     LEGACY = "legacy"

@@ -180,7 +180,7 @@ class SchedulerManager:
         patience: float,
     ) -> bool:
         """Whether a server has just gone that isn't among ``gone`` (it is from then on), or goes until ``patience`` ends: who deletes one and boots another at once means it to get the same
-        devices (F27). Only where they would serve it is anybody waited for, and only by few at a time: deletions need threads too."""
+        devices. Only where they would serve it is anybody waited for, and only by few at a time: deletions need threads too."""
         began = utcnow() - timedelta(seconds=LEAVING_SECONDS)
         with self._database.read() as conn:
             left = {uuid: node for uuid, node in consumers.left(conn, began).items() if uuid not in gone}

@@ -2,7 +2,7 @@
 
 Placement is asked which providers of the chosen host could serve each distinct group, never to combine them: the number of
 requests does not grow with the number of devices, and the devices are chosen here, with their NUMA nodes. Its yes is not yet ownership: the
-host's claim decides (docs/models.md, PCI devices in Placement).
+host's claim decides (docs/concepts/pci-in-placement.md).
 """
 
 from __future__ import annotations

@@ -103,7 +103,7 @@ def scores(weights: Sequence[Weight], *, with_devices: bool, pci_weight_multipli
     where most of them are on the guest's nodes, of such hosts to where they are nearest to each other, then to where it breaks the
     fewest whole groups, and then to where the fewest of their kind are free, so that pairs, nodes and hosts stay whole for servers that want many;
     free memory decides only between equals, or else it would undo that. Functions count after whole devices, and a card's together as one device: a
-    NIC's many must not decide where GPUs go (F16).
+    NIC's many must not decide where GPUs go.
     """
     memory = normalised([float(one.memory_mb) for one in weights])
     if not with_devices:

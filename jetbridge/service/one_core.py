@@ -1,7 +1,7 @@
 """All threads of a process on one core: the one that others leave most of.
 
 Python computes in one thread at a time. On several cores each change of the thread wakes another core, whose caches know nothing of the work, and
-threads change at every statement of SQLite. A busy service spends more on that than the other cores could ever give it (docs/performance.md).
+threads change at every statement of SQLite. A busy service spends more on that than the other cores could ever give it (docs/reference/performance.md).
 """
 
 from __future__ import annotations

@@ -278,7 +278,7 @@ def check_complete(documents: Sequence[str], files: HostFiles | None = None, *, 
 def host_report(
     documents: Sequence[str], files: HostFiles, *, host: str = "this host", only: Container[str] | None = None
 ) -> list[dict[str, Any]]:
-    """The host's PCI functions as the tracker takes them: one mapping each (docs/models.md, Host report). ``only``: those at these
+    """The host's PCI functions as the tracker takes them: one mapping each. ``only``: those at these
     addresses, which are read out of all documents.
 
     Beyond the keys of the field each carries ``serial`` (text or None), ``driver`` and ``iommu_group`` (text, empty when

@@ -1,4 +1,4 @@
-"""What operators type on a host with a device in a guest: docs/operate.md, word for word."""
+"""What operators type on a host with a device in a guest: docs/how-to/trace-a-request.md, word for word."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.lab.cloud import BIN, Cloud
 from tests.lab.conftest import Scenario
 from tests.system.transcript import Shell, commands_of, matches
 
-PAGE = PROJECT / "docs" / "operate.md"
+PAGE = PROJECT / "docs" / "how-to/trace-a-request.md"
 _EXPORT = re.compile(r"export (\w+)=")
 
 
@@ -44,7 +44,7 @@ class TwoMachines:
 
 
 def test_operator_checks(cloud: Cloud, scenario: Scenario) -> None:
-    """operator's checks of docs/operate.md, word for word: lspci, virsh, mdevctl, the log and the tables"""
+    """operator's checks of docs/how-to/trace-a-request.md, word for word: lspci, virsh, mdevctl, the log and the tables"""
     scenario.device = EDU.name
     machines = TwoMachines(cloud)
     cloud.flavor("edu")
@@ -54,7 +54,7 @@ def test_operator_checks(cloud: Cloud, scenario: Scenario) -> None:
         for command in commands:
             output = machines.run(command.text)
             assert matches(command.output, output), (
-                f"docs/operate.md:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
+                f"docs/how-to/trace-a-request.md:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
                 + "\n".join(command.output)
             )
     finally:

@@ -90,8 +90,8 @@ def test_unmanaged_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
         cloud.machine.run(f"virsh nodedev-reattach {node_device}")
 
 
-def test_f23_device_already_on_vfio_pci_keeps_that_driver(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
-    """on vfio-pci before the claim: stays there after the release (F23)."""
+def test_device_already_on_vfio_pci_keeps_that_driver(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
+    """on vfio-pci before the claim: stays there after the release."""
     scenario.device = KEPT.name
     with bound_to_vfio(cloud.machine, KEPT.address):
         guest = boot("kept")

@@ -61,7 +61,7 @@ def test_1_the_numa_policy_is_asked_last(nova: Peer) -> None:
 
 
 def test_2_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
-    """Nova's scheduler takes both for free; the claim finds out. Ours refuses at once (F12)."""
+    """Nova's scheduler takes both for free; the claim finds out. Ours refuses at once."""
     rows = [row("0000:10:00.0", "type-PF"), row("0000:10:00.1", "type-VF", None, "0000:10:00.0")]
     ours, theirs, _ = both(nova, rows, [wanted(1, dev_type="type-PF"), wanted(2, dev_type="type-VF")])
     assert (isinstance(ours, Choice), theirs) == (False, False)
@@ -138,7 +138,7 @@ def test_6_the_key_capability_type_is_no_property_of_a_device(nova: Peer) -> Non
 
 
 def test_7_devices_are_chosen_by_their_place(nova: Peer) -> None:
-    """Nova takes the first pools in order, over as many cards as it needs; ours the smallest card that holds them (F13)."""
+    """Nova takes the first pools in order, over as many cards as it needs; ours the smallest card that holds them."""
     rows = [row(f"0000:10:00.{at}", "type-VF", None, "0000:10:00.0") for at in (1, 2)]
     rows += [row(f"0000:20:00.{at}", "type-VF", None, "0000:20:00.0") for at in (1, 2, 3)]
     ours, theirs, _ = both(nova, rows, [wanted(count=3)])

@@ -179,7 +179,7 @@ def test_a_function_and_a_mediated_device_may_be_mixed(accelerators: Accelerator
 
 
 @pytest.mark.parametrize("key", ["resources:VGPU", "resources1:VGPU"])
-def test_f17_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelerators, key: str) -> None:
+def test_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelerators, key: str) -> None:
     """Mediated devices of the accelerator service are of the class VGPU as well, and reach a guest by its requests alone: a server that
     asked for a vGPU was active without one."""
     cloud = accelerators.cloud
@@ -190,7 +190,7 @@ def test_f17_a_flavors_own_resources_are_never_an_accelerator(accelerators: Acce
     gone(accelerators, server)
 
 
-def test_f19_when_one_of_two_cannot_be_bound_the_build_fails_and_nothing_stays(accelerators: Accelerators) -> None:
+def test_when_one_of_two_cannot_be_bound_the_build_fails_and_nothing_stays(accelerators: Accelerators) -> None:
     cloud = accelerators.cloud
     cloud.change("UPDATE attach_handles SET arq_uuid = 'somebody' WHERE address = '0000:02:00.0'")
     server = accelerators.boot("two")
@@ -260,7 +260,7 @@ def test_what_was_not_deleted_is_by_the_next_pass(accelerators: Accelerators) ->
     accelerators.check_nothing_left()
 
 
-def test_f17_a_host_that_gives_a_function_in_two_ways_does_not_start(tmp_path: Path) -> None:
+def test_a_host_that_gives_a_function_in_two_ways_does_not_start(tmp_path: Path) -> None:
     both = host("h1", [gpu(1)], config={"accelerator": {"device_spec": [{**T4, "type": "GPU"}]}})
     cloud = Cloud(tmp_path)
     cloud.write_fleet(fleet(both))
@@ -270,7 +270,7 @@ def test_f17_a_host_that_gives_a_function_in_two_ways_does_not_start(tmp_path: P
         cloud.start()
 
 
-def test_f17_a_card_and_its_virtual_functions_are_given_once_whatever_the_way(accelerators: Accelerators) -> None:
+def test_a_card_and_its_virtual_functions_are_given_once_whatever_the_way(accelerators: Accelerators) -> None:
     cloud = accelerators.cloud
     card = cloud.flavor("card", {"pci_passthrough:alias": "CARD:1"})
     part = accelerators.boot("slice")

@@ -28,14 +28,14 @@ def restart(cloud: Cloud, content: dict[str, object] | None = None) -> None:
     cloud.start()
 
 
-def test_f2_four_devices_removed_in_one_pass(launch: Launch) -> None:
+def test_four_devices_removed_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(bus) for bus in range(6)])))
     answer = cloud.reload(fleet(host("h1", [gpu(0), gpu(5)])))
     assert answer == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
     assert set(cloud.devices()) == {("h1", "0000:00:00.0"), ("h1", "0000:05:00.0")}
 
 
-def test_f5_a_typo_in_device_spec_keeps_the_rows_of_devices_in_use(launch: Launch) -> None:
+def test_a_typo_in_device_spec_keeps_the_rows_of_devices_in_use(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     server_id = boot(cloud)
     typo = {"vendor_id": "10de", "product_id": "1eb9"}
@@ -50,7 +50,7 @@ def test_f5_a_typo_in_device_spec_keeps_the_rows_of_devices_in_use(launch: Launc
     assert cloud.devices() == {}
 
 
-def test_f6_pools_follow_a_card_that_becomes_a_pf_at_once(launch: Launch) -> None:
+def test_pools_follow_a_card_that_becomes_a_pf_at_once(launch: Launch) -> None:
     aliases = [{"name": "VF", "vendor_id": "10de", "product_id": "1eb9", "device_type": "type-VF"}]
     spec = [{"vendor_id": "10de"}]
     cloud = launch(fleet(host("h1", [gpu(1)]), pci={"alias": aliases, "device_spec": spec}))
@@ -64,7 +64,7 @@ def test_f6_pools_follow_a_card_that_becomes_a_pf_at_once(launch: Launch) -> Non
 
 
 @pytest.mark.parametrize("mode", ["raise", "empty", "half"])
-def test_f24_a_failed_probe_frees_nothing_and_offers_nothing(launch: Launch, mode: str) -> None:
+def test_a_failed_probe_frees_nothing_and_offers_nothing(launch: Launch, mode: str) -> None:
     devices = [gpu(bus) for bus in range(4)]
     cloud = launch(fleet(host("h1", devices)))
     server_id = boot(cloud)
@@ -88,7 +88,7 @@ def test_f24_a_failed_probe_frees_nothing_and_offers_nothing(launch: Launch, mod
 
 
 @pytest.mark.parametrize("mode", ["raise", "empty", "half"])
-def test_f24_a_restart_on_a_failed_probe_forgets_nothing(launch: Launch, mode: str) -> None:
+def test_a_restart_on_a_failed_probe_forgets_nothing(launch: Launch, mode: str) -> None:
     devices = [gpu(bus) for bus in range(4)]
     cloud = launch(fleet(host("h1", devices)))
     server_id = boot(cloud)
@@ -98,7 +98,7 @@ def test_f24_a_restart_on_a_failed_probe_forgets_nothing(launch: Launch, mode: s
     assert cloud.show(server_id)["status"] == "ACTIVE"
 
 
-def test_f28_another_card_at_the_address_stops_the_start_and_names_both(launch: Launch) -> None:
+def test_another_card_at_the_address_stops_the_start_and_names_both(launch: Launch) -> None:
     first = gpu(1, vpd={"card_serial_number": "SN-A"})
     second = gpu(1, vpd={"card_serial_number": "SN-B"})
     cloud = launch(fleet(host("h1", [first])))
@@ -249,7 +249,7 @@ def test_reload_applies_the_options_of_a_host(launch: Launch) -> None:
     boot(cloud)
 
 
-def test_f7_guests_without_devices_avoid_the_cell_of_the_gpus(launch: Launch) -> None:
+def test_guests_without_devices_avoid_the_cell_of_the_gpus(launch: Launch) -> None:
     numa = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 16384, "sockets": 2}
     cloud = launch(
         fleet({"name": "h1", "numa": numa, "devices": [gpu(1, numa_node=0), gpu(2, numa_node=0)]}),
@@ -264,7 +264,7 @@ def test_f7_guests_without_devices_avoid_the_cell_of_the_gpus(launch: Launch) ->
     boot(cloud, "GPU:2")
 
 
-def test_f26_looking_changes_nothing(launch: Launch) -> None:
+def test_looking_changes_nothing(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     boot(cloud)
     before = cloud.ledgers()

@@ -58,7 +58,7 @@ def test_case_90_a_card_and_its_virtual_functions_exclude_each_other(launch: Lau
     assert set(cloud.statuses()) == {"available"}
 
 
-def test_f12_both_of_one_card_are_one_refusal_and_no_storm(launch: Launch) -> None:
+def test_both_of_one_card_are_one_refusal_and_no_storm(launch: Launch) -> None:
     cloud = launch(fleet(host("h[1-5]", [CARD]), pci=BY_ALIAS))
     (server,) = boot(cloud, cloud.flavor("both", {"pci_passthrough:alias": "pf:1,vf:1"}))
     assert "5 hosts considered: 5 refused by PciPassthroughFilter" in server["fault"]["message"]

@@ -112,7 +112,7 @@ LOOKS = {
 """The calls of a hypervisor that change nothing."""
 
 
-def test_f26_looking_changes_nothing(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
+def test_looking_changes_nothing(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
     """By all ledgers: the tables, Placement, and what the hypervisors hold and were asked."""
     server = cloud.boot(cloud.flavor("f", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server, "ACTIVE")

@@ -57,7 +57,7 @@ def test_flavors(openstack: OpenStack) -> None:
 
 
 @pytest.mark.parametrize("value", ["GPU", "GPU:x", "GPU:0", "GPU:-1"])
-def test_f11_a_wrong_alias_is_refused_when_the_flavor_is_set(openstack: OpenStack, gpu_flavor: str, value: str) -> None:
+def test_a_wrong_alias_is_refused_when_the_flavor_is_set(openstack: OpenStack, gpu_flavor: str, value: str) -> None:
     said = openstack.refused("flavor", "set", "--property", f"pci_passthrough:alias={value}", gpu_flavor)
     assert f"'{value}'" in said
     assert "NAME:COUNT" in said

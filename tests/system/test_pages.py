@@ -16,8 +16,12 @@ from tests.system.forked_commands import folder_with_commands
 from tests.system.transcript import Shell, commands_of, matches
 
 ROOT = Path(__file__).parents[2]
-PAGES = ("operate.md", "network.md", "accelerators.md", "vgpu.md")
-"""Each says how its service is started, and in which state folder."""
+FIRST = "how-to/trace-a-request.md"
+PAGES = sorted(
+    (str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("[ht]*/*.md") if commands_of(page)),
+    key=lambda page: (page != FIRST, page),
+)
+"""The tutorials and how-to guides with transcripts. Each names its service's command and state folder."""
 
 
 def start_of(page: str) -> tuple[list[str], str]:

@@ -1,4 +1,4 @@
-"""What the agents write into Placement, read back through osc-placement: the rows of docs/models.md, PCI devices in Placement."""
+"""What the agents write into Placement, read back through osc-placement: the rows of docs/concepts/pci-in-placement.md."""
 
 from __future__ import annotations
 
@@ -245,7 +245,7 @@ def test_case_89_what_an_operator_reserved_outlives_healing(bench: Bench, reserv
 
 
 @pytest.mark.parametrize(("alias", "specs"), [("VF", [T4]), ("PF", [T4])])
-def test_f1_the_line_of_a_device_in_use_is_removed(bench: Bench, alias: str, specs: list[dict[str, Any]]) -> None:
+def test_the_line_of_a_device_in_use_is_removed(bench: Bench, alias: str, specs: list[dict[str, Any]]) -> None:
     """The last VF of a PF, and a PF: held until it is freed, never handed out again, and then gone."""
     name, lines = f"f1-{alias.lower()}", [T4, VF if alias == "VF" else PF]
     bench.host(name, [nic(1), gpu(0x17)], lines)
@@ -262,7 +262,7 @@ def test_f1_the_line_of_a_device_in_use_is_removed(bench: Bench, alias: str, spe
     assert bench.cloud.statuses(name) == ["available"]
 
 
-def test_f1_d18_the_line_of_one_vf_of_three_is_removed(bench: Bench) -> None:
+def test_the_line_of_one_vf_of_three_is_removed(bench: Bench) -> None:
     bench.host("f1-mid", [nic(3)], [VF])
     server = bench.boot("f1-mid", "VF")
     (address,) = bench.cloud.owned(server)

@@ -270,7 +270,7 @@ def test_trusted_ports_and_overlays_take_only_what_is_tagged_for_them(openstack:
         assert "PciPassthroughFilter" in fault
 
 
-def test_f10_live_migratable_counts_on_a_device_with_a_physical_network(openstack: OpenStack, cloud: Cloud) -> None:
+def test_live_migratable_counts_on_a_device_with_a_physical_network(openstack: OpenStack, cloud: Cloud) -> None:
     server = boot(openstack, cloud, "--nic", "none", flavor="moves")
     assert cloud.owned(server["id"]) == ["0000:f1:00.1"]
 

@@ -34,7 +34,7 @@ def booted(cloud: Cloud, server_id: str) -> str:
     return str(server["fault"]["message"] if "fault" in server else server["OS-EXT-SRV-ATTR:host"])
 
 
-def test_f17_parts_of_a_card_that_is_given_whole_are_not_promised(accelerators: Accelerators) -> None:
+def test_parts_of_a_card_that_is_given_whole_are_not_promised(accelerators: Accelerators) -> None:
     """Its accelerators stayed free in Placement until the next pass, and who was sent there was in ERROR for good."""
     cloud = accelerators.cloud
     flavor = cloud.flavor("whole", WHOLE)
@@ -45,7 +45,7 @@ def test_f17_parts_of_a_card_that_is_given_whole_are_not_promised(accelerators: 
     assert cloud.sql("SELECT DISTINCT attempts FROM builds WHERE kind = 'build'") == [(0,)]
 
 
-def test_f27_parts_of_a_card_are_free_as_soon_as_its_server_is_gone(accelerators: Accelerators) -> None:
+def test_parts_of_a_card_are_free_as_soon_as_its_server_is_gone(accelerators: Accelerators) -> None:
     cloud = accelerators.cloud
     whole = cloud.boot(cloud.flavor("whole", WHOLE), availability_zone="nova:a1")
     assert booted(cloud, whole) == "a1"
@@ -78,7 +78,7 @@ def cards(tmp_path: Path) -> Iterator[Cloud]:
 
 
 @pytest.mark.parametrize("at_once", [1, 8], ids=["one by one", "at once"])
-def test_f9_as_many_vgpus_boot_as_fit_on_the_cards(cards: Cloud, at_once: int) -> None:
+def test_as_many_vgpus_boot_as_fit_on_the_cards(cards: Cloud, at_once: int) -> None:
     """A full card had six of eight left in Placement: the servers that were sent there used up their attempts on three such hosts."""
     flavor = cards.flavor("vgpu", {"resources:VGPU": "1"})
     with ThreadPoolExecutor(at_once) as pool:

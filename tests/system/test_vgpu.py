@@ -190,7 +190,7 @@ def test_109_and_111_cards_of_two_types_are_asked_for_by_class(clean: Cloud) -> 
     assert kinds == {("pci_0000_5e_00_0", "nvidia-223")}
 
 
-def test_f9_a_card_of_sixteen_vfs_boots_the_four_that_fit(clean: Cloud) -> None:
+def test_a_card_of_sixteen_vfs_boots_the_four_that_fit(clean: Cloud) -> None:
     assert usages(clean)["sliced_pci_0000_65_00_0"] == (0, 4)
     servers = boot(clean, "sliced", ONE, 5)
     assert statuses(servers) == ["ACTIVE"] * 4 + ["ERROR"]
@@ -199,7 +199,7 @@ def test_f9_a_card_of_sixteen_vfs_boots_the_four_that_fit(clean: Cloud) -> None:
     assert [name for name in usages(clean) if name.startswith("sliced")] == ["sliced_pci_0000_65_00_0"]
 
 
-def test_f22_a_vendors_card_gives_vfs_with_a_type_and_takes_it_away(clean: Cloud) -> None:
+def test_a_vendors_card_gives_vfs_with_a_type_and_takes_it_away(clean: Cloud) -> None:
     servers = boot(clean, "vendor", ONE, 3)
     assert statuses(servers) == ["ACTIVE", "ACTIVE", "ERROR"]
     assert "no free VGPU: card pci_0000_65_00_0 has 0 of 2 VGPU free" in refusal(servers)
@@ -371,7 +371,7 @@ def test_114_what_cant_be_done_with_a_vgpu_is_refused_and_the_guest_runs_on(clea
     assert (clean.show(server["id"])["status"], held(clean, server["id"])) == ("ACTIVE", kept)
 
 
-def test_105_and_d25_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
+def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
     clean: Cloud, request: pytest.FixtureRequest
 ) -> None:
     """20 of them; with ``--long`` a hundred."""

@@ -38,5 +38,7 @@ def test_rooms_import_what_the_page_says() -> None:
     assert rooms - told.keys() == {"service"}
     for name, may in told.items():
         path = ROOT / "jetbridge" / name
-        wrong = {*imported(path if path.exists() else path.with_suffix(".py"))} - may - {name, "errors", "reasons", "moved"}
+        wrong = (
+            {*imported(path if path.exists() else path.with_suffix(".py"))} - may - {name, "errors", "reasons", "moved"}
+        )
         assert not wrong, f"docs/architecture.md, Rooms: {name} imports {sorted(wrong)}"

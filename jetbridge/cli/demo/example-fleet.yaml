@@ -1,6 +1,6 @@
 # The fleet that `jetbridge demo` shows, and a start for your own:
 #   jetbridge up --fleet my-fleet.yaml
-# `jetbridge fleet templates` lists the hardware there is; docs/fleet.md explains every key.
+# `jetbridge fleet templates` lists the hardware there is; docs/reference/fleet-file.md explains every key.
 hosts:
   - name: t4-[1-2]
     numa: {cells: 2, cpus_per_cell: 16, threads_per_core: 2, memory_mb_per_cell: 65536, sockets: 2}

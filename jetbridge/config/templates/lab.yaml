@@ -1,4 +1,4 @@
-description: The devices of the lab (docs/lab.md), as its libvirt describes them
+description: The devices of the lab (docs/development/lab.md), as its libvirt describes them
 devices:
   - {address: "0000:00:06.0", vendor_id: "1234", product_id: 11e8, iommu_group: 4, class: "0x00ff00"}
   - {address: "0000:00:0a.0", vendor_id: "8086", product_id: 100c, driver: e1000, class: "0x020000"}

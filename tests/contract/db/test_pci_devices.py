@@ -90,7 +90,7 @@ def test_only_what_differs_from_before_is_written(database: Database, host: int)
     assert of_host(database, host) == [replace(each, label="by hand") for each in changed]
 
 
-def test_f2_four_devices_removed_in_one_pass(database: Database, host: int) -> None:
+def test_four_devices_removed_in_one_pass(database: Database, host: int) -> None:
     four = stored(database, *(device(host, f"0000:3b:00.{function}") for function in range(4)))
     gone = stored(database, *(replace(each, status=Status.REMOVED) for each in four))
     assert of_host(database, host) == []

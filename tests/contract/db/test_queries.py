@@ -39,7 +39,7 @@ def test_queries_by_hand(url: str) -> None:
 
 
 def test_the_queries_of_the_documents_run(url: str) -> None:
-    texts = [(DOCS / name).read_text() for name in ("reference.md", "configure.md")]
+    texts = [(DOCS / name).read_text() for name in ("reference/database.md", "how-to/database.md")]
     queries = [query for text in texts for query in re.findall(r'^    jetbridge sql "([^"]+)"', text, re.MULTILINE)]
     assert len(queries) >= 2
     for query in queries:
@@ -68,7 +68,7 @@ CHANGES = {
 @pytest.mark.parametrize(
     ("kind", "query"), [(kind, query) for kind in CHANGES for query in CHANGES[kind]], indirect=["kind"]
 )
-def test_f26_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
+def test_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
     with pytest.raises(InvalidQuery):
         run_query(url, query)
 

@@ -150,7 +150,7 @@ def test_devices_that_are_reserved_are_told_and_whose_they_would_be(ledger: Ledg
 
 
 @pytest.mark.parametrize(("product_id", "known"), [("1eb8", "has no free"), ("101e", "knows no")])
-def test_f10_devices_that_placement_never_has_for_their_physical_network_are_told(
+def test_devices_that_placement_never_has_for_their_physical_network_are_told(
     ledger: Ledger, product_id: str, known: str
 ) -> None:
     """By each host, also by those that are refused once all were asked about at once."""
@@ -388,7 +388,7 @@ def test_cards_of_another_class_are_not_named_and_none_is_asked_about_where_the_
     assert len(ledger.events) == 2
 
 
-def test_f17_a_flavors_own_resources_are_not_served_by_the_accelerator_service(ledger: Ledger) -> None:
+def test_a_flavors_own_resources_are_not_served_by_the_accelerator_service(ledger: Ledger) -> None:
     host = carrying(ledger, 1, 4)
     theirs = host.devices[1]
     generation, _ = ledger.client.traits(theirs.uuid)
@@ -398,7 +398,7 @@ def test_f17_a_flavors_own_resources_are_not_served_by_the_accelerator_service(l
         assert refused(ledger, host, wanting(**{key: "1"})) == "Placement has no free VGPU"
 
 
-def test_f17_nor_where_all_hosts_are_asked_about_at_once(ledger: Ledger) -> None:
+def test_nor_where_all_hosts_are_asked_about_at_once(ledger: Ledger) -> None:
     hosts = [carrying(ledger, 1, name=f"h{number}") for number in range(5)]
     for host in hosts:
         generation, _ = ledger.client.traits(host.devices[0].uuid)

@@ -99,7 +99,7 @@ def test_requests_are_bound_to_the_providers_chosen_and_belong_to_the_servers_ow
     assert stage.bindings.drop(server)
 
 
-def test_f19_when_the_second_binding_fails_all_are_given_back(stage: Stage) -> None:
+def test_when_the_second_binding_fails_all_are_given_back(stage: Stage) -> None:
     server = new_id()
     stage.bindings.create(server, 1, "physics", [Wanted("infer")])
     (one, _) = stage.providers

@@ -53,7 +53,7 @@ def test_a_wrong_line_is_named(line: dict[str, Any], said: str) -> None:
     assert "[pci]" not in refused.value.message
 
 
-def test_f17_a_function_has_one_way_to_guests() -> None:
+def test_a_function_has_one_way_to_guests() -> None:
     pci = {"0000:3b:00.0": "[pci]device_spec line 1 {}", "0000:5e:00.0": "[pci]device_spec line 2 {}"}
     mdev = {"0000:af:00.0": "[mdev_nvidia-55]device_addresses"}
     check_one_owner("gpu1", [pci, mdev, {"0000:d8:00.0": "[accelerator]device_spec line 1 {}"}])

@@ -58,7 +58,7 @@ def test_virtual_functions_are_handles_of_their_card() -> None:
     assert (card.address, [handle.address for handle in card.handles]) == (PF, ["0000:81:10.0", "0000:81:10.2"])
 
 
-def test_f17_a_card_is_not_offered_whole_beside_its_virtual_functions() -> None:
+def test_a_card_is_not_offered_whole_beside_its_virtual_functions() -> None:
     (card,) = of([GPU], report(PF), report("0000:81:10.0", PF))
     assert [handle.address for handle in card.handles] == ["0000:81:10.0"]
 

@@ -175,7 +175,7 @@ def pci_row(stage: Stage, address: str, **values: object) -> None:
     stage.database.write(write)
 
 
-def test_f17_a_card_is_not_given_whole_while_a_guest_has_a_virtual_function_of_it(stage: Stage) -> None:
+def test_a_card_is_not_given_whole_while_a_guest_has_a_virtual_function_of_it(stage: Stage) -> None:
     pci_row(stage, PF, dev_type=life.DeviceType.PF)
     (card,) = stage.declare(report(VF, PF))
     (arq,) = stage.arqs()
@@ -187,7 +187,7 @@ def test_f17_a_card_is_not_given_whole_while_a_guest_has_a_virtual_function_of_i
     assert stage.conditions() == [Condition.OK]
 
 
-def test_f17_a_virtual_function_is_not_given_while_a_guest_has_its_card(stage: Stage) -> None:
+def test_a_virtual_function_is_not_given_while_a_guest_has_its_card(stage: Stage) -> None:
     owner = new_id()
     pci_row(stage, PF, dev_type=life.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r")
     (card,) = stage.declare(report(VF, PF))
@@ -195,7 +195,7 @@ def test_f17_a_virtual_function_is_not_given_while_a_guest_has_its_card(stage: S
     assert stage.conditions() == [Condition.OK]
 
 
-def test_f17_a_card_as_an_accelerator_keeps_its_virtual_functions_from_others(stage: Stage) -> None:
+def test_a_card_as_an_accelerator_keeps_its_virtual_functions_from_others(stage: Stage) -> None:
     pci_row(stage, VF, dev_type=life.DeviceType.VF, parent_addr=PF)
     pci_row(stage, "0000:5e:00.0")
     (card,) = stage.declare(report(PF))
@@ -206,7 +206,7 @@ def test_f17_a_card_as_an_accelerator_keeps_its_virtual_functions_from_others(st
 # --- F18: a request is its project's ---
 
 
-def test_f18_two_projects_do_not_see_each_others_requests(stage: Stage) -> None:
+def test_two_projects_do_not_see_each_others_requests(stage: Stage) -> None:
     (mine,), (theirs,) = stage.arqs(ANN), stage.arqs(BOB)
     assert [arq.uuid for arq in stage.service.list(ANN)] == [mine.uuid]
     assert {arq.uuid for arq in stage.service.list(ADMIN)} == {mine.uuid, theirs.uuid}
@@ -217,7 +217,7 @@ def test_f18_two_projects_do_not_see_each_others_requests(stage: Stage) -> None:
     assert stage.state(theirs) == "Initial"
 
 
-def test_f18_only_a_service_binds(stage: Stage) -> None:
+def test_only_a_service_binds(stage: Stage) -> None:
     (card,) = stage.declare(report("0000:3b:00.0"))
     (arq,) = stage.arqs(ANN)
     binding = Binding("gpu1", str(card.rp_uuid), new_id())
@@ -233,7 +233,7 @@ def test_f18_only_a_service_binds(stage: Stage) -> None:
     assert stage.state(arq) == "Bound"
 
 
-def test_f18_a_request_that_a_service_made_is_the_servers_owners_once_it_is_bound(stage: Stage) -> None:
+def test_a_request_that_a_service_made_is_the_servers_owners_once_it_is_bound(stage: Stage) -> None:
     (card,) = stage.declare(report("0000:3b:00.0"))
     (arq,) = stage.arqs(SERVICE)
     assert stage.service.list(ANN) == ()

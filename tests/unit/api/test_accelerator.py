@@ -141,7 +141,7 @@ def test_a_wrong_patch_is_refused_by_field(door: Door) -> None:
     assert door.get(f"{API}/accelerator_requests/x").status_code == 404
 
 
-def test_f18_two_projects_and_a_service(tmp_path: Path) -> None:
+def test_two_projects_and_a_service(tmp_path: Path) -> None:
     people = PasswordFile(tmp_path / "users")
     root = people.add("root", "pw", "admin", "admin")
     ann, bob = people.add("ann", "pw", "physics", "member"), people.add("bob", "pw", "biology", "member")

@@ -1,4 +1,4 @@
-"""docs/auth.md: its password file is one, and opens what the page says."""
+"""docs/how-to/authentication.md: its password file is one, and opens what the page says."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import yaml
 
 from jetbridge.api.middleware.auth import Authenticator, read_password_file
 
-PAGE = (Path(__file__).parents[3] / "docs" / "auth.md").read_text()
+PAGE = (Path(__file__).parents[3] / "docs" / "how-to/authentication.md").read_text()
 
 
 def block(language: str) -> str:

@@ -14,7 +14,7 @@ CASES = yaml.safe_load((Path(__file__).parents[2] / "cases" / "flavor_extra_spec
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case['key']}={case['value']}@{case['version']}")
-def test_f11_extra_specs_are_checked_when_set(shared: Cloud, case: dict[str, Any]) -> None:
+def test_extra_specs_are_checked_when_set(shared: Cloud, case: dict[str, Any]) -> None:
     flavor = shared.flavor(str(uuid.uuid4()))
     key, value, version = case["key"], case["value"], case["version"]
     answer = shared.ask("POST", f"/flavors/{flavor}/os-extra_specs", {"extra_specs": {key: value}}, version=version)
@@ -29,7 +29,7 @@ def test_f11_extra_specs_are_checked_when_set(shared: Cloud, case: dict[str, Any
         assert kept == {}
 
 
-def test_f11_one_extra_spec_is_checked_too(cloud: Cloud) -> None:
+def test_one_extra_spec_is_checked_too(cloud: Cloud) -> None:
     cloud.flavor("f")
     path = "/flavors/f/os-extra_specs/pci_passthrough:alias"
     answer = cloud.ask("PUT", path, {"pci_passthrough:alias": "GPU"})

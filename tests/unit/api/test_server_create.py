@@ -53,7 +53,7 @@ def test_an_unknown_alias_is_refused_at_boot_by_name(cloud: Cloud) -> None:
 
 @pytest.mark.parametrize("value", ["gpu", "gpu:x", "gpu:0", "gpu:-1"])
 @pytest.mark.parametrize("version", ["2.37", "2.96"])
-def test_f11_a_wrong_alias_that_a_flavor_has_already_is_refused_at_boot(cloud: Cloud, value: str, version: str) -> None:
+def test_a_wrong_alias_that_a_flavor_has_already_is_refused_at_boot(cloud: Cloud, value: str, version: str) -> None:
     """The door for flavors takes none; a table that somebody edited, or filled before, may hold one."""
     cloud.flavor("old", {"pci_passthrough:alias": "GPU:1"})
     cloud.database.write(lambda conn: flavors.set_extra_specs(conn, "old", {"pci_passthrough:alias": value}))

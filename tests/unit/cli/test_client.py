@@ -135,7 +135,7 @@ def test_service_is_found_by_the_clouds_file_of_the_state_folder(tmp_path: Path)
 def test_the_clouds_file_of_the_other_clients_leads_to_a_service_elsewhere(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, cloud: str, base: str, user: str | None
 ) -> None:
-    """docs/auth.md has this cloud for another machine; `openstack` understood it and `jetbridge` asked the default address."""
+    """docs/how-to/authentication.md has this cloud for another machine; `openstack` understood it and `jetbridge` asked the default address."""
     auth = {"auth_url": "http://192.0.2.10:8774/identity/v3", "username": "alice", "password": "correct horse"}
     clouds(tmp_path, auth_type="password", auth=auth)
     monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", str(tmp_path / "clouds.yaml"))

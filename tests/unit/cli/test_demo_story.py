@@ -34,7 +34,7 @@ def test_first_alias_that_a_host_can_serve_is_taken() -> None:
 
 
 def test_a_device_of_another_type_is_no_target() -> None:
-    """F15: ids alone don't make a PF match."""
+    """Ids alone don't make a PF match."""
     assert find_target(ALIASES, {"a": [pool("1eb8", DeviceType.PF)], "b": []}) is None
 
 

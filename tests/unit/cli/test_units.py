@@ -32,7 +32,7 @@ def test_a_unit_starts_what_there_is(unit: Path) -> None:
 
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.stem)
 def test_a_unit_can_read_the_configuration_that_the_page_installs(unit: Path) -> None:
-    """The agent ran with group libvirt in the place of its own: /etc/jetbridge is for group jetbridge (docs/install.md)."""
+    """The agent ran with group libvirt in the place of its own: /etc/jetbridge is for group jetbridge (docs/how-to/separate-services.md)."""
     lines = unit.read_text().splitlines()
     assert "Group=jetbridge" in lines
     assert ("SupplementaryGroups=libvirt" in lines) == (unit.stem == "jetbridge-compute")

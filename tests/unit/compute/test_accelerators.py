@@ -57,7 +57,7 @@ def test_a_failed_discovery_gives_and_frees_nothing(bench: MakeBench) -> None:
     assert found.handles[0].condition == "ok"
 
 
-def test_f17_a_function_that_two_options_give_away_is_refused_at_start(bench: MakeBench) -> None:
+def test_a_function_that_two_options_give_away_is_refused_at_start(bench: MakeBench) -> None:
     options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     with pytest.raises(InvalidConfiguration) as refused:
         bench(devices=GPUS, **options)
@@ -65,7 +65,7 @@ def test_f17_a_function_that_two_options_give_away_is_refused_at_start(bench: Ma
         assert words in refused.value.message
 
 
-def test_f17_hardware_that_comes_to_be_given_twice_is_told(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_hardware_that_comes_to_be_given_twice_is_told(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     host = bench(devices=GPUS[:1], **options)
     host.change({"devices": GPUS})

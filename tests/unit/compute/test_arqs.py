@@ -151,7 +151,7 @@ def test_a_build_that_nobody_wants_any_more_waits_no_longer(stage: Stage) -> Non
         attach_accelerators(stage.host, CONTEXT, stage.server, unwanted)
 
 
-def test_d19_a_binding_that_failed_fails_the_build(stage: Stage) -> None:
+def test_a_binding_that_failed_fails_the_build(stage: Stage) -> None:
     stage.arqs[1] = {**stage.arqs[1], "state": "BindFailed"}
     with pytest.raises(PlacementOutdated, match=r"device_profile_1 .* is BindFailed"):
         stage.attach()
@@ -262,7 +262,7 @@ def test_a_profile_without_requests_fails_the_build(stage: Stage) -> None:
         stage.attach()
 
 
-def test_f28_another_function_at_the_place_of_an_accelerator_is_noticed(stage: Stage) -> None:
+def test_another_function_at_the_place_of_an_accelerator_is_noticed(stage: Stage) -> None:
     stage.attach()
     stage.verify_devices()
     stage.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})

@@ -96,7 +96,7 @@ def _networks(bench: Bench) -> tuple[networks.HostNetwork, ...]:
 
 
 @pytest.mark.parametrize("mode", ["raise", "empty", "half"])
-def test_f24_a_failed_probe_makes_devices_unknown_until_a_good_one(
+def test_a_failed_probe_makes_devices_unknown_until_a_good_one(
     bench: MakeBench, mode: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     host = bench(devices=GPUS)
@@ -133,9 +133,7 @@ def test_a_host_that_never_answered_offers_nothing(bench: MakeBench) -> None:
     assert host.devices() == {}
 
 
-def test_f14_shadowed_and_misspelt_lines_are_told_at_start_only(
-    bench: MakeBench, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_shadowed_and_misspelt_lines_are_told_at_start_only(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     lines = [{"vendor_id": "10de"}, {"address": "0000:01:00.0", "physical_networks": "x"}]
     with caplog.at_level(logging.WARNING):
         host = bench(devices=GPUS, device_spec=lines)

@@ -49,7 +49,7 @@ def test_104_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) ->
     assert existing(host) == {mine.uuid: CARD}
 
 
-def test_f22_max_instances_says_what_no_description_does(bench: MakeBench) -> None:
+def test_max_instances_says_what_no_description_does(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558", nvidia_558=TypeOptions(max_instances=2)))
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 2}}
 
@@ -162,7 +162,7 @@ def test_109_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_
         claim(host, Wanted("pci_0000_5e_00_0", "VGPU", 1))
 
 
-def test_f25_a_type_is_its_whole_name(bench: MakeBench) -> None:
+def test_a_type_is_its_whole_name(bench: MakeBench) -> None:
     both = {**WHOLE, "mdev_types": {"nvidia-558": {"available": "8"}, "nvidia-55": {"available": "2"}}}
     only = {**WHOLE, "address": "0000:5e:00.0", "mdev_types": {"nvidia-558": {"available": "8"}}}
     vfs = {**VENDOR, "vgpu_types": {"558": "NVIDIA L40S-4Q"}}
@@ -177,7 +177,7 @@ def test_f25_a_type_is_its_whole_name(bench: MakeBench) -> None:
             claim(host, Wanted(card, "VGPU", 1))
 
 
-def test_d16_the_class_of_a_default_type_is_that_of_its_cards(bench: MakeBench) -> None:
+def test_the_class_of_a_default_type_is_that_of_its_cards(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(mdev_class="CUSTOM_SMALL")))
     assert totals(host) == {CARD: {"CUSTOM_SMALL": 4}}
     _, [mine] = boot(host, Wanted(CARD, "CUSTOM_SMALL", 1))

@@ -142,7 +142,7 @@ def test_a_uuid_that_is_there_twice_is_told(bench: MakeBench) -> None:
         vgpus.instance_of(host.host, replace(seen, instances=twice), mine)
 
 
-def test_f21_what_somebody_else_made_is_left_alone(bench: MakeBench) -> None:
+def test_what_somebody_else_made_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     make_foreign(host)
     take_inventory(host.host)
@@ -158,7 +158,7 @@ def test_f21_what_somebody_else_made_is_left_alone(bench: MakeBench) -> None:
     assert [instance.uuid for instance in card.foreign] == [FOREIGN]
 
 
-def test_f21_a_type_that_is_taken_out_and_put_back_comes_back(bench: MakeBench) -> None:
+def test_a_type_that_is_taken_out_and_put_back_comes_back(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     make_foreign(host)
     server, [held] = boot(host, ONE)
@@ -235,7 +235,7 @@ def test_one_that_nobody_has_is_left_alone_while_a_guest_runs_with_it(
     assert (ours(without), existing(without)) == ((), {})
 
 
-def test_f21_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
+def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     host, mine = taken_by_hand(bench)

@@ -42,7 +42,7 @@ from tests.unit.compute.vgpu_hosts import (
 from tests.unit.virt.fleets import LAB
 
 
-def test_105_a_free_mdev_is_used_again(bench: MakeBench) -> None:
+def test_a_free_mdev_is_used_again(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [first] = boot(host, ONE)
     delete(host, server)
@@ -61,7 +61,7 @@ def test_it_is_written_down_before_it_is_made(bench: MakeBench) -> None:
     assert existing(host) == {}
 
 
-def test_d25_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
+def test_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     first, [old] = boot(host, ONE)
     delete(host, first)
@@ -82,7 +82,7 @@ def test_d25_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> N
     assert set(existing(host)) == set(got)
 
 
-def test_f9_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(bench: MakeBench) -> None:
+def test_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(bench: MakeBench) -> None:
     host = bench(devices=[SLICED], settings=settings("nvidia-712"))
     card = Wanted("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}
@@ -95,7 +95,7 @@ def test_f9_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(b
         claim(host, card)
 
 
-def test_f22_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
+def test_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     card = Wanted("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # no description says that two fit
@@ -113,7 +113,7 @@ def test_f22_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
     boot(host, card)
 
 
-def test_f9_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_told_so(bench: MakeBench) -> None:
+def test_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_told_so(bench: MakeBench) -> None:
     """Its functions offer room until the last vGPU that fits is made: all who were quick had one reserved."""
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     quick = [claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
@@ -123,14 +123,14 @@ def test_f9_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_
         vgpus.make_new(host.host, CONTEXT, quick[2].uuid)
 
 
-def test_f22_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
+def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     server, mine = boot(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
     assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, server.uuid)] == [vgpu.uuid for vgpu in mine]
     assert carried(host, 1) == "558"
 
 
-def test_f22_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> None:
+def test_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     take_inventory(host.host)
@@ -141,7 +141,7 @@ def test_f22_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> No
     assert (carried(host, 1), carried(host, 2)) == ("558", "0")
 
 
-def test_f22_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> None:
+def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> None:
     host = bench(devices=[{**VENDOR, "vgpu_types": {"558": "A", "559": "B"}}], settings=settings("nvidia-558"))
     server, _ = claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")

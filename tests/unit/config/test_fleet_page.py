@@ -1,4 +1,4 @@
-"""docs/fleet.md explains every key that a fleet file can have, and its example is a fleet."""
+"""docs/reference/fleet-file.md explains every key that a fleet file can have, and its example is a fleet."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from jetbridge.config.fleet import load_fleet
 from jetbridge.errors import InvalidFleet
 from jetbridge.model.fleet import DISCOVERY_MODES, HYPERVISOR_CALLS
 
-PAGE = (Path(__file__).parents[3] / "docs" / "fleet.md").read_text()
+PAGE = (Path(__file__).parents[3] / "docs" / "reference/fleet-file.md").read_text()
 EXAMPLE = re.search(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
 
 HOST: dict[str, Any] = {"name": "a"}

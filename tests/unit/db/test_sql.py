@@ -84,7 +84,7 @@ def test_columns_and_rows(url: str) -> None:
         "WITH x AS (SELECT 1) UPDATE flavors SET vcpus = 9",
     ],
 )
-def test_f26_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
+def test_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
     file = Path(url.removeprefix("sqlite:///"))
     before = file.read_bytes()
     with pytest.raises(InvalidQuery, match="never changes anything"):

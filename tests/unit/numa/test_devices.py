@@ -101,7 +101,7 @@ def test_a_single_device_is_a_demand_and_what_is_reached_from_anywhere_none() ->
     ]
 
 
-def test_f8_of_many_requests_not_every_three_are_added_up() -> None:
+def test_of_many_requests_not_every_three_are_added_up() -> None:
     """Forty-eight aliases of a device each held the scheduler for six seconds a host."""
     pools = [pool(f"10de:{at:04x} type-PCI 0000:{at + 1:02x}:00.0 node={at % 4}") for at in range(48)]
     asked = [

@@ -205,7 +205,7 @@ def test_2144660_a_guest_without_requests_comes_to_the_same_cell_as_its_claim() 
     assert host_cells(first) == host_cells(fit_server(cells, guest(shared=1), tuple(pools), [])) == [2]
 
 
-def test_d17_what_is_fitted_is_a_copy() -> None:
+def test_what_is_fitted_is_a_copy() -> None:
     asked = guest(2, dedicated=1)
     answer = fit_server(host(host_cell(0, dedicated=1), host_cell(1, dedicated=1)), asked, (), ())
     assert isinstance(answer, ServerFit)
@@ -213,7 +213,7 @@ def test_d17_what_is_fitted_is_a_copy() -> None:
     assert [(cell.host_cell, cell.page_size_kb, dict(cell.pinning)) for cell in asked.cells] == [(None, None, {})] * 2
 
 
-def test_d17_each_guest_cell_is_pinned_on_its_own_host_cell() -> None:
+def test_each_guest_cell_is_pinned_on_its_own_host_cell() -> None:
     """The device's node makes the search turn back: no pinning of an earlier try may stay."""
     cells = host(*(host_cell(number, dedicated=2) for number in range(3)))
     answer = fit_server(cells, guest(2, dedicated=2), [gpu(2)], [wants(policy="required")])
@@ -260,7 +260,7 @@ GPU = PciRequest("id-of-GPU", 1, ({"vendor_id": "10de"},), "GPU", numa_policy=Nu
         ),
     ],
 )
-def test_f7_the_cell_of_a_guest_leaves_devices_to_those_who_want_them(
+def test_the_cell_of_a_guest_leaves_devices_to_those_who_want_them(
     pools: list[Pool], requests: list[PciRequest], right: int
 ) -> None:
     cells = host(*(host_cell(number, shared=4) for number in range(3 if len(pools) == 4 else 2)))
@@ -382,7 +382,7 @@ def test_cells_with_devices_of_other_providers_are_not_taken_for_alike() -> None
     assert host_cells(answer) == [1]
 
 
-def test_f7_scheduler_and_claim_come_to_the_same_cell_beside_the_device_that_placement_gives() -> None:
+def test_scheduler_and_claim_come_to_the_same_cell_beside_the_device_that_placement_gives() -> None:
     """The scheduler is told which providers it may choose among, the claim which one it chose."""
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
     pools = [replace(gpu(node, f"0000:{bus}:00.0"), rp_uuid=bus) for node, bus in ((0, "41"), (0, "42"), (1, "81"))]
@@ -393,7 +393,7 @@ def test_f7_scheduler_and_claim_come_to_the_same_cell_beside_the_device_that_pla
         assert host_cells(answer) == [1]
 
 
-def test_f13_a_guest_lies_where_its_devices_are_nearest_to_each_other_and_break_no_whole_pair() -> None:
+def test_a_guest_lies_where_its_devices_are_nearest_to_each_other_and_break_no_whole_pair() -> None:
     """Node 0 has an NVLink pair, node 1 three of four plain GPUs: more, which alone drew both guests there."""
     joined = (Group(Level.NODE, "0", 2), Group(Level.FABRIC, "pair", 2))
     places = [(0, joined), (0, joined), *[(1, (Group(Level.NODE, "1", 4),))] * 3]

@@ -1,4 +1,4 @@
-"""Requests that are expensive to decide: what fits is found, and what doesn't is refused, in time (F8)."""
+"""Requests that are expensive to decide: what fits is found, and what doesn't is refused, in time."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ F8_CASES = {
 
 
 @pytest.mark.parametrize("name", F8_CASES)
-def test_f8_eight_cells_on_sixteen_within_50_ms(name: str) -> None:
+def test_eight_cells_on_sixteen_within_50_ms(name: str) -> None:
     asked, pools, requests = F8_CASES[name]
     took = []
     for _ in range(3):
@@ -117,7 +117,7 @@ F8_SHARED = {
 
 
 @pytest.mark.parametrize("name", F8_SHARED)
-def test_f8_requests_that_want_the_same_devices_are_answered_within_50_ms(name: str) -> None:
+def test_requests_that_want_the_same_devices_are_answered_within_50_ms(name: str) -> None:
     pools, requests, right = F8_SHARED[name]
     took = []
     for _ in range(3):
@@ -169,7 +169,7 @@ F8_SOCKETS: Mapping[str, tuple[int, int, Sequence[Pool], Sequence[PciRequest], l
 
 
 @pytest.mark.parametrize("name", F8_SOCKETS)
-def test_f8_devices_near_several_sockets_are_found_within_50_ms(name: str) -> None:
+def test_devices_near_several_sockets_are_found_within_50_ms(name: str) -> None:
     """Devices beside the guest counted as within reach of every guest: the first took seconds, the second was given up."""
     cells, wanted, pools, requests, right = F8_SOCKETS[name]
     topology = host(*(host_cell(number, dedicated=4, socket=number * 8 // cells) for number in range(cells)))
@@ -185,7 +185,7 @@ def test_f8_devices_near_several_sockets_are_found_within_50_ms(name: str) -> No
     assert min(took) < 0.05
 
 
-def test_f8_a_search_that_gives_up_says_so() -> None:
+def test_a_search_that_gives_up_says_so() -> None:
     """With both cards given whole six devices are left for seven, which no sum of wants tells."""
     cells = host(*(host_cell(number, dedicated=4, socket=0) for number in range(16)))
     products = {

@@ -212,7 +212,7 @@ def test_a_guest_with_several_cells_gets_those_whose_devices_one_fabric_joins(
 
 @settings(max_examples=200, deadline=None)
 @given(hosts_of_equal_cells(), st.integers(1, 4), requests())
-def test_f8_equal_cells_are_left_out_only_where_they_change_nothing(
+def test_equal_cells_are_left_out_only_where_they_change_nothing(
     where: tuple[HostTopology, tuple[Pool, ...]], cells: int, wanted: tuple[PciRequest, ...]
 ) -> None:
     """Also where requests want the same devices, or a card whole and in parts."""
@@ -355,7 +355,7 @@ def test_groups_leave_the_first_placement_as_it_is(guests: int, cells: list[tupl
     assert (None if found is None else found[0]) == expected
 
 
-def test_f8_the_policy_socket_finds_the_one_way_over_many_sockets() -> None:
+def test_the_policy_socket_finds_the_one_way_over_many_sockets() -> None:
     """Sixteen devices on eight sockets of two cells: only one cell of each socket reaches them all."""
     topology = HostTopology(tuple(host_cell(number, dedicated=4, socket=number // 2) for number in range(16)))
     free = tuple(gpu(number, f"0000:{number + 1:02x}:00.0") for number in range(16))

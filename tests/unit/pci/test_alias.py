@@ -33,7 +33,7 @@ def test_every_field_but_name_and_policy_becomes_a_property() -> None:
     assert table == {"l40": Alias(name="l40", numa_policy=NumaPolicy.LEGACY, properties=(properties,))}
 
 
-def test_d11_capability_type_is_no_property() -> None:
+def test_capability_type_is_no_property() -> None:
     assert parse_aliases([alias(name="n", **T4, capability_type="pci")])["n"].properties == (T4,)
 
 

@@ -50,14 +50,14 @@ def pairs(*used: int) -> list[PciDevice]:
     return [gpu(bus, f"switch {bus // 0x40}", used=bus in used) for bus in (0x41, 0x42, 0x81, 0x82)]
 
 
-def test_f13_the_second_guest_gets_a_pair_of_one_switch() -> None:
+def test_the_second_guest_gets_a_pair_of_one_switch() -> None:
     """Four GPUs on two switches: one goes, then two are wanted."""
     ((first,),) = taken(pairs(), wants(1))
     ((*second,),) = taken(pairs(first), wants(2))
     assert sorted(second) == ([0x81, 0x82] if first < 0x80 else [0x41, 0x42])
 
 
-def test_f13_the_next_one_comes_from_the_broken_pair() -> None:
+def test_the_next_one_comes_from_the_broken_pair() -> None:
     assert taken(pairs(0x42), wants(1)) == [[0x41]]
     assert taken(pairs(0x81), wants(1)) == [[0x82]]
 

@@ -39,7 +39,7 @@ EVERY = frozenset(range(8))
     ids=["all alike", "some tagged: they come last", "tagged ones only"],
 )
 @pytest.mark.parametrize("host", HOSTS.values(), ids=HOSTS)
-def test_f13_the_best_of_all_choices(host: dict[str, str], tagged: frozenset[int], offered: frozenset[int]) -> None:
+def test_the_best_of_all_choices(host: dict[str, str], tagged: frozenset[int], offered: frozenset[int]) -> None:
     """``offered``: what the request may have. The others count in their groups all the same, free or not."""
     levels = [_groups(host.get(level, "." * 8)) for level in ("fabric", "node", "switch", "card")]
 

@@ -60,7 +60,7 @@ def test_no_lines_no_specs() -> None:
 
 
 def test_tags_are_text() -> None:
-    """D12: requests carry text, so JSON booleans and numbers become text."""
+    """Requests carry text, so JSON booleans and numbers become text."""
     (spec,) = specs(
         '{"vendor_id":"10de","product_id":"*","address":"*","trusted":true,"rank":3,"share":0.5,"physical_network":null,'
         '"note":"x","rails":[2,1],"more":{"b":1,"a":2}}'

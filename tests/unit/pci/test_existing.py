@@ -33,7 +33,7 @@ def test_of_any_alternative_each_once() -> None:
     assert told({"product_id": "1eb8"}, {"vendor_id": "10de"}) == "40 devices of GPU in all, 1 of them free"
 
 
-def test_f15_devices_that_only_an_alias_with_their_type_gets_are_no_devices_of_one_without() -> None:
+def test_devices_that_only_an_alias_with_their_type_gets_are_no_devices_of_one_without() -> None:
     """Whether they are free or in use."""
     pfs = [Existing("10de", "2330", DeviceType.PF, 7, 0), Existing("10de", "2330", DeviceType.PF, 1, 1)]
     vdpa = Existing("10de", "2330", DeviceType.VDPA, 1, 1)
@@ -86,7 +86,7 @@ def test_f15_devices_that_only_an_alias_with_their_type_gets_are_no_devices_of_o
         ),
     ],
 )
-def test_f15_the_type_that_an_alias_should_have_named(named: str, kinds: dict[str, int], words: str) -> None:
+def test_the_type_that_an_alias_should_have_named(named: str, kinds: dict[str, int], words: str) -> None:
     """All are in use: no host has a free one that could tell."""
     existing = [Existing("10de", "2330", DeviceType(dev_type), devices, 0) for dev_type, devices in kinds.items()]
     request = PciRequest("r", 1, ({"product_id": "2330", "dev_type": named},), alias_name="H100")

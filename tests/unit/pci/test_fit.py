@@ -82,7 +82,7 @@ def test_reasons_of_earlier_steps_have_their_counts() -> None:
     assert (answer.reasons[1].before, answer.reasons[1].after) == (3, 1)
 
 
-def test_f15_devices_of_other_kinds_are_no_reason() -> None:
+def test_devices_of_other_kinds_are_no_reason() -> None:
     pools = [pool("10de:2330 type-PF 0000:17:00.0"), pool("8086:1572 type-PCI 0000:18:00.0")]
     answer = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
     assert isinstance(answer, Refusal)

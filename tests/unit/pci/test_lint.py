@@ -10,7 +10,7 @@ from tests.unit.pci.build import Facts, report, specs
 BROAD, FAST = '{"vendor_id": "10de"}', '{"address": "0000:3b:00.0", "traits": "fast"}'
 
 
-def test_f14_a_broad_line_before_a_specific_one() -> None:
+def test_a_broad_line_before_a_specific_one() -> None:
     (shadow,) = shadowed_specs(specs(BROAD, FAST))
     assert (shadow.spec.position, shadow.by.position, shadow.certain, shadow.addresses) == (2, 1, False, ())
     assert shadow.text == (
@@ -19,7 +19,7 @@ def test_f14_a_broad_line_before_a_specific_one() -> None:
     )
 
 
-def test_f14_judged_by_the_hosts_devices() -> None:
+def test_judged_by_the_hosts_devices() -> None:
     nvidia, intel = report("0000:3b:00.0"), report("0000:3b:00.0", "8086:1572")
     (shadow,) = shadowed_specs(specs(BROAD, FAST), [nvidia, report("0000:17:00.0"), report("10000:e1:00.0")])
     assert (shadow.certain, shadow.addresses) == (True, ("0000:3b:00.0",))
@@ -28,7 +28,7 @@ def test_f14_judged_by_the_hosts_devices() -> None:
     assert shadowed_specs(specs(BROAD, FAST), []) == []
 
 
-def test_f14_some_of_a_lines_devices() -> None:
+def test_some_of_a_lines_devices() -> None:
     lines = specs(BROAD, '{"address": "*:3b:*.*"}')
     reports = [report("0000:3b:00.0"), report("0000:3b:01.0", "8086:1572"), report("0000:3b:02.0")]
     (shadow,) = shadowed_specs(lines, reports)
@@ -36,7 +36,7 @@ def test_f14_some_of_a_lines_devices() -> None:
     assert "0000:3b:00.0, 0000:3b:02.0" in shadow.text
 
 
-def test_f14_the_other_order_is_right() -> None:
+def test_the_other_order_is_right() -> None:
     assert shadowed_specs(specs(FAST, BROAD)) == []
     assert shadowed_specs(specs(FAST, BROAD), [report("0000:3b:00.0")]) == []
     exact = '{"vendor_id": "10de", "product_id": "1eb8", "traits": "t4"}'
@@ -73,7 +73,7 @@ CARD = '{"address": "0000:3b:00.0"}'
         ),
     ],
 )
-def test_f14_a_line_that_gets_nothing_though_the_patterns_alone_dont_tell(
+def test_a_line_that_gets_nothing_though_the_patterns_alone_dont_tell(
     first: str, second: str, reports: list[dict[str, Any]], lost: str
 ) -> None:
     facts = Facts(totalvfs={one["parent_addr"]: 16 for one in reports if "parent_addr" in one})
@@ -83,7 +83,7 @@ def test_f14_a_line_that_gets_nothing_though_the_patterns_alone_dont_tell(
     assert f"line 2 {second} doesn't get {lost}, matched already by line 1 {first}: " in shadow.text
 
 
-def test_f14_a_line_that_loses_its_devices_to_several() -> None:
+def test_a_line_that_loses_its_devices_to_several() -> None:
     cards = [
         {**one, "address": one["address"].replace("3b", bus), "parent_addr": f"0000:{bus}:00.0"}
         for bus in ("3b", "3c")
@@ -105,7 +105,7 @@ def test_f14_a_line_that_loses_its_devices_to_several() -> None:
         '{"vendor_id": "10de", "address": "*:3b:*.*"}',
     ],
 )
-def test_f14_a_general_line_may_get_nothing_on_a_host_that_has_only_the_exceptions(second: str) -> None:
+def test_a_general_line_may_get_nothing_on_a_host_that_has_only_the_exceptions(second: str) -> None:
     assert shadowed_specs(specs(FAST, second), T4S[:1]) == []
     assert shadowed_specs(specs('{"address": {"slot": "0"}}', second), T4S[:1]) == [], (
         "which one is the exception can't be told"

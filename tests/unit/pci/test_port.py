@@ -103,7 +103,7 @@ def test_the_policy_of_the_port_goes_before_that_of_the_flavor() -> None:
         ({"trusted": "true"}, False),
     ],
 )
-def test_d24_a_port_on_an_overlay_takes_only_what_is_tagged_for_it(tags: dict[str, str | None], taken: bool) -> None:
+def test_a_port_on_an_overlay_takes_only_what_is_tagged_for_it(tags: dict[str, str | None], taken: bool) -> None:
     asked = request(VnicType.DIRECT)
     assert asked is not None
     offered = pools_of([device(tags={"remote_managed": "false", **tags})])

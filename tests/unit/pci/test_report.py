@@ -152,12 +152,12 @@ def test_a_changed_type_ids_and_node() -> None:
         ("10de:1eb8", "Z7", "0000:17:00.0 [10de:1eb8 serial Z7]"),
     ],
 )
-def test_f28_another_device_at_the_address(ids: str, serial: str | None, found: str | None) -> None:
+def test_another_device_at_the_address(ids: str, serial: str | None, found: str | None) -> None:
     capabilities = {"vpd": {"card_serial_number": serial}} if serial else {}
     owned = device("0000:17:00.0", serial="X1")
     assert identity_mismatch(owned, report("0000:17:00.0", ids, capabilities=capabilities)) == found
 
 
-def test_f28_a_serial_that_was_never_known_is_no_mismatch() -> None:
+def test_a_serial_that_was_never_known_is_no_mismatch() -> None:
     capabilities = {"vpd": {"card_serial_number": "Z7"}}
     assert identity_mismatch(device("0000:17:00.0"), report("0000:17:00.0", capabilities=capabilities)) is None

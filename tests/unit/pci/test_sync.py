@@ -72,7 +72,7 @@ def test_the_same_report_again_changes_nothing() -> None:
     assert sync(devices.values(), reports) == SyncResult()
 
 
-def test_f2_four_devices_removed_in_one_pass() -> None:
+def test_four_devices_removed_in_one_pass() -> None:
     devices = tracked(*map(report, CARDS))
     result = sync(devices.values(), [])
     assert [(one.address, one.status) for one in result.removed] == [(address, Status.REMOVED) for address in CARDS]
@@ -102,7 +102,7 @@ def test_blocked_relatives_that_vanish_are_removed() -> None:
     assert result.updated == ()
 
 
-def test_f5_a_typo_keeps_the_rows_of_devices_in_use() -> None:
+def test_a_typo_keeps_the_rows_of_devices_in_use() -> None:
     reports = [report(CARDS[0]), report(CARDS[1])]
     devices = owned(tracked(*reports), CARDS[0], "server-1")
     result = sync(devices.values(), reports, TYPO)
@@ -173,7 +173,7 @@ def test_a_row_with_a_stray_owner_is_held_and_does_not_end_the_pass(status: Stat
     assert "its row names server A" in warning.text
 
 
-def test_d8_relatives_of_a_held_device_are_offered_after_free() -> None:
+def test_relatives_of_a_held_device_are_offered_after_free() -> None:
     vfs = [report(f"0000:3b:00.{n}", "10de:26ba", "type-VF", parent_addr="0000:3b:00.0") for n in (1, 2)]
     devices = owned(tracked(report("0000:3b:00.0", "10de:26b9", "type-PF"), *vfs), "0000:3b:00.0")
     only_vfs = specs('{"vendor_id":"10de","product_id":"26ba"}')
@@ -188,7 +188,7 @@ def test_d8_relatives_of_a_held_device_are_offered_after_free() -> None:
     assert [(pool.address, pool.count) for pool in pools_of(devices.values())] == [("0000:3b:00.0", 2)]
 
 
-def test_f6_pools_follow_a_card_that_becomes_a_pf() -> None:
+def test_pools_follow_a_card_that_becomes_a_pf() -> None:
     devices = tracked(report("0000:3b:00.0", "10de:26b9"))
     reports = [
         report("0000:3b:00.0", "10de:26b9", "type-PF"),
@@ -200,7 +200,7 @@ def test_f6_pools_follow_a_card_that_becomes_a_pf() -> None:
     assert [(pool.dev_type, pool.count) for pool in pools] == [(DeviceType.PF, 1), (DeviceType.VF, 1)]
 
 
-def test_d9_pools_follow_changed_ids_and_nodes() -> None:
+def test_pools_follow_changed_ids_and_nodes() -> None:
     devices = tracked(report(CARDS[0], numa_node=0))
     result = sync(devices.values(), [report(CARDS[0], "10de:1eb9", numa_node=1)])
     (pool,) = pools_of(applied(devices, result).values())
@@ -289,7 +289,7 @@ def test_what_a_device_has_only_under_its_own_driver_is_kept_while_a_guest_has_i
     }
 
 
-def test_f28_another_card_in_use_that_no_line_matches() -> None:
+def test_another_card_in_use_that_no_line_matches() -> None:
     devices = owned(tracked(report(CARDS[0])), CARDS[0], "server-1")
     result = sync(devices.values(), [report(CARDS[0], "10de:1eb9")], T4)
     assert [one.condition for one in result.held] == [Condition.LOST]
@@ -301,7 +301,7 @@ def serial(number: str) -> dict[str, Any]:
     return {"vpd": {"card_serial_number": number}}
 
 
-def test_f28_another_card_at_an_address_in_use() -> None:
+def test_another_card_at_an_address_in_use() -> None:
     devices = owned(tracked(report(CARDS[0], capabilities=serial("X1"))), CARDS[0], "server-1")
     other = report(CARDS[0], capabilities=serial("Z7"))
     result = sync(devices.values(), [other])
@@ -324,7 +324,7 @@ def test_f28_another_card_at_an_address_in_use() -> None:
     assert [warning.new for warning in sync(devices.values(), [other]).warnings] == [True]
 
 
-def test_f28_another_card_at_a_free_address_is_simply_the_new_one() -> None:
+def test_another_card_at_a_free_address_is_simply_the_new_one() -> None:
     devices = tracked(report(CARDS[0], capabilities=serial("X1")))
     result = sync(devices.values(), [report(CARDS[0], capabilities=serial("Z7"))])
     assert [one.serial for one in result.updated] == ["Z7"]
@@ -366,7 +366,7 @@ def test_blocked_without_a_reason_is_healed() -> None:
     assert [one.status for one in result.updated] == [Status.AVAILABLE]
 
 
-def test_f24_a_failed_probe_offers_and_frees_nothing() -> None:
+def test_a_failed_probe_offers_and_frees_nothing() -> None:
     devices = owned(tracked(*map(report, CARDS)), CARDS[0])
     held = replace(devices[CARDS[1]], condition=Condition.LOST)
     cleaning = replace(devices[CARDS[2]], condition=Condition.CLEANING)
@@ -381,14 +381,14 @@ def test_f24_a_failed_probe_offers_and_frees_nothing() -> None:
     assert mark_known([*changed, held, cleaning]) == (devices[CARDS[0]], devices[CARDS[3]])
 
 
-def test_f24_a_complete_report_makes_a_host_known_again() -> None:
+def test_a_complete_report_makes_a_host_known_again() -> None:
     devices = owned(tracked(*map(report, CARDS)), CARDS[0])
     unknown = by_address(*mark_unknown(devices.values()))
     result = sync(unknown.values(), map(report, CARDS))
     assert by_address(*result.updated) == devices
 
 
-def test_f27_freed_means_offered() -> None:
+def test_freed_means_offered() -> None:
     devices = owned(tracked(report(CARDS[0])), CARDS[0])
     devices.update(free(devices, CARDS[0], "A"))
     devices.update(after_free(devices, [CARDS[0]], ANY_NVIDIA))

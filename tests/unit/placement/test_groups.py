@@ -74,7 +74,7 @@ def test_groups_survive_the_table() -> None:
         (RequestGroup("1", {"VGPU": 1}, frozenset({"OWNER_CYBORG"})), set()),
     ],
 )
-def test_f17_a_flavors_own_groups_keep_off_the_accelerator_services_providers(
+def test_a_flavors_own_groups_keep_off_the_accelerator_services_providers(
     group: RequestGroup, forbidden: set[str]
 ) -> None:
     assert without_accelerators(group).forbidden == forbidden

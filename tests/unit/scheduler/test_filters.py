@@ -43,7 +43,7 @@ def test_resources(facts: dict[str, object], expected: str | None) -> None:
     assert rule(ResourceFilter().check(state(**facts), spec(networks=("default",)))) == expected
 
 
-def test_f24_a_host_whose_discovery_failed_says_so() -> None:
+def test_a_host_whose_discovery_failed_says_so() -> None:
     unknown = state(pools=(), devices_known=False)
     reason = PciPassthroughFilter().check(unknown, spec(request()))
     assert reason is not None
@@ -85,7 +85,7 @@ def test_a_server_without_requests_needs_no_devices() -> None:
         assert PciPassthroughFilter().check(state(pools=free), spec(request())) is not None
 
 
-def test_f3_two_aliases_for_the_only_device_are_refused_together() -> None:
+def test_two_aliases_for_the_only_device_are_refused_together() -> None:
     both = spec(request(name="a"), request(name="b"))
     assert PciPassthroughFilter().check(state(pools=gpus(1)), both) is not None
     assert PciPassthroughFilter().check(state(pools=gpus(2)), both) is None
@@ -99,7 +99,7 @@ CARD = (
 )
 
 
-def test_f12_a_pf_and_a_vf_of_one_card_are_refused_by_the_filter() -> None:
+def test_a_pf_and_a_vf_of_one_card_are_refused_by_the_filter() -> None:
     wanted = spec(
         request(name="pf", product_id="1572", dev_type="type-PF"),
         request(name="vf", product_id="154c", dev_type="type-VF"),

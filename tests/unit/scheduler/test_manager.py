@@ -113,7 +113,7 @@ def test_devices_of_other_ids_are_a_hint_only_where_the_alias_names_none(cloud: 
     assert bool(hints["h2",]) is not bool(gpus)
 
 
-def test_f15_cards_in_use_that_the_alias_would_never_get_are_told(cloud: Cloud) -> None:
+def test_cards_in_use_that_the_alias_would_never_get_are_told(cloud: Cloud) -> None:
     """Whoever reads that all are in use waits for them in vain."""
     node = cloud.host("h1", devices=[{"address": "0000:81:00.0", "dev_type": DeviceType.PF}])
     others, uuid = cloud.server(spec(request())), cloud.server(spec(request()))
@@ -178,7 +178,7 @@ def test_the_chosen_host_is_told_from_others_that_passed_also_for_a_server_witho
     assert kept == {(chosen.host,): Reason("chosen", "chosen; the next best host is as good"), others: None}
 
 
-def test_f3_refused_before_any_host_is_asked(cloud: Cloud) -> None:
+def test_refused_before_any_host_is_asked(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     both = cloud.server(spec(request(name="a"), request(name="b")))
     with pytest.raises(NoValidHost):
@@ -228,7 +228,7 @@ def test_the_chosen_host_is_logged_with_request_and_server(cloud: Cloud, caplog:
 
 
 @pytest.mark.parametrize("seconds", [0.0, 0.3])
-def test_f27_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, seconds: float) -> None:
+def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, seconds: float) -> None:
     node = cloud.host("h1", gpus=1)
     leaving, wanted = cloud.server(spec(request())), cloud.server(spec(request()))
     cloud.place(leaving, node)

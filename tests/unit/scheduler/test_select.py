@@ -133,7 +133,7 @@ def test_a_vf_that_is_given_takes_the_pf_away_from_the_next_server() -> None:
     assert choose(one, [pf, vf]).selections is None
 
 
-def test_f12_one_refusal_and_no_host_is_named() -> None:
+def test_one_refusal_and_no_host_is_named() -> None:
     card = (
         pool(4, product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0"),
         pool(product_id="1572", dev_type=DeviceType.PF, address="0000:81:00.0"),
@@ -148,7 +148,7 @@ def test_f12_one_refusal_and_no_host_is_named() -> None:
     assert "exclude each other" in failure(outcome, [asked])
 
 
-def test_f3_two_aliases_one_device_no_host() -> None:
+def test_two_aliases_one_device_no_host() -> None:
     outcome = choose([state(pools=gpus(1))], [spec(request(name="a"), request(name="b"))])
     assert outcome.selections is None
 

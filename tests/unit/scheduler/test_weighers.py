@@ -48,7 +48,7 @@ def test_the_fewer_free_devices_the_better(free: tuple[int, ...], weights: tuple
     assert [device for *_, device, _ in scored(hosts, asked, 2.0)] == pytest.approx([2 * weight for weight in weights])
 
 
-def test_f16_only_devices_of_the_requested_kind_count() -> None:
+def test_only_devices_of_the_requested_kind_count() -> None:
     """Host a: 2 free GPUs and 128 NIC VFs; host b: 8 free GPUs. One GPU wanted: a, or b's eight are broken up."""
     nic = pool(128, vendor_id="8086", product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0")
     hosts = [state("b", 1, pools=gpus(8)), state("a", 2, pools=(*gpus(2), nic))]
@@ -60,7 +60,7 @@ def nic(free: int, size: int) -> Pool:
     return replace(functions, groups=(Group(Level.NODE, "0", size), Group(Level.CARD, "0000:81:00.0", size)))
 
 
-def test_f16_a_nics_functions_decide_nothing_about_gpus() -> None:
+def test_a_nics_functions_decide_nothing_about_gpus() -> None:
     """Whether the server wants one of them too, or no device at all."""
     hosts = [state("few", 1, pools=(*gpus(2), nic(64, 64))), state("many", 2, pools=(*gpus(8), nic(8, 8)))]
     function = PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC")
@@ -68,7 +68,7 @@ def test_f16_a_nics_functions_decide_nothing_about_gpus() -> None:
     assert best([*hosts, state("none", 3, pools=(nic(128, 128),))], spec()) == "none"
 
 
-def test_f13_gpus_that_are_whole_are_kept_before_a_nic_is() -> None:
+def test_gpus_that_are_whole_are_kept_before_a_nic_is() -> None:
     """One host has 7 of 8 GPUs and an unused NIC, the other 8 GPUs and a used NIC."""
     node = (Group(Level.NODE, "0", 8),)
     cards = [replace(one, groups=node) for one in gpus(8)]
@@ -76,7 +76,7 @@ def test_f13_gpus_that_are_whole_are_kept_before_a_nic_is() -> None:
     assert best(hosts, spec(request(), PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC"))) == "begun"
 
 
-def test_f13_devices_of_another_resource_class_are_not_taken_for_those_that_placement_gives() -> None:
+def test_devices_of_another_resource_class_are_not_taken_for_those_that_placement_gives() -> None:
     """Each host has a card of another class, first in order; one has a whole pair of those that are asked for, the other half of one too."""
 
     def on(host: str, number: int, *pairs: str) -> HostState:
@@ -93,7 +93,7 @@ def test_f13_devices_of_another_resource_class_are_not_taken_for_those_that_plac
 
 
 @pytest.mark.parametrize("by_ids", [True, False])
-def test_f16_devices_of_another_resource_class_are_of_another_kind(by_ids: bool) -> None:
+def test_devices_of_another_resource_class_are_of_another_kind(by_ids: bool) -> None:
     """Host a: 10 free cards, 2 of them big ones; host b: 5 big ones. One big one wanted: a, by whatever the alias knows them."""
     many = tuple(replace(one, resource_class="big" if at < 2 else None) for at, one in enumerate(gpus(10)))
     hosts = [
@@ -156,7 +156,7 @@ def test_only_devices_near_which_the_guest_can_lie_are_looked_at() -> None:
     assert best(hosts, spec(request(2))) == "full", "without cells they are equal"
 
 
-def test_f13_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one() -> None:
+def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one() -> None:
     """Whole: one pair, both free. Broken: one of each of three pairs; more free devices, and the better one for a single GPU."""
 
     def pair(name: str) -> tuple[Group, ...]:

@@ -297,13 +297,13 @@ def test_a_vf_that_its_pf_does_not_know() -> None:
         f"nodedevs: {LAB}",
     ],
 )
-def test_f24_a_broken_probe_is_never_taken_for_devices_that_left(tmp_path: Path, hardware: str, mode: str) -> None:
+def test_a_broken_probe_is_never_taken_for_devices_that_left(tmp_path: Path, hardware: str, mode: str) -> None:
     connection, files = opened(tmp_path, f"{hardware}\nsimulate: {{discovery: {mode}}}")
     with pytest.raises(ProbeFailed, match="Device discovery on node1 failed"):
         host_report(connection.node_devices(), files, host="node1")
 
 
-def test_f24_every_single_missing_function_is_noticed(tmp_path: Path) -> None:
+def test_every_single_missing_function_is_noticed(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, "hardware: [t4x4]")
     documents = list(connection.node_devices())
     check_complete(documents, files)
@@ -313,7 +313,7 @@ def test_f24_every_single_missing_function_is_noticed(tmp_path: Path) -> None:
                 check_complete([other for other in documents if other is not document], files)
 
 
-def test_f24_without_sysfs_documents_have_to_be_closed() -> None:
+def test_without_sysfs_documents_have_to_be_closed() -> None:
     check_complete(lab())
     for missing in ("pci_0000_82_00_1", "pci_0000_82_00_0", "pci_0000_01_02_0", "pci_0000_80_02_0", "computer"):
         rest = [document for document in lab() if f"<name>{missing}</name>" not in document]

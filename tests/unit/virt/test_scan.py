@@ -58,7 +58,7 @@ def test_every_function_is_there_and_only_what_one_passes_has_lines(tmp_path: Pa
     assert (bridge.class_name, bridge.driver, bridge.numa_node) == ("PCI bridge", "pcieport", 0)
 
 
-def test_f20_the_other_members_of_the_group_are_named_before_a_boot_fails(tmp_path: Path) -> None:
+def test_the_other_members_of_the_group_are_named_before_a_boot_fails(tmp_path: Path) -> None:
     gpu = scanned(tmp_path, "hardware: [rtx-audio]")["0000:09:00.0"]
     assert [(member.address, member.ids, member.driver) for member in gpu.group_members] == [
         ("0000:09:00.1", "10de:22ba", "snd_hda_intel")
@@ -70,7 +70,7 @@ def test_f20_the_other_members_of_the_group_are_named_before_a_boot_fails(tmp_pa
 
 
 @pytest.mark.parametrize("driver", ["vfio-pci", "pci-stub", None])
-def test_f20_a_member_that_does_no_harm_is_no_warning(tmp_path: Path, driver: str | None) -> None:
+def test_a_member_that_does_no_harm_is_no_warning(tmp_path: Path, driver: str | None) -> None:
     line = f", driver: {driver}" if driver else ""
     body = f"""
     devices:
@@ -80,7 +80,7 @@ def test_f20_a_member_that_does_no_harm_is_no_warning(tmp_path: Path, driver: st
     assert scanned(tmp_path, body)["0000:09:00.0"].warnings == ()
 
 
-def test_f20_a_bridge_in_the_group_is_no_warning(tmp_path: Path) -> None:
+def test_a_bridge_in_the_group_is_no_warning(tmp_path: Path) -> None:
     warnings = scanned(tmp_path, f"nodedevs: {LAB}")["0000:01:01.0"].warnings
     assert len([warning for warning in warnings if "same IOMMU group" in warning]) == 1
     assert not any("0000:00:07.0" in warning for warning in warnings)

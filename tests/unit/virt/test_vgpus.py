@@ -62,7 +62,7 @@ def test_one_that_is_defined_and_not_started_is_not_active(tmp_path: Path) -> No
     assert instance == Instance("pci_0000_65_00_1", "nvidia-712", uuid, False, name)
 
 
-def test_f22_the_types_of_a_vf_stand_in_its_files(tmp_path: Path) -> None:
+def test_the_types_of_a_vf_stand_in_its_files(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, VENDOR)
     seen = read(connection, files)
     assert [parent.kind for parent in seen.parents] == [Kind.VFIO] * 4
@@ -84,7 +84,7 @@ def test_f22_the_types_of_a_vf_stand_in_its_files(tmp_path: Path) -> None:
     assert current_type("0000:99:00.1", files) is None
 
 
-def test_f22_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Path) -> None:
+def test_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Path) -> None:
     """As the vendor's documentation shows them, with its padding; a VF that the driver doesn't know has none."""
     connection, _ = opened(tmp_path, VENDOR)
     root = tmp_path / "root"

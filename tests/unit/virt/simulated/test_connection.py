@@ -193,7 +193,7 @@ def test_what_could_not_be_saved_does_not_pile_up(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("how", ["destroy", "shutdown", "poweroff"])
-def test_f23_the_driver_from_before_is_restored(tmp_path: Path, how: str) -> None:
+def test_the_driver_from_before_is_restored(tmp_path: Path, how: str) -> None:
     connection, files = opened(tmp_path, T4S)
     boot(connection, A, GPU)
     assert driver(files, GPU) == "vfio-pci"
@@ -207,7 +207,7 @@ def test_f23_the_driver_from_before_is_restored(tmp_path: Path, how: str) -> Non
 
 
 @pytest.mark.parametrize(("line", "before"), [(", driver: vfio-pci", "vfio-pci"), ("", None)])
-def test_f23_only_what_was_changed_is_restored(tmp_path: Path, line: str, before: str | None) -> None:
+def test_only_what_was_changed_is_restored(tmp_path: Path, line: str, before: str | None) -> None:
     body = f"devices: [{{address: '{GPU}', vendor_id: 10de, product_id: 1eb8{line}}}]"
     connection, files = opened(tmp_path, body)
     boot(connection, A, GPU)
@@ -216,7 +216,7 @@ def test_f23_only_what_was_changed_is_restored(tmp_path: Path, line: str, before
     assert driver(files, GPU) == before
 
 
-def test_f23_a_late_release_takes_nothing_from_the_next_owner(tmp_path: Path) -> None:
+def test_a_late_release_takes_nothing_from_the_next_owner(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.destroy_domain(A)
@@ -292,7 +292,7 @@ def test_a_pf_whose_driver_leaves_its_vfs_is_refused(tmp_path: Path) -> None:
     assert driver(files, "0000:82:00.0") == "nvme"
 
 
-def test_f20_a_group_that_is_not_viable(tmp_path: Path) -> None:
+def test_a_group_that_is_not_viable(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, "hardware: [rtx-audio]")
     connection.define_domain(domain(A, "0000:09:00.0"))
     message = refused(connection, A)
@@ -497,7 +497,7 @@ def test_an_mdev_lives_until_it_is_destroyed(tmp_path: Path) -> None:
         connection.start_mdev(name)
 
 
-def test_f25_types_are_compared_whole(tmp_path: Path) -> None:
+def test_types_are_compared_whole(tmp_path: Path) -> None:
     body = """
     devices:
       - address: "3b:00.0"
@@ -657,7 +657,7 @@ def test_a_running_domain_keeps_a_card_that_was_pulled(tmp_path: Path) -> None:
     connection.start_domain(B)
 
 
-def test_f28_another_card_at_the_address_starts_on_its_own_driver(tmp_path: Path) -> None:
+def test_another_card_at_the_address_starts_on_its_own_driver(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, T4S)
     files.write_text(f"/sys/bus/pci/devices/{GPU}/driver/unbind", GPU)
     body = f"devices: [{{address: '{GPU}', vendor_id: 10de, product_id: 20b5, driver: nvidia}}]"

@@ -157,7 +157,7 @@ def test_switches_stand_above_their_devices(tmp_path: Path) -> None:
     assert len({node.parent for node in found.values() if node.pci and node.pci.product_id == "2330"}) == 4
 
 
-def test_f22_vendor_vgpu_types_are_files_of_each_vf(tmp_path: Path) -> None:
+def test_vendor_vgpu_types_are_files_of_each_vf(tmp_path: Path) -> None:
     body = """
     devices:
       - address: "34:00.0"

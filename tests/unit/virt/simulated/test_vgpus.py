@@ -48,7 +48,7 @@ def creatable(files: SimulatedHostFiles, number: int) -> list[str]:
     return [line.split(" : ")[0] for line in text.splitlines()[1:]]
 
 
-def test_f9_a_card_is_full_for_all_its_vfs(tmp_path: Path) -> None:
+def test_a_card_is_full_for_all_its_vfs(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, CARD)
     for number in range(1, 5):
         vf = f"pci_0000_65_00_{number}"
@@ -99,7 +99,7 @@ def test_an_mdev_that_does_not_start_with_its_host_has_no_path(tmp_path: Path) -
     assert left(connection, "pci_0000_3b_00_0") == {"nvidia-222": 15, "nvidia-223": 0}
 
 
-def test_f22_a_vendors_type_is_set_on_a_vf(tmp_path: Path) -> None:
+def test_a_vendors_type_is_set_on_a_vf(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, VENDOR)
     assert creatable(files, 1) == ["558", "55"]
     give = hostdev("0000:65:00.1", "no")
