@@ -39,6 +39,8 @@ def test_rooms_import_what_the_page_says() -> None:
     for name, may in told.items():
         path = ROOT / "jetbridge" / name
         wrong = (
-            {*imported(path if path.exists() else path.with_suffix(".py"))} - may - {name, "errors", "reasons", "moved"}
+            {*imported(path if path.exists() else path.with_suffix(".py"))}
+            - may
+            - {name, "errors", "reasons", "moved", "textfile"}
         )
         assert not wrong, f"docs/architecture.md, Rooms: {name} imports {sorted(wrong)}"

@@ -7,9 +7,11 @@ lines that begin with ``#`` are skipped). ``htpasswd -nBC 10 USER`` prints the f
 from __future__ import annotations
 
 import base64
+import difflib
 import hashlib
 import hmac
 import json
+import logging
 import re
 import secrets
 import threading
@@ -30,6 +32,9 @@ from jetbridge.api.faults import fault
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.textfile import NotText, read_text
+
+logger = logging.getLogger(__name__)
 
 TOKEN_SECONDS = 3600
 KNOWN_PASSWORDS = 1024
@@ -80,8 +85,8 @@ class PasswordEntry:
 def read_password_file(path: Path) -> Mapping[str, PasswordEntry]:
     """Users by name. Raises ``InvalidConfiguration`` naming the file and the line."""
     try:
-        lines = path.read_text(encoding="utf-8").splitlines()
-    except (OSError, UnicodeDecodeError) as error:
+        lines = read_text(path).split("\n")
+    except (OSError, NotText) as error:
         raise InvalidConfiguration(reason=f"[api]http_basic_auth_user_file={path}: {error}") from None
     entries: dict[str, PasswordEntry] = {}
     line_of: dict[str, int] = {}
@@ -118,14 +123,22 @@ def parse_user(line: str) -> PasswordEntry:
     roles = {role.strip() for role in roles_text.split(",") if role.strip()}
     if not roles:
         raise ValueError(f"user {user!r} has no role (admin, member, reader or service)")
-    for role in sorted(roles):
-        if not _ROLE.fullmatch(role):
-            raise ValueError(f"{role!r} is not a role")
+    _check_roles(user, roles)
     implied = {more for role in roles for more in _IMPLIED.get(role, ())}
     principal = Principal(
         stable_id("user", user), user, stable_id("project", project), project, frozenset(roles | implied)
     )
     return PasswordEntry(principal, password.encode())
+
+
+def _check_roles(user: str, roles: set[str]) -> None:
+    """Report misspelt roles. Other names are allowed, because a policy file can use them. Raises ``ValueError``."""
+    for role in sorted(roles.difference(ALL_ROLES)):
+        near = difflib.get_close_matches(role.lower(), ALL_ROLES, n=1, cutoff=0.8)
+        if not _ROLE.fullmatch(role) or (near and roles.isdisjoint(ALL_ROLES)):
+            raise ValueError(f"{role!r} is not a role" + (f" (did you mean {near[0]}?)" if near else ""))
+        if near:
+            logger.warning("Password file: user %r has the unknown role %r; did you mean %s?", user, role, near[0])
 
 
 @dataclass
