@@ -1,13 +1,13 @@
 # What the API does with an extra spec: `refused` names words of the 400, `accepted: true` takes it.
-# `version` is the microversion (pci_passthrough:alias and the devices' NUMA policy are checked at every one: F11).
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu", version: "2.1", refused: ["'gpu'", "NAME:COUNT"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:x", version: "2.1", refused: ["'gpu:x'", "NAME:COUNT"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:0", version: "2.1", refused: ["'gpu:0'", "at least 1"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:-1", version: "2.61", refused: ["'gpu:-1'", "at least 1"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:1.5", version: "2.96", refused: ["'gpu:1.5'"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:1,", version: "2.96", refused: ["'gpu:1,'"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "", version: "2.1", refused: ["''"]}
-- {fault: F11, key: "pci_passthrough:alias", value: "gpu:1:2", version: "2.1", refused: ["'gpu:1:2'"]}
+# `version` is the microversion (pci_passthrough:alias and the devices' NUMA policy are checked at every one).
+- {key: "pci_passthrough:alias", value: "gpu", version: "2.1", refused: ["'gpu'", "NAME:COUNT"]}
+- {key: "pci_passthrough:alias", value: "gpu:x", version: "2.1", refused: ["'gpu:x'", "NAME:COUNT"]}
+- {key: "pci_passthrough:alias", value: "gpu:0", version: "2.1", refused: ["'gpu:0'", "at least 1"]}
+- {key: "pci_passthrough:alias", value: "gpu:-1", version: "2.61", refused: ["'gpu:-1'", "at least 1"]}
+- {key: "pci_passthrough:alias", value: "gpu:1.5", version: "2.96", refused: ["'gpu:1.5'"]}
+- {key: "pci_passthrough:alias", value: "gpu:1,", version: "2.96", refused: ["'gpu:1,'"]}
+- {key: "pci_passthrough:alias", value: "", version: "2.1", refused: ["''"]}
+- {key: "pci_passthrough:alias", value: "gpu:1:2", version: "2.1", refused: ["'gpu:1:2'"]}
 - {key: "pci_passthrough:alias", value: "GPU:1", version: "2.1", accepted: true}
 - {key: "pci_passthrough:alias", value: "unknown:1, GPU:2", version: "2.96", accepted: true}
 - {key: "hw:pci_numa_affinity_policy", value: "near", version: "2.86", refused: ["'near'", "required, preferred"]}

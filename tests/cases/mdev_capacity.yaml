@@ -114,20 +114,17 @@
   parents: ["pci_0000_3b_00_0 b=8"]
   totals: {}
 
-- name: F25, a type is its whole name
-  fault: F25
+- name: a type is its whole name
   enabled: [nvidia-55]
   parents: ["pci_0000_3b_00_0 nvidia-558=8", "pci_0000_5e_00_0 nvidia-55=2 nvidia-558=8"]
   totals: {pci_0000_5e_00_0: {VGPU: 2}}
 
-- name: F9, 16 VFs of which each has room for one are no capacity when the card carries 4
-  fault: F9
+- name: 16 VFs of which each has room for one are no capacity when the card carries 4
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
 
-- name: F9, the provider stays when the type is used up
-  fault: F9
+- name: the provider stays when the type is used up
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=0/4"}
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready", "u2 pci_0000_65_00_2@pci_0000_65_00_0 t s2 ready",
@@ -135,28 +132,24 @@
   totals: {pci_0000_65_00_0: {VGPU: 4}}
   free: {pci_0000_65_00_0: {t: 0}}
 
-- name: F9, without a description it shows when the card is full
-  fault: F9
+- name: without a description it shows when the card is full
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=0"}
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready"]
   totals: {pci_0000_65_00_0: {VGPU: 1}}
 
-- name: F9, the VFs are the limit where the type would allow more
-  fault: F9
+- name: the VFs are the limit where the type would allow more
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "t=1/32"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
 
-- name: F9, max_instances is the limit where the description says none
-  fault: F9
+- name: max_instances is the limit where the description says none
   enabled: [t]
   sections: {t: {max_instances: 4}}
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
 
-- name: F9, foreign mdevs take of what the card carries
-  fault: F9
+- name: foreign mdevs take of what the card carries
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   foreign: ["pci_0000_65_00_7 t"]
@@ -173,44 +166,38 @@
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "a=1 b=1"}
   totals: {pci_0000_65_00_0: {VGPU: 1, CUSTOM_B: 2}}
 
-- name: F21, a foreign mdev is not ours to give
-  fault: F21
+- name: a foreign mdev is not ours to give
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=14"]
   ours: ["u1 pci_0000_3b_00_0 t ready"]
   foreign: ["pci_0000_3b_00_0 t"]
   totals: {pci_0000_3b_00_0: {VGPU: 15}}
 
-- name: F21, a type that was taken out is held by its server and offered to nobody
-  fault: F21
+- name: a type that was taken out is held by its server and offered to nobody
   enabled: [b]
   parents: ["pci_0000_3b_00_0 t=3 b=0"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready", "u2 pci_0000_3b_00_0 t ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
   free: {pci_0000_3b_00_0: {b: 0}}
 
-- name: F21, and comes back
-  fault: F21
+- name: and comes back
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=3"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready", "u2 pci_0000_3b_00_0 t ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 5}}
 
-- name: F22, VFs with a vendor type
-  fault: F22
+- name: VFs with a vendor type
   enabled: [nvidia-558]
   vf_card: {name: pci_0000_65_00_0, vfs: 8, offer: "vfio nvidia-558=1"}
   totals: {pci_0000_65_00_0: {VGPU: 8}}
 
-- name: F22, a full card lists no type that can be created
-  fault: F22
+- name: a full card lists no type that can be created
   enabled: [nvidia-558]
   parents: ["pci_0000_65_00_1@pci_0000_65_00_0 vfio nvidia-558=0", "pci_0000_65_00_2@pci_0000_65_00_0 vfio"]
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 nvidia-558 s1 ready vfio"]
   totals: {pci_0000_65_00_0: {VGPU: 1}}
 
-- name: F22, a VF that somebody else gave a type
-  fault: F22
+- name: a VF that somebody else gave a type
   enabled: [nvidia-558]
   parents: ["pci_0000_65_00_1@pci_0000_65_00_0 vfio nvidia-558=0/4", "pci_0000_65_00_2@pci_0000_65_00_0 vfio nvidia-558=1/4"]
   foreign: ["pci_0000_65_00_1 nvidia-558"]
@@ -244,8 +231,7 @@
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
   free: {pci_0000_3b_00_0: {t: 1}}
 
-- name: F21, what somebody else's guest runs with is neither free nor room
-  fault: F21
+- name: what somebody else's guest runs with is neither free nor room
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=1/2"]
   ours: ["u1 pci_0000_3b_00_0 t held"]

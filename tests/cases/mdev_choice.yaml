@@ -28,7 +28,7 @@
   want: pci_0000_3b_00_0 VGPU 1
   gets: ["u1 pci_0000_3b_00_0 t"]
 
-- name: D25, what another server has is not free, whether it was made or not
+- name: what another server has is not free, whether it was made or not
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=1"]
   ours: ["u1 pci_0000_3b_00_0 t s1 reserved absent"]
@@ -47,8 +47,7 @@
   want: pci_0000_65_00_0 VGPU 3
   gets: ["new-1 pci_0000_65_00_1 t", "new-2 pci_0000_65_00_2 t", "new-3 pci_0000_65_00_3 t"]
 
-- name: F9, the fifth is told why
-  fault: F9
+- name: the fifth is told why
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready", "u2 pci_0000_65_00_2@pci_0000_65_00_0 t s2 ready",
@@ -70,8 +69,7 @@
   want: pci_0000_3b_00_0 VGPU 1
   says: ["has 0 of 0 vGPUs", "1 made by others"]
 
-- name: F21, an mdev of somebody else is never given
-  fault: F21
+- name: an mdev of somebody else is never given
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=3"]
   foreign: ["pci_0000_3b_00_0 t"]
@@ -92,7 +90,7 @@
   want: pci_0000_65_00_0 CUSTOM_B 1
   gets: ["new-1 pci_0000_65_00_2 b"]
 
-- name: D33, a parent that lost its type
+- name: a parent that lost its type
   enabled: [a]
   parents: ["pci_0000_3b_00_0 b=4"]
   want: pci_0000_3b_00_0 VGPU 1

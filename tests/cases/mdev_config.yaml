@@ -53,7 +53,7 @@
   types: {a: VGPU}
   default: a
 
-- name: D16, the class of the default type is that of its cards
+- name: the class of the default type is that of its cards
   enabled: [a]
   sections: {a: {mdev_class: CUSTOM_SMALL}}
   types: {a: CUSTOM_SMALL}

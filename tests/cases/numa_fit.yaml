@@ -26,12 +26,12 @@
   want: {count: 1}
   packing: true
   right: [1]
-- name: F7 GPUs on cell 0, a guest without devices goes to cell 1
+- name: GPUs on cell 0, a guest without devices goes to cell 1
   cells: [{shared: 4}, {shared: 4}]
   devices: [0, 0]
   guest: {shared: 2}
   right: [1]
-- name: F7 only the GPUs' cell has room
+- name: only the GPUs' cell has room
   cells: [{shared: 4}, {shared: 1}]
   devices: [0, 0]
   guest: {shared: 2}

@@ -29,7 +29,7 @@
 - name: types differ
   values: ['{"name": "n", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-VF"}', '{"name": "n", "vendor_id": "10de", "product_id": "1eb9", "device_type": "type-PF"}']
   says: [alias n, device type mismatch, type-VF and type-PF]
-- name: D10 one type missing
+- name: one type missing
   values: ['{"name": "n", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-VF"}', '{"name": "n", "vendor_id": "10de", "product_id": "1eb9"}']
   says: [device type mismatch, type-VF and none]
 - name: no product

@@ -8,9 +8,9 @@
 - {name: vendor not hex, value: '{"vendor_id": "10deh"}', error: PciConfigInvalidSpec, says: ["property vendor_id (", "'10deh'", hexadecimal, up to FFFF, 'in line 1: {"vendor_id": "10deh"}']}
 - {name: vendor empty, value: '{"vendor_id": ""}', error: PciConfigInvalidSpec, says: ["property vendor_id (", hexadecimal]}
 - {name: product too large, value: '{"product_id": "126b9"}', error: PciConfigInvalidSpec, says: ["property product_id (", "'126b9'", maximum FFFF]}
-- {name: D21 vendor number, value: '{"vendor_id": 4318}', error: PciConfigInvalidSpec, says: ["property vendor_id (", "4318", quotes]}
-- {name: D21 product null, value: '{"product_id": null}', error: PciConfigInvalidSpec, says: ["property product_id (", "null"]}
-- {name: D21 expression number, value: '{"address": {"bus": 3}}', error: PciDeviceWrongAddressFormat, says: [bus]}
+- {name: vendor number, value: '{"vendor_id": 4318}', error: PciConfigInvalidSpec, says: ["property vendor_id (", "4318", quotes]}
+- {name: product null, value: '{"product_id": null}', error: PciConfigInvalidSpec, says: ["property product_id (", "null"]}
+- {name: expression number, value: '{"address": {"bus": 3}}', error: PciDeviceWrongAddressFormat, says: [bus]}
 - {name: address number, value: '{"address": 5}', error: PciDeviceWrongAddressFormat, says: ["5", "such as 0000:3b:00.0", 'in line 1: {"address": 5}']}
 - {name: address true, value: '{"address": true}', error: PciDeviceWrongAddressFormat, says: ["true"]}
 - {name: address list, value: '{"address": ["3b"]}', error: PciDeviceWrongAddressFormat, says: ["3b"]}

@@ -52,7 +52,7 @@
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: GPU, count: 0, want: [{}]}]
   refused: {rule: pci.count, request: GPU, text: "GPU asks for 0 devices", hint: "ask for at least 1", before: null, after: null}
-- name: D31 negative count
+- name: negative count
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: GPU, count: -1, want: [{}]}]
   refused: {rule: pci.count, text: "GPU asks for -1 devices"}
@@ -128,13 +128,11 @@
   pools: ["15b3:101e type-VF 0000:5e:00.0 physical_network=n2 remote_managed=false"]
   requests: [{port: p1, want: [{physical_network: n1, remote_managed: "False"}]}]
   refused: {rule: pci.properties, text: "no free device matches p1 (physical_network=n1 remote_managed=False)", hint: "1 free device differs only in physical_network: n2 instead of n1; set it in their device_spec line"}
-- fault: D24
-  name: overlay port and an untagged VF
+- name: overlay port and an untagged VF
   pools: ["10de:26ba type-VF 0000:3b:00.0 remote_managed=false"]
   requests: [{port: p1, want: [{physical_network: null, remote_managed: "False"}]}]
   refused: {rule: pci.properties, text: "no free device matches p1 (physical_network=none remote_managed=False)", hint: "1 free device differs only in physical_network: not set instead of none; if they are NICs, set it in their device_spec line"}
-- fault: D24
-  name: overlay port and a VF for overlay networks
+- name: overlay port and a VF for overlay networks
   pools: ["15b3:101e type-VF 0000:5e:00.0 physical_network=null remote_managed=false"]
   requests: [{port: p1, want: [{physical_network: null, remote_managed: "False"}]}]
   takes: {r-p1: ["0000:5e:00.0 type-VF x1"]}
@@ -150,25 +148,21 @@
   pools: ["15b3:1019 type-PCI 0000:5e:00.0 physical_network=n1"]
   requests: [{port: p1, want: [{physical_network: n1, remote_managed: "False"}]}]
   refused: {rule: pci.properties, hint: "1 free device differs only in remote_managed: not set instead of False; set it in their device_spec line"}
-- fault: D12
-  name: a port that is trusted and a line with a boolean
+- name: a port that is trusted and a line with a boolean
   pools: ["15b3:101e type-VF 0000:5e:00.0 physical_network=n1 trusted=True"]
   requests: [{port: p1, want: [{physical_network: n1, trusted: "True"}]}]
   takes: {r-p1: ["0000:5e:00.0 type-VF x1"]}
 
 # --- device types
-- fault: F15
-  name: ids of cards that are PFs
+- name: ids of cards that are PFs
   pools: ["10de:2330 type-PF 0000:17:00.0", "10de:2330 type-PF 0000:18:00.0", "10de:2330 type-PF 0000:19:00.0", "10de:2330 type-PF 0000:1a:00.0", "10de:2330 type-PF 0000:1b:00.0", "10de:2330 type-PF 0000:1c:00.0", "10de:2330 type-PF 0000:1d:00.0", "10de:2330 type-PF 0000:1e:00.0", "8086:1572 type-PCI 0000:5e:00.0"]
   requests: [{alias: H100, want: [{vendor_id: 10de, product_id: "2330"}]}]
   refused: {rule: pci.device_type, request: H100, before: 8, after: 0, text: "8 devices match the ids but are type-PF", hint: "set device_type to type-PF in the alias", earlier: []}
-- fault: F15
-  name: one card
+- name: one card
   pools: ["10de:2330 type-PF 0000:17:00.0"]
   requests: [{alias: H100, want: [{vendor_id: 10de, product_id: "2330"}]}]
   refused: {rule: pci.device_type, text: "1 device matches the ids but is type-PF", earlier: []}
-- fault: F15
-  name: some of the cards that match the ids
+- name: some of the cards that match the ids
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:18:00.0", "10de:26b9 type-PCI 0000:19:00.0"]
   requests: [{alias: n, count: 2, want: [{product_id: 26b9}]}]
   refused: {rule: pci.device_type, before: 3, after: 1, text: "2 devices match the ids but are type-PF"}
@@ -222,13 +216,11 @@
   refused: {rule: pci.taken, request: m, before: 1, after: 0, earlier: [pci.device_type, pci.device_type, pci.remote_managed]}
 
 # --- jointly
-- fault: F3
-  name: two aliases, one device
+- name: two aliases, one device
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: a, want: [{product_id: 1eb8}]}, {alias: b, want: [{product_id: 1eb8}]}]
   refused: {rule: pci.taken, request: b, before: 1, after: 0, text: "1 free device matches b, but the server's request a takes 1", hint: "all requests of a server are served from different devices: ask for fewer, or widen one of the aliases"}
-- fault: F3
-  name: two aliases, three devices, four wanted
+- name: two aliases, three devices, four wanted
   pools: ["10de:1eb8 type-VF 0000:17:00.0 count=3"]
   requests: [{alias: a, count: 1, want: [{product_id: 1eb8}]}, {alias: b, count: 1, want: [{product_id: 1eb8}]}, {alias: c, count: 2, want: [{product_id: 1eb8}]}]
   refused: {rule: pci.taken, request: c, before: 3, after: 1, text: "3 free devices match c, but the server's requests a and b take 2"}
@@ -236,110 +228,89 @@
   pools: ["15b3:101e type-VF 0000:5e:00.0 physical_network=n1 count=2"]
   requests: [{port: p1, want: [{physical_network: n1}]}, {port: p2, want: [{physical_network: n1}]}, {port: p3, want: [{physical_network: n1}]}]
   refused: {rule: pci.taken, request: p3, text: "2 free devices match p3, but the server's requests p1 and p2 take 2", hint: "all requests of a server are served from different devices: ask for fewer"}
-- fault: F3
-  name: two aliases, five devices, six wanted
+- name: two aliases, five devices, six wanted
   pools: ["10de:1eb8 type-VF 0000:17:00.0 count=3", "10de:1eb8 type-VF 0000:18:00.0 count=2"]
   requests: [{alias: a, count: 2, want: [{product_id: 1eb8}]}, {alias: b, count: 4, want: [{product_id: 1eb8}]}]
   refused: {rule: pci.taken, request: b, before: 5, after: 3, text: "5 free devices match b, but the server's request a takes 2"}
-- fault: F12
-  name: the blocked ones are named among several kinds
+- name: the blocked ones are named among several kinds
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:18:00.0", "10de:26ba type-VF 0000:17:00.0 count=2"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF, address: '0000:17:00.0'}]}, {alias: either, count: 2, want: [{dev_type: type-PF}, {dev_type: type-VF}]}]
   refused: {rule: pci.dependency, request: either, before: 4, after: 1, text: "4 free devices match either, 2 wanted, but 3 can't be given: a PF and its VFs exclude each other, and the server's request pf takes their PF"}
-- fault: F12
-  name: the PF whose VFs no later request needs
+- name: the PF whose VFs no later request needs
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0 count=4"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x1"]}
-- fault: F12
-  name: the PF with which fewer VFs go that a later request could have
+- name: the PF with which fewer VFs go that a later request could have
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0 count=4", "10de:26ba type-VF 0000:65:00.0 count=2"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, count: 4, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x4"]}
-- fault: F12
-  name: VFs of the card that the next request can't have whole, for the sake of the one after it
+- name: VFs of the card that the next request can't have whole, for the sake of the one after it
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0", "10de:26ba type-VF 0000:65:00.0 count=3"]
   requests: [{alias: vf, want: [{product_id: 26ba}]}, {alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: other, want: [{product_id: 26ba}]}]
   takes: {r-vf: ["0000:65:00.0 type-VF x1"], r-pf: ["0000:17:00.0 type-PF x1"], r-other: ["0000:65:00.0 type-VF x1"]}
-- fault: F12
-  name: the PF with the most VFs, when nobody wants them
+- name: the PF with the most VFs, when nobody wants them
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0", "10de:26bb type-VF 0000:65:00.0 count=5", "10de:26ba type-VF 0000:99:00.0"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x1"]}
-- fault: F12
-  name: an order in which all are served, though moving the refused one to the front doesn't find it
+- name: an order in which all are served, though moving the refused one to the front doesn't find it
   cells: [0]
   pools: ["10de:26b9 type-PCI 0000:17:00.0 node=0", "10de:26b9 type-PCI 0000:18:00.0", "10de:26b9 type-PCI 0000:19:00.0 node=1"]
   requests: [{alias: p, want: [{}], policy: preferred}, {alias: r, want: [{}], policy: required}, {alias: l, want: [{}]}]
   takes: {r-p: ["0000:19:00.0 type-PCI x1"], r-r: ["0000:17:00.0 type-PCI x1"], r-l: ["0000:18:00.0 type-PCI x1"]}
-- fault: F3
-  name: two aliases, two devices
+- name: two aliases, two devices
   pools: ["10de:1eb8 type-PCI 0000:17:00.0", "10de:1eb8 type-PCI 0000:18:00.0"]
   requests: [{alias: a, want: [{product_id: 1eb8}]}, {alias: b, want: [{product_id: 1eb8}]}]
   takes: {r-a: ["0000:17:00.0 type-PCI x1"], r-b: ["0000:18:00.0 type-PCI x1"]}
-- fault: F12
-  name: PF and VF of the only card
+- name: PF and VF of the only card
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26ba type-VF 0000:17:00.0 count=4"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, want: [{product_id: 26ba}]}]
   refused: {rule: pci.dependency, request: vf, before: 4, after: 0, text: "4 free devices match vf, 1 wanted, but 4 can't be given: a PF and its VFs exclude each other, and the server's request pf takes their PF", hint: "the server needs devices of two cards, or of one kind"}
-- fault: F12
-  name: VF and PF of the only card
+- name: VF and PF of the only card
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26ba type-VF 0000:17:00.0 count=4"]
   requests: [{alias: vf, want: [{product_id: 26ba}]}, {alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}]
   refused: {rule: pci.dependency, request: pf, before: 1, after: 0, text: "1 free device matches pf, 1 wanted, but 1 can't be given: a PF and its VFs exclude each other, and the server's request vf takes their VFs"}
-- fault: F12
-  name: PF and vDPA device of the only card
+- name: PF and vDPA device of the only card
   pools: ["15b3:101d type-PF 0000:5e:00.0", "15b3:101e vdpa 0000:5e:00.0 physical_network=n1"]
   requests: [{port: p1, want: [{physical_network: n1, dev_type: vdpa}]}, {alias: pf, want: [{product_id: 101d, dev_type: type-PF}]}]
   refused: {rule: pci.dependency, request: pf, text: "1 free device matches pf, 1 wanted, but 1 can't be given: a PF and its VFs exclude each other, and the server's request p1 takes their VFs"}
-- fault: F12
-  name: PF of one card, VF of the other
+- name: PF of one card, VF of the other
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:18:00.0", "10de:26ba type-VF 0000:17:00.0 count=4", "10de:26ba type-VF 0000:18:00.0 count=4"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, count: 2, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:17:00.0 type-PF x1"], r-vf: ["0000:18:00.0 type-VF x2"]}
-- fault: F12
-  name: PF and its own VF can't serve one request
+- name: PF and its own VF can't serve one request
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26ba type-VF 0000:17:00.0"]
   requests: [{alias: either, count: 2, want: [{product_id: 26b9, dev_type: type-PF}, {product_id: 26ba, dev_type: type-VF}]}]
   refused: {rule: pci.dependency, request: either, before: 2, after: 1, text: "2 devices match either, but only 1 of them together: a PF and its VFs exclude each other", hint: "ask for PFs or for VFs, not for either"}
-- fault: F12
-  name: PF and vDPA device can't serve one request
+- name: PF and vDPA device can't serve one request
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26ba vdpa 0000:17:00.0"]
   requests: [{port: p1, count: 2, want: [{dev_type: type-PF}, {dev_type: vdpa}]}]
   refused: {rule: pci.dependency}
-- fault: F12
-  name: either kind, VFs of the card are taken rather than the whole card
+- name: either kind, VFs of the card are taken rather than the whole card
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:18:00.0", "10de:26ba type-VF 0000:17:00.0 count=2"]
   requests: [{alias: either, count: 3, want: [{product_id: 26b9, dev_type: type-PF}, {product_id: 26ba, dev_type: type-VF}]}]
   takes: {r-either: ["0000:18:00.0 type-PF x1", "0000:17:00.0 type-VF x2"]}
-- fault: F12
-  name: siblings stay
+- name: siblings stay
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2", "10de:26bb type-VF 0000:17:00.0"]
   requests: [{alias: a, want: [{product_id: 26ba}]}, {alias: b, want: [{product_id: 26bb}]}, {alias: c, want: [{product_id: 26ba}]}]
   takes: {r-a: ["0000:17:00.0 type-VF x1"], r-b: ["0000:17:00.0 type-VF x1"], r-c: ["0000:17:00.0 type-VF x1"]}
-- fault: F12
-  name: all kinds of VFs leave with the PF
+- name: all kinds of VFs leave with the PF
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26ba type-VF 0000:17:00.0 count=2", "10de:26bb type-VF 0000:17:00.0"]
   requests: [{alias: pf, want: [{dev_type: type-PF}]}, {alias: b, want: [{product_id: 26bb}]}]
   refused: {rule: pci.dependency, request: b}
-- fault: F12
-  name: VFs of the card that a later request doesn't need whole
+- name: VFs of the card that a later request doesn't need whole
   pools: ["10de:26b9 type-PF 0000:17:00.0 node=0", "10de:26ba type-VF 0000:17:00.0 node=0", "10de:26b9 type-PF 0000:18:00.0", "10de:26ba type-VF 0000:18:00.0 count=2"]
   requests: [{alias: vf, count: 2, want: [{product_id: 26ba}]}, {alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}]
   takes: {r-vf: ["0000:18:00.0 type-VF x2"], r-pf: ["0000:17:00.0 type-PF x1"]}
-- fault: F12
-  name: a PF that matches a later request for VFs is no device of that request
+- name: a PF that matches a later request for VFs is no device of that request
   pools: ["10de:26b9 type-PF 0000:18:00.0", "10de:26b9 type-PF 0000:17:00.0 speed=fast", "10de:26ba type-VF 0000:17:00.0 speed=fast", "10de:26ba type-VF 0000:18:00.0 count=2 speed=fast"]
   requests: [{alias: pf, want: [{dev_type: type-PF}]}, {alias: fast, count: 2, want: [{speed: fast}]}]
   takes: {r-pf: ["0000:17:00.0 type-PF x1"], r-fast: ["0000:18:00.0 type-VF x2"]}
-- fault: F3
-  name: who may go far leaves the near device to who may not
+- name: who may go far leaves the near device to who may not
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1"]
   requests: [{alias: a, want: [{product_id: 1eb8}], policy: preferred}, {alias: b, want: [{product_id: 1eb8}], policy: required}]
   cells: [0]
   takes: {r-a: ["0000:18:00.0 type-PCI x1"], r-b: ["0000:17:00.0 type-PCI x1"]}
-- fault: F3
-  name: who may go far leaves the near devices to two who may not
+- name: who may go far leaves the near devices to two who may not
   pools: ["10de:1eb9 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0 node=0"]
   requests: [{alias: a, want: [{product_id: 1eb8}, {product_id: 1eb9}], policy: preferred}, {alias: b, want: [{product_id: 1eb8}], policy: required}, {alias: c, want: [{product_id: 1eb9}], policy: required}]
   cells: [0]
@@ -475,28 +446,24 @@
   sockets: {1: 0}
   requests: [{alias: g, policy: socket, want: [{}]}]
   refused: {rule: pci.numa, text: "1 device matches, on NUMA node 1, but policy socket allows only no NUMA node, the sockets of the guest: 0 left"}
-- fault: D4
-  name: an unasked PF near must not hide the VF of unknown node
+- name: an unasked PF near must not hide the VF of unknown node
   pools: ["10de:26ba type-PF 0000:17:00.0 node=0", "10de:26ba type-VF 0000:18:00.0"]
   cells: [0]
   requests: [{alias: g, want: [{product_id: 26ba}]}]
   takes: {r-g: ["0000:18:00.0 type-VF x1"]}
-- fault: D4
-  name: preferred follows the provider Placement chose
+- name: preferred follows the provider Placement chose
   pools: ["10de:26b9 type-PCI 0000:17:00.0 node=0 rp=p0", "10de:26b9 type-PCI 0000:ca:00.0 node=1 rp=p1"]
   cells: [0]
   providers: {r-g: [p1]}
   requests: [{alias: g, policy: preferred, want: [{product_id: 26b9}]}]
   takes: {r-g: ["0000:ca:00.0 type-PCI x1"]}
-- fault: D4
-  name: required with the provider on the other node
+- name: required with the provider on the other node
   pools: ["10de:26b9 type-PCI 0000:17:00.0 node=0 rp=p0", "10de:26b9 type-PCI 0000:ca:00.0 node=1 rp=p1"]
   cells: [0]
   providers: {r-g: [p1]}
   requests: [{alias: g, policy: required, want: [{product_id: 26b9}]}]
   refused: {rule: pci.numa, before: 1, after: 0}
-- fault: D4
-  name: what an earlier request took isn't near any more
+- name: what an earlier request took isn't near any more
   pools: ["10de:26b9 type-PCI 0000:17:00.0 node=0", "10de:26b9 type-PCI 0000:18:00.0"]
   cells: [0]
   requests: [{alias: a, policy: required, want: [{}]}, {alias: b, want: [{}]}]
@@ -529,20 +496,17 @@
   providers: {r-v: [px]}
   requests: [{alias: v, want: [{}]}]
   refused: {rule: pci.providers, request: v, before: 2, after: 0, text: "the devices of provider px, which Placement chose, are not free or don't match", hint: "the host's devices and Placement disagree: they are reported again at the host's next periodic pass"}
-- fault: D5
-  name: a listed provider whose pool doesn't match is never made up for
+- name: a listed provider whose pool doesn't match is never made up for
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 rp=p1", "10de:9999 type-VF 0000:18:00.0 count=4 rp=p2"]
   providers: {r-v: [p1, p2]}
   requests: [{alias: v, count: 2, want: [{product_id: 26ba}]}]
   refused: {rule: pci.providers, before: 4, after: 1, text: "the devices of provider p2, which Placement chose, are not free or don't match"}
-- fault: D5
-  name: a provider with too few devices
+- name: a provider with too few devices
   pools: ["10de:26ba type-VF 0000:17:00.0 rp=p1", "10de:26ba type-VF 0000:18:00.0 count=4 rp=p2", "10de:26ba type-VF 0000:19:00.0 count=4"]
   providers: {r-v: [p1, p1, p2]}
   requests: [{alias: v, count: 3, want: [{}]}]
   refused: {rule: pci.providers, before: 9, after: 1, text: "the devices of provider p1, which Placement chose, are not free or don't match"}
-- fault: D5
-  name: a list of another length
+- name: a list of another length
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 rp=p1"]
   providers: {r-v: [p1]}
   requests: [{alias: v, count: 2, want: [{}]}]
@@ -552,26 +516,22 @@
   providers: {r-v: [p1, p1]}
   requests: [{alias: v, count: 1, want: [{}]}]
   refused: {rule: pci.providers, text: "Placement's choice names 2 devices, 1 wanted"}
-- fault: D22
-  name: two pools of one provider
+- name: two pools of one provider
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 rp=p1", "10de:26bb type-VF 0000:17:00.0 count=4 rp=p1", "10de:26bb type-VF 0000:18:00.0 rp=p0"]
   providers: {r-v: [p1]}
   requests: [{alias: v, count: 1, want: [{}]}]
   refused: {rule: pci.providers, before: 9, after: 0, text: "provider p1 stands for devices of different kinds"}
-- fault: D22
-  name: two pools of one of the providers
+- name: two pools of one of the providers
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 rp=p1", "10de:26bb type-VF 0000:17:00.0 count=4 rp=p1", "10de:26bb type-VF 0000:18:00.0 rp=p2"]
   providers: {r-v: [p1, p2]}
   requests: [{alias: v, count: 2, want: [{}]}]
   refused: {rule: pci.providers, text: "provider p1 stands for devices of different kinds"}
-- fault: D22
-  name: an unlisted provider's two pools aren't the reason
+- name: an unlisted provider's two pools aren't the reason
   pools: ["10de:26ba type-VF 0000:18:00.0 rp=p2", "10de:26bb type-VF 0000:18:00.0 rp=p2"]
   providers: {r-v: [p1]}
   requests: [{alias: v, count: 1, want: [{}]}]
   refused: {rule: pci.providers, text: "the devices of provider p1, which Placement chose, are not free or don't match"}
-- fault: D22
-  name: an unlisted provider may have two pools
+- name: an unlisted provider may have two pools
   pools: ["10de:26ba type-VF 0000:17:00.0 rp=p1", "10de:26ba type-VF 0000:18:00.0 rp=p2", "10de:26bb type-VF 0000:18:00.0 rp=p2"]
   providers: {r-v: [p1]}
   requests: [{alias: v, count: 1, want: [{}]}]
@@ -608,14 +568,12 @@
   allowed: {r-v: [p1, p2]}
   requests: [{alias: v, count: 2, want: [{}]}]
   refused: {rule: placement.eligible, request: v, before: 2, after: 1}
-- fault: D22
-  name: an eligible provider with two pools can't be told apart by the claim
+- name: an eligible provider with two pools can't be told apart by the claim
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2 rp=p1", "10de:26bb type-VF 0000:17:00.0 count=2 rp=p1", "10de:26bb type-VF 0000:18:00.0 rp=p2"]
   allowed: {r-v: [p1, p2]}
   requests: [{alias: v, want: [{}]}]
   takes: {r-v: ["0000:18:00.0 type-VF x1"]}
-- fault: D22
-  name: VFs of one card that differ in a tag
+- name: VFs of one card that differ in a tag
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2 rp=p1", "10de:26ba type-VF 0000:17:00.0 count=2 rp=p1 trusted=true"]
   allowed: {r-v: [p1]}
   requests: [{alias: v, want: [{}]}]
@@ -685,25 +643,21 @@
   requests: [{port: p1, want: [{physical_network: n1}]}, {port: p2, want: [{physical_network: n1}]}]
   takes: {r-p1: ["0000:5e:00.0 type-VF x1"], r-p2: ["0000:5e:00.0 type-VF x1"]}
 - name: Placement has other devices of the class, and the one that matches is a port's
-  fault: F10
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 rp=p1", "10de:1eb8 type-PCI 0000:18:00.0 count=2 physical_network=n1 live_migratable=true"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8, live_migratable: "true"}]}]
   refused: {rule: placement.eligible, before: 2, after: 0, text: "2 devices match GPU, 0 of them are free in Placement: 2 devices of GPU have a physical_network, so that only ports get them", hint: "take physical_network out of their line in [pci]device_spec if aliases are to get them"}
 - name: the same of one device
-  fault: F10
   pools: ["10de:1eb8 type-PCI 0000:18:00.0 physical_network=n1"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8}]}]
   refused: {rule: placement.eligible, text: "1 device matches GPU, 0 of them are free in Placement: 1 device of GPU has a physical_network, so that only ports get it"}
 - name: whether devices with a physical_network are of a class or have a trait isn't known
-  fault: F10
   pools: ["10de:1eb8 type-PCI 0000:18:00.0 physical_network=n1"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8, traits: fast}]}]
   refused: {rule: placement.eligible, text: "1 device matches GPU, 0 of them are free in Placement"}
 - name: devices on networks without a physical one are in Placement as others are
-  fault: F10
   pools: ["10de:1eb8 type-PCI 0000:18:00.0 physical_network=null rp=p2"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8}]}]

@@ -54,7 +54,7 @@
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{"address": "0000:3b:00.1", "physical_network": "physnet0"}', '{}']
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
-- name: D28, a VF whose PF isn't told
+- name: a VF whose PF isn't told
   devices: [{address: "0000:3b:00.1", type: type-VF}]
   specs: ['{}']
   error: PlacementPciException
@@ -185,18 +185,18 @@
   traits: {n_0000:3B:00.0: [CUSTOM_RED]}
   stands_for: {"0000:3b:00.1": n_0000:3B:00.0}
   warns: ["0000:3b:00.1", "server a"]
-- name: F1, the guest is deleted and its allocation not yet
+- name: the guest is deleted and its allocation not yet
   devices: []
   specs: []
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_VF: 1}}, traits: [COMPUTE_MANAGED_PCI_DEVICE, OWNER_NOVA]}}
   providers: {n_0000:3B:00.0: {CUSTOM_VF: 1}}
   warns: ["n_0000:3B:00.0", "server a"]
-- name: F1, the guest and its allocation are gone
+- name: the guest and its allocation are gone
   devices: []
   specs: []
   seen: {n_0000:3B:00.0: {traits: [COMPUTE_MANAGED_PCI_DEVICE, OWNER_NOVA]}}
   providers: {}
-- name: F1, a PF in use and its line removed
+- name: a PF in use and its line removed
   devices: [{address: "0000:5e:00.0", type: type-PF, owner: a, resource_class: gpu}]
   specs: []
   seen: {n_0000:5E:00.0: {usage: {a: {CUSTOM_GPU: 1}}, traits: [COMPUTE_MANAGED_PCI_DEVICE, OWNER_NOVA]}}
@@ -209,7 +209,7 @@
   traits: {n_0000:5E:00.0: [CUSTOM_RED]}
   heal: [[a, n_0000:5E:00.0, CUSTOM_GPU, 1]]
   warns: ["server a"]
-- name: D18, two VFs, one in use, and only its line removed
+- name: two VFs, one in use, and only its line removed
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", owner: a}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}

@@ -68,7 +68,6 @@ def _prepare() -> Run:
     import jetbridge.cli.demo.placement
     import jetbridge.cli.demo.story
     import jetbridge.cli.demo.vgpu
-
     import jetbridge.db.migrations.runner
     import jetbridge.service.allinone
     import jetbridge.service.api

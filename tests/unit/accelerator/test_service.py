@@ -164,7 +164,7 @@ def test_the_host_of_a_device_that_is_disabled_is_looked_at(stage: Stage) -> Non
     assert stage.generation() > before
 
 
-# --- F17: one device, one owner ---
+# --- one device, one owner ---
 
 
 def pci_row(stage: Stage, address: str, **values: object) -> None:
@@ -203,7 +203,7 @@ def test_a_card_as_an_accelerator_keeps_its_virtual_functions_from_others(stage:
     assert stage.conditions() == [Condition.OK, Condition.ACCELERATOR]
 
 
-# --- F18: a request is its project's ---
+# --- a request is its project's ---
 
 
 def test_two_projects_do_not_see_each_others_requests(stage: Stage) -> None:

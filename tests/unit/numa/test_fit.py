@@ -173,7 +173,7 @@ def test_a_device_without_node_is_taken_under(policy: str) -> None:
 
 
 def test_the_requested_kind_of_device_draws_not_any_kind() -> None:
-    """As F16, within one host: many VFs of a NIC on node 0, the GPU on node 1."""
+    """Within one host: many VFs of a NIC on node 0, the GPU on node 1."""
     nic = Pool("8086", "154c", 0, DeviceType.VF, "0000:81:00.0", 128)
     cells = host(host_cell(0, shared=2), host_cell(1, shared=2))
     answer = fit_server(cells, guest(shared=1), [nic, gpu(1)], [wants(policy="preferred")])

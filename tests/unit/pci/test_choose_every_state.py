@@ -1,4 +1,4 @@
-"""F13 on small hosts: of every set of free devices and for every count, the choice is compared with all others there are."""
+"""On small hosts: of every set of free devices and for every count, the choice is compared with all others there are."""
 
 from __future__ import annotations
 
