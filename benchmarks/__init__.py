@@ -1,1 +1,1 @@
-"""Figures side by side with Nova's released package, taken in one run: `make bench` and docs/reference/performance.md."""
+"""Benchmarks that measure Jetbridge and Nova in the same run. See docs/reference/performance.md."""

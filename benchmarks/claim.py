@@ -1,6 +1,6 @@
-"""The host's side: take devices and give them back: `python -m benchmarks.claim`.
+"""Measures claiming and releasing devices: `python -m benchmarks.claim`.
 
-The peer changes lists in memory. Ours fits and picks the same way, from rows; a claim is then one transaction, which is reported beside it.
+Nova changes lists in memory. Jetbridge also runs one transaction, which is reported separately.
 """
 
 from __future__ import annotations

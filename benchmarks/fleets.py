@@ -1,4 +1,4 @@
-"""Hosts and requests as values for the benchmarks, and the same as plain data for the peer."""
+"""Builds the benchmarks' hosts and requests, for Jetbridge and for Nova."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How figures are taken: CPU time, so that what else the machine does counts little; medians; one JSON object as the last line."""
+"""Measures median CPU time, which other load barely affects, and prints results as JSON."""
 
 from __future__ import annotations
 

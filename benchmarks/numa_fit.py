@@ -1,4 +1,4 @@
-"""Guest cells on host cells: `python -m benchmarks.numa_fit`."""
+"""Measures the NUMA fit: `python -m benchmarks.numa_fit`."""
 
 from __future__ import annotations
 

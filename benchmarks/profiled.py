@@ -1,6 +1,6 @@
-"""Where the time of a running service goes: who holds its interpreter, which only one thread can at a time.
+"""Profiles the thread that holds a running service's GIL.
 
-By py-spy, from outside: what samples from inside is let in only where others let the interpreter go, and finds every file slow.
+py-spy samples from outside. An in-process sampler runs only when the GIL is released, so it overstates I/O.
 """
 
 from __future__ import annotations

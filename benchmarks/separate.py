@@ -1,4 +1,4 @@
-"""Every service as a process of its own, on a PostgreSQL and a RabbitMQ that are made for it and thrown away."""
+"""Starts separate services on a temporary PostgreSQL and RabbitMQ."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A database with many hosts, and what scheduler and claim do with it."""
+"""Fills a database with hosts and measures the scheduler's and the claim's queries."""
 
 from __future__ import annotations
 

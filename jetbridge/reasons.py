@@ -1,4 +1,4 @@
-"""Why something was refused, as data. The base that pure rooms share with jetbridge.errors."""
+"""``Reason``: the structured cause of a refusal."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""What the connections to other services of OpenStack (``[placement]``, ``[cyborg]``, ``[neutron]``) have in common: their sections hold the
-same options, in fields of ``Settings`` that begin with the section's name (config/service_options)."""
+"""Builds keystoneauth sessions from the connection options of an OpenStack service's section."""
 
 from __future__ import annotations
 

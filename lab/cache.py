@@ -1,4 +1,4 @@
-"""What is built once and kept under ``.lab/`` until one of its inputs changes."""
+"""Caches build products under ``.lab/`` until their inputs change."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Images of what L1 reads most. Over 9p each file that is opened costs several round trips to this machine, in an image only its blocks."""
+"""Packs L1's most-read files into disk images, because every file open over 9p costs several round trips."""
 
 from __future__ import annotations
 

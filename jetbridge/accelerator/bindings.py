@@ -1,7 +1,6 @@
-"""The accelerator requests of our servers: created, bound to what was chosen, and deleted again, whoever keeps them.
+"""Creates, binds and deletes the accelerator requests of servers.
 
-Each call that changes something is written down before (``server_arqs``). What a process was about to create when it died is found among
-the requests that no server has.
+Each change is recorded in ``server_arqs`` before the call. After a crash, unrecorded requests are found as orphans.
 """
 
 from __future__ import annotations

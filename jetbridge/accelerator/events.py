@@ -1,5 +1,7 @@
-"""What an accelerator service tells: how the binding of a server's request ended. The embedded one tells it here, another one through
-``POST /os-server-external-events``."""
+"""Records the result of an accelerator binding.
+
+The embedded service calls this module directly. Cyborg uses ``POST /os-server-external-events``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""From a host's report and its lines to the accelerators it has, and what that changes of those known. Pure."""
+"""Derives a host's accelerators from its devices and configuration, and computes the changes. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One device, one owner: which ways of giving away a function a host's configuration names. Pure."""
+"""Detects PCI functions that more than one device model exposes. Pure."""
 
 from __future__ import annotations
 

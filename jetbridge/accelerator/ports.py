@@ -1,5 +1,4 @@
-"""Network ports with an accelerator (VNIC types accelerator-direct and accelerator-direct-physical): what they ask, and what their binding
-says. Pure.
+"""Builds the requests and binding profiles of accelerator ports. Pure.
 
 Source: Networking API, binding:profile, and Nova Administration Guide, Using ports with Cyborg managed accelerators.
 """

@@ -1,4 +1,4 @@
-"""Device profiles: what may stand in one, and the request groups it becomes. Pure.
+"""Validates device profiles and converts them to request groups. Pure.
 
 Source of the rules: Accelerator API v2, device profiles, and nova.accelerator (Nova Administration Guide, Using Cyborg).
 """

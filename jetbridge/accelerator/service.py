@@ -1,7 +1,7 @@
-"""The embedded accelerator service: device profiles, requests (ARQs) and who has which attach handle.
+"""The embedded accelerator service: manages device profiles, requests (ARQs) and attach handles.
 
-A request's life: Initial -> BindStarted -> Bound or BindFailed -> Unbound -> gone. Binding and giving back lock the host, as claims of
-PCI devices do: so that a card and its virtual functions are given once, whichever way they are asked for (docs/concepts/cyborg.md).
+An ARQ goes from Initial to BindStarted, then Bound or BindFailed, then Unbound. Binding and unbinding take the same
+host lock as PCI claims, so a PF and its VFs exclude each other across models.
 """
 
 from __future__ import annotations

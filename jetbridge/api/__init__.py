@@ -1,1 +1,1 @@
-"""The HTTP front doors: one file per noun."""
+"""The HTTP APIs, with one module per resource."""

@@ -1,4 +1,4 @@
-"""The front doors as one application: /compute/v2.1, /image, /identity/v3, /network, /accelerator and /jetbridge/v1."""
+"""Assembles all APIs and their middleware into one application."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a handler is given: who asks, at which version, and what the service may touch."""
+"""The context of a request handler: the caller, the microversion and the service's dependencies."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Errors as the clients of each front door expect them.
+"""Maps exceptions to each API's error format.
 
-``faults`` builds the answer; the handlers registered by ``install`` map every exception to one. The message always
-names the field, the value and the fix; details of unexpected errors go to the log only.
+Details of unexpected errors go to the log only.
 """
 
 from __future__ import annotations

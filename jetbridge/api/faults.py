@@ -1,5 +1,6 @@
-"""The answer of each front door to what it refuses, without the framework of the routes: the embedded Placement's process, which
-needs one of these at most, starts faster without that.
+"""Builds each API's error responses.
+
+It avoids FastAPI, so the embedded Placement's process starts faster.
 """
 
 from __future__ import annotations

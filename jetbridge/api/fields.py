@@ -1,4 +1,4 @@
-"""Types of request fields that several nouns share. A ``ValueError`` in them ends as a 400 naming the field."""
+"""Shared request field types. A ``ValueError`` becomes a 400 that names the field."""
 
 from __future__ import annotations
 

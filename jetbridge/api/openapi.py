@@ -1,4 +1,4 @@
-"""The OpenAPI document: what FastAPI finds out by itself, and what it can't know (errors, versions, filters)."""
+"""Adds errors, microversions and filters to FastAPI's OpenAPI document."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Lists in pages: the query parameters every list shares, the link to the next page, unknown parameters."""
+"""Parses pagination parameters and builds next-page links."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the HTTP front doors are given: everything they may touch."""
+"""The dependencies that API handlers use."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Times as callers write them."""
+"""Parses timestamps in requests."""
 
 from __future__ import annotations
 

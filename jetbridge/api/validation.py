@@ -1,4 +1,4 @@
-"""What is wrong with a request, in a sentence that names the field, the value and the fix."""
+"""Formats validation errors with the field, the value and the fix."""
 
 from __future__ import annotations
 

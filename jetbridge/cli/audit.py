@@ -1,4 +1,4 @@
-"""jetbridge audit: whether our tables, the hypervisors and Placement say the same."""
+"""jetbridge audit: compares the database, the hypervisors and Placement."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the shell offers when TAB is pressed after --host or for a server. Silent when no service answers."""
+"""Shell completion for host and server names. Prints nothing when the service is unreachable."""
 
 from __future__ import annotations
 

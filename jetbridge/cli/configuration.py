@@ -1,4 +1,4 @@
-"""What the options and the configuration files of a command come to."""
+"""Builds a command's settings from its flags and configuration files."""
 
 from __future__ import annotations
 

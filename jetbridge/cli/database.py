@@ -1,4 +1,4 @@
-"""jetbridge sql, db: the database, without the service."""
+"""jetbridge sql and db: query and migrate the database directly."""
 
 from __future__ import annotations
 

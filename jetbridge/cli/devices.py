@@ -1,4 +1,4 @@
-"""jetbridge devices: what can be given to servers, and who has it; and how a used one comes back."""
+"""jetbridge devices: lists devices with their owners and manages their condition."""
 
 from __future__ import annotations
 

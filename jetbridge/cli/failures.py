@@ -1,4 +1,4 @@
-"""How commands end when they can't do what they were asked."""
+"""The CLI's error type and exit codes."""
 
 from __future__ import annotations
 

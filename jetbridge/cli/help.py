@@ -1,4 +1,4 @@
-"""What --help shows for the value of an option: a word for it, and nothing for a switch."""
+"""Formats option placeholders in --help."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""jetbridge pools, hosts: what there is, and how much of it is free."""
+"""jetbridge pools and hosts: list total and free resources."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""jetbridge journey: which way a server's requests took, from service to service."""
+"""jetbridge journey: prints the traces of a server's requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The command ``jetbridge``. What a command needs is imported when it runs, so that --help and TAB are quick."""
+"""The ``jetbridge`` entry point. Commands import their dependencies lazily to keep --help and completion fast."""
 
 from __future__ import annotations
 

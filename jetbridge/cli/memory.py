@@ -1,4 +1,4 @@
-"""What a service that is ready tells Python's collector of garbage."""
+"""Tunes the garbage collector after a service has started."""
 
 from __future__ import annotations
 

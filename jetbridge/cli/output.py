@@ -1,4 +1,4 @@
-"""What commands print: tables for people, JSON for scripts. Colours only on a terminal (and never with NO_COLOR)."""
+"""Prints tables and JSON. Uses colour only on a terminal without NO_COLOR."""
 
 from __future__ import annotations
 

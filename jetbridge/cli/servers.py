@@ -1,4 +1,4 @@
-"""jetbridge servers, xml, explain: servers with their devices, and why they are where they are."""
+"""Commands that inspect servers."""
 
 from __future__ import annotations
 

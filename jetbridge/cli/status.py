@@ -1,4 +1,4 @@
-"""jetbridge status, version."""
+"""jetbridge status and version: print the service's health and version."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What tells a service to stop."""
+"""Handles the signals that stop a service."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The options of accelerators: what a host's accelerator service owns, and which service is asked."""
+"""Defines the ``[accelerator]`` and ``[cyborg]`` options."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is done to a device between two servers."""
+"""Defines the device cleaner's options."""
 
 from __future__ import annotations
 

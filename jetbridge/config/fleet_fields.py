@@ -1,4 +1,4 @@
-"""Reading the fleet file's YAML: every scalar as text, every field converted by its type, every error with its place."""
+"""Reads typed fields from the fleet file's YAML and reports errors with their location."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Configuration files into ``Settings``.
+"""Loads configuration files into ``Settings``.
 
 ``jetbridge*.conf`` is read whole. Of any other file (an existing nova.conf) only the sections that say what devices there are and how they
 are scheduled: its databases, message bus and addresses belong to another system.

@@ -1,4 +1,4 @@
-"""Sections of which there is one for each vGPU type or physical network, so that their names are not known before they are read."""
+"""Defines the dynamic sections, one per vGPU type or physical network."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The options of ``[neutron]``: which Network service has the networks and ports. Names as Nova has them, too."""
+"""Defines the ``[neutron]`` options, with Nova's names."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Every option there is, with the help that explains it.
+"""Defines all options and their help texts.
 
-Names, types and defaults are those of nova.conf where it has the option; ``[jetbridge]`` and ``[api]`` hold our own. Defaults
-stand in ``Settings`` alone.
+Names, types and defaults follow nova.conf where Nova has the option. Defaults are declared in ``Settings``.
 """
 
 from __future__ import annotations

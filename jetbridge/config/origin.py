@@ -1,4 +1,4 @@
-"""Where an option stands, for errors of a content that is only understood long after its file was read."""
+"""Records an option's source file for errors that are detected after loading."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How RabbitMQ is reached over TLS: options of oslo.messaging's, by their names there."""
+"""Defines RabbitMQ's TLS options, with oslo.messaging's names."""
 
 from __future__ import annotations
 

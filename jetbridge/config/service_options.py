@@ -1,5 +1,4 @@
-"""How another service of OpenStack is reached: the same options in ``[placement]``, ``[neutron]`` and ``[cyborg]``. Names as keystoneauth has
-them, so that a section of nova.conf can be copied."""
+"""Defines the connection options for OpenStack services, with keystoneauth's names."""
 
 from __future__ import annotations
 

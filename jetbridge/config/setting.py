@@ -1,4 +1,4 @@
-"""What an option is: its section and name, its meaning, and how its text becomes a value."""
+"""The definition of one option: section, name, help and parser."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The options as one frozen value. Rooms take a ``Settings`` (or a single value), never a config object."""
+"""``Settings``: all option values in one frozen object that is passed to each package."""
 
 from __future__ import annotations
 

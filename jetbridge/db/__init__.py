@@ -1,1 +1,1 @@
-"""Tables, migrations and queries: the only room that writes SQL."""
+"""Tables, migrations and queries. No other package writes SQL."""

@@ -1,4 +1,4 @@
-"""What the embedded accelerator service owns: cards and functions, each with the handles that guests are given."""
+"""Stores the embedded accelerator service's devices and attach handles."""
 
 from __future__ import annotations
 

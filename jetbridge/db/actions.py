@@ -1,4 +1,4 @@
-"""What was done to a server, by which request, and the events each action consisted of."""
+"""Stores server actions and their events."""
 
 from __future__ import annotations
 

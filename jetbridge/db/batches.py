@@ -1,4 +1,4 @@
-"""Long lists of ids. A statement takes only so many variables (32766 on SQLite), and long ones are slow to prepare."""
+"""Splits long id lists into batches. SQLite allows 32766 variables per statement."""
 
 from __future__ import annotations
 

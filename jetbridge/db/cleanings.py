@@ -1,4 +1,4 @@
-"""What was done to devices between two servers, and how it went."""
+"""Stores device cleaner runs and their results."""
 
 from __future__ import annotations
 

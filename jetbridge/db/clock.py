@@ -1,4 +1,4 @@
-"""The time as the tables hold it: UTC, without zone."""
+"""Returns the current time as stored in the database: naive UTC."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Which transactions were committed.
+"""Detects whether a transaction committed before its connection was lost.
 
-When the connection is lost while a server database commits, nobody knows whether it did. Each transaction therefore begins by writing
-a token of its own: running it again with the same token is refused by the primary key exactly when the first run was committed.
+Each transaction first inserts a unique token. A retry violates the primary key exactly when the first attempt
+committed.
 """
 
 from __future__ import annotations

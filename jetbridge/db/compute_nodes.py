@@ -1,4 +1,4 @@
-"""Hosts: what they have, the generation that serialises their changes, and what their servers hold of them."""
+"""Stores hosts and computes their usage. A host's generation counter serialises its changes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How each kind of database is connected to."""
+"""Connection parameters for each supported database."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The type of an open connection, for rooms that pass one on without writing SQL."""
+"""The connection type, for packages that pass a connection without writing SQL."""
 
 from __future__ import annotations
 

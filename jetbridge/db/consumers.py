@@ -1,4 +1,4 @@
-"""Servers that may have an allocation in Placement: noted before one is written, forgotten after it is taken back."""
+"""Tracks Placement consumers from before their allocation is written until after it is deleted."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Device profiles: what flavors ask the accelerator service for, by name."""
+"""Stores device profiles."""
 
 from __future__ import annotations
 

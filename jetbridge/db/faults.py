@@ -1,4 +1,4 @@
-"""Why servers are in ERROR, for their owners."""
+"""Stores server faults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The generations of all hosts: what moved since the last look, for little more than one statement takes."""
+"""Reads host generations to find the hosts that changed."""
 
 from __future__ import annotations
 

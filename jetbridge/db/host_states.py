@@ -1,4 +1,4 @@
-"""A host's state as a value, from its rows: what the scheduler decides on and what the claim judges again."""
+"""Builds the ``HostState`` that the scheduler and the claim evaluate."""
 
 from __future__ import annotations
 

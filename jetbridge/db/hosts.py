@@ -1,4 +1,4 @@
-"""Taking a host out of every table, so that nothing of it is listed, counted or offered any more."""
+"""Removes a host from every table."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Images: all of them but their data."""
+"""Stores image metadata."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""NICs of servers: which ports they have, who has bound them, and which are being put in or taken out."""
+"""Stores server NICs and their attachment state."""
 
 from __future__ import annotations
 

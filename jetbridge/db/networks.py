@@ -1,4 +1,4 @@
-"""Which networks and bridges each host has."""
+"""Stores each host's libvirt networks and bridges."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Networks that somebody made, with what they are on the wire. Which networks hosts have is ``db.networks``."""
+"""Stores networks created through the API. ``db.networks`` stores those found on hosts."""
 
 from __future__ import annotations
 

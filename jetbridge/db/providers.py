@@ -1,4 +1,4 @@
-"""The resource providers that we made in Placement: what is ours there, and what we last knew of it."""
+"""Records the Placement providers that Jetbridge created and their last known state."""
 
 from __future__ import annotations
 

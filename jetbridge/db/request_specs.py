@@ -1,4 +1,4 @@
-"""Requests as they were frozen before anything was scheduled.
+"""Stores request specs.
 
 The JSON keeps the shape operators query: ``{"pci_requests": {"requests": [{"count", "spec", "alias_name", ...}]}, ...}``.
 """

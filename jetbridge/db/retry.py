@@ -1,4 +1,4 @@
-"""Which failures of a transaction go away when it is run again, and how long that is tried."""
+"""Classifies transient database errors and limits their retries."""
 
 from __future__ import annotations
 

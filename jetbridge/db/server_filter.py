@@ -1,4 +1,4 @@
-"""Which servers a list shows."""
+"""Builds the SQL conditions of a server list."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What hangs on servers as text: metadata and tags."""
+"""Stores server metadata and tags."""
 
 from __future__ import annotations
 

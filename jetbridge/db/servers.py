@@ -1,4 +1,4 @@
-"""Servers: rows of ``instances``, and of ``instance_extra`` what the build needs."""
+"""Stores servers in ``instances`` and ``instance_extra``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Services: who is alive, who is switched off. A service is alive while its process writes heartbeats."""
+"""Stores services with their heartbeats and disabled state."""
 
 from __future__ import annotations
 

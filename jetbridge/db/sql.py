@@ -1,7 +1,6 @@
-"""One query by hand, read only: what ``jetbridge sql`` runs.
+"""Runs the read-only queries of ``jetbridge sql``.
 
-The prefixes ``nova.`` and ``nova_api.`` of tables are dropped, so that queries operators have written down run as they are; no other database
-is ever reached.
+The prefixes ``nova.`` and ``nova_api.`` are removed, so that queries written for Nova run on Jetbridge's database.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Transactions on an SQLite file.
+"""Runs SQLite transactions. Connections are reused because a pool checkout costs more than most transactions.
 
 Most are a few short statements, which take less time than SQLAlchemy's way from its pool and back: connections are kept with it around them.
 """

@@ -1,4 +1,4 @@
-"""SQLite files of other programs' schemas that we serve: kept as our own is."""
+"""Applies Jetbridge's SQLite settings to the embedded Placement's database."""
 
 from __future__ import annotations
 

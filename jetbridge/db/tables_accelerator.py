@@ -1,4 +1,4 @@
-"""Tables of accelerators: those of the embedded service, and what we know of our servers' requests wherever they are kept."""
+"""Tables for the embedded accelerator service and servers' accelerator requests."""
 
 from __future__ import annotations
 

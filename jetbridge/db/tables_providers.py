@@ -1,4 +1,4 @@
-"""What we have in Placement, and what was done to devices between two servers."""
+"""Tables for Placement providers, consumers and device cleanings."""
 
 from __future__ import annotations
 

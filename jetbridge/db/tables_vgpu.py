@@ -1,4 +1,4 @@
-"""Our vGPUs, and the cards of hosts that carry some."""
+"""Tables for vGPUs and their cards."""
 
 from __future__ import annotations
 

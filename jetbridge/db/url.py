@@ -1,4 +1,4 @@
-"""Database URLs as operators write them, and as they may be shown."""
+"""Parses database URLs and hides their passwords for display."""
 
 from __future__ import annotations
 

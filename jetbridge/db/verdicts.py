@@ -1,4 +1,4 @@
-"""What was decided about each host and why, kept with the request: hosts with the same answer are one row."""
+"""Stores filter results. Hosts with the same result share a row."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The cards of hosts that carry vGPUs, as their agents last saw them."""
+"""Stores vGPU cards as last reported by the agents."""
 
 from __future__ import annotations
 

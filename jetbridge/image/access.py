@@ -1,4 +1,4 @@
-"""Who sees and who changes an image."""
+"""Decides whether a caller may see or change an image."""
 
 from __future__ import annotations
 

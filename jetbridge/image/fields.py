@@ -1,4 +1,4 @@
-"""What callers may say of an image: creating one, and changing one by JSON patch (RFC 6902, one level deep)."""
+"""Validates image fields on create and on JSON patch (RFC 6902, one level deep)."""
 
 from __future__ import annotations
 

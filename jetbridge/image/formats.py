@@ -1,4 +1,4 @@
-"""What an uploaded file really is: its format is looked for, never believed."""
+"""Inspects an image file to verify its declared format."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which images a caller gets to see in a list, in what order. Pure."""
+"""Filters and sorts image lists. Pure."""
 
 from __future__ import annotations
 

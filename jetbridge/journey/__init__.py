@@ -1,1 +1,1 @@
-"""The spans of each request: made at the seams, kept and shown. The only room that knows OpenTelemetry."""
+"""Traces requests across services. No other package imports OpenTelemetry."""

@@ -1,4 +1,4 @@
-"""A crossing as attributes of an OpenTelemetry span, and back."""
+"""Converts between journey hops and OpenTelemetry span attributes."""
 
 from __future__ import annotations
 

@@ -1,8 +1,7 @@
-"""Where a request crosses from one service to another: each crossing becomes a span of the request's trace, and an event.
+"""Creates a span and an event whenever a request crosses a service boundary.
 
-Which span is the parent of the next is known by OpenTelemetry's context, which follows a request through its thread (and through the
-threads that asyncio hands it to). Between threads of a pool and between processes it travels in the message, as a traceparent of W3C Trace
-Context (https://www.w3.org/TR/trace-context/). This module needs OpenTelemetry's API only: without its SDK nothing is recorded.
+OpenTelemetry's context carries the parent span within a thread. Messages carry it as a W3C traceparent. Nothing is
+recorded unless a tracer is configured.
 """
 
 from __future__ import annotations

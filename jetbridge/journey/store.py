@@ -1,7 +1,6 @@
-"""Spans on their way into the database: in batches, off the path of requests.
+"""Writes spans to the database in background batches.
 
-OpenTelemetry's batch processor has the queue and the one thread; here it is bounded, so that a database that is slow or away costs spans and
-never a request.
+The queue is bounded, so a slow database drops spans and never delays a request.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The spans of one request as people read them: each under the one that led to it."""
+"""Arranges a request's spans as a tree."""
 
 from __future__ import annotations
 

@@ -1,8 +1,7 @@
-"""How many vGPUs a host can carry, counted at the card: an SR-IOV card has one number for all its VFs.
+"""Computes vGPU capacity per card.
 
-A card's VFs each say that one more can be made, until the card is full and all of them say none; so the number of VFs that offer
-a type is no capacity. It is the least of what the VFs have room for, what the type's description allows on a card, and what
-``max_instances`` allows on the host; and never less than what exists.
+Every VF reports room for one vGPU until the card is full, so the VF counts cannot be summed. Capacity is the lowest of
+the VFs' room, the type's limit per card and ``max_instances``. It is never below the number of existing vGPUs.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A host's cards as people and Placement are told of them."""
+"""Summarises vGPU cards for display and for Placement."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which vGPUs a server gets of a card: free ones of ours first, else new ones."""
+"""Selects vGPUs on a card, reusing free ones before creating new ones."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which vGPU types a host offers and on which of its cards: ``[devices]enabled_mdev_types`` and the ``[mdev_TYPE]`` sections."""
+"""Maps enabled vGPU types to cards, from ``[devices]`` and the ``[mdev_TYPE]`` sections."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a host has of vGPUs, as values: parents and the types they offer, what exists on them, and what is ours."""
+"""Data types for vGPU parents, types and instances."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The values that cross seams. Pure."""
+"""Data types shared between services. Pure."""

@@ -1,4 +1,4 @@
-"""Does a server fit a host's CPUs, memory and disk? Asked by the scheduler's filter and again by the claim."""
+"""Checks whether a server fits a host's CPUs, memory and disk. The scheduler and the claim both use it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who asks."""
+"""The request context: the caller's identity and roles."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Seam events: each time a request crosses from one service to another, this is said."""
+"""The event emitted when a request crosses a service boundary."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sizes of servers."""
+"""The flavor data type."""
 
 from __future__ import annotations
 

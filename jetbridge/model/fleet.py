@@ -1,5 +1,4 @@
-"""A fleet as values: hosts, their hardware and how they misbehave. ``config.fleet`` reads them from a file,
-``virt.simulated`` plays them."""
+"""Data types for simulated hosts, their hardware and injected faults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the scheduler knows of one host, as a value."""
+"""The scheduler's immutable view of one host."""
 
 from __future__ import annotations
 

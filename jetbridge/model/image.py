@@ -1,4 +1,4 @@
-"""Disk images as their owners and guests see them."""
+"""The image data type."""
 
 from __future__ import annotations
 

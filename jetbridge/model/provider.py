@@ -1,4 +1,4 @@
-"""Resource providers as values: what a host's agent wants to see in Placement."""
+"""Data types for the resource providers that an agent reports."""
 
 from __future__ import annotations
 

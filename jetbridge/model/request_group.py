@@ -1,4 +1,4 @@
-"""What a server asks of Placement: one group of resources each, as its API names them."""
+"""The data type for a Placement request group."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is to be scheduled, frozen before anything is."""
+"""The request spec: the immutable input to scheduling."""
 
 from __future__ import annotations
 

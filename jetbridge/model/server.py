@@ -1,4 +1,4 @@
-"""A server: the guest as its owner sees it."""
+"""The server data type."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A span: that a request crossed from one service to another, and how long it took; its parent is the span that led to it."""
+"""The span data type: one timed hop of a request."""
 
 from __future__ import annotations
 

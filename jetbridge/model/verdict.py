@@ -1,4 +1,4 @@
-"""What was decided about a host, and why: reasons are data."""
+"""Data types for filter results."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Networks and ports in our own tables: what is needed of a Network service where there is none.
+"""The embedded Network service, backed by Jetbridge's database.
 
-A network is its name. Hosts that have a libvirt network or a bridge of that name are on it, and normal ports are plugged there.
-Whoever makes a network says what it is on the wire, for the ports that take VFs.
+A host is on a network if it has a libvirt network or bridge of that name. Provider attributes apply to SR-IOV ports.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""From what a caller asks for to the NICs of a server: which network or port each has, and which device it needs."""
+"""Resolves NIC requests into networks, ports and device requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where networks and ports are: in our own tables, or in a Neutron. Nobody above asks which."""
+"""The interface shared by the embedded Network service and the Neutron client."""
 
 from __future__ import annotations
 

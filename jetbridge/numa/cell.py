@@ -1,4 +1,4 @@
-"""Does one guest cell fit on one host cell, and on which CPUs and pages? (docs/concepts/numa.md)"""
+"""Fits one guest NUMA node on one host node and selects its CPUs and pages."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""CPU lists as the field writes them: ``0-3,8,^2``."""
+"""Parses and formats CPU lists such as ``0-3,8,^2``."""
 
 from __future__ import annotations
 

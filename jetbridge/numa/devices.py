@@ -1,4 +1,4 @@
-"""What the search for host cells has to know about the devices that could serve a server's requests."""
+"""Summarises a request's candidate devices for the NUMA search."""
 
 from __future__ import annotations
 

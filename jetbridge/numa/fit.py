@@ -1,4 +1,4 @@
-"""The one NUMA fit: can this server lie on this host, with its devices near enough? Asked by filter and claim alike."""
+"""Fits a guest topology and its devices on a host. The scheduler and the claim both use it."""
 
 from __future__ import annotations
 

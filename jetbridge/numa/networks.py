@@ -1,4 +1,4 @@
-"""Host cells that have the NICs of networks, and guests that have ports there (docs/concepts/numa.md)."""
+"""Checks NUMA affinity between a guest and its networks' NICs."""
 
 from __future__ import annotations
 

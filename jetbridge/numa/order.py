@@ -1,4 +1,4 @@
-"""In which order host cells are tried for a guest (docs/concepts/numa.md)."""
+"""Orders host NUMA nodes by preference for a guest."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What flavor and image ask of the guest's NUMA cells, CPUs and pages (docs/concepts/numa.md)."""
+"""Builds the requested guest topology from a flavor and an image."""
 
 from __future__ import annotations
 

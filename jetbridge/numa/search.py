@@ -1,9 +1,8 @@
-"""Placing guest cells on host cells without walking through every permutation.
+"""Assigns guest NUMA nodes to host nodes without trying every permutation.
 
-Host cells that can carry the same guest cells and whose devices look alike form a class. Whether a placement works
-depends only on how many cells of each class it takes, so what failed once is not tried again under another
-arrangement. Groups of cells (sockets) that hold the same classes can change places as a whole. What can't be finished is
-not begun: some way on has to give every guest cell a host cell, and all together what the guest can't do without.
+Host nodes that fit the same guest nodes and have equivalent devices form a class. Success depends only on the number of
+nodes taken from each class, so a failed combination is tried once. Sockets with the same classes are interchangeable. A
+branch is pruned when the remaining nodes cannot hold the guest or supply its required devices.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Host cells, guest cells, and what of a host is used."""
+"""Data types for host and guest NUMA topologies and their usage."""
 
 from __future__ import annotations
 

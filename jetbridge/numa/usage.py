@@ -1,4 +1,4 @@
-"""What running servers hold of a host's cells."""
+"""Computes the usage of a host's NUMA nodes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which of the devices that a request may take: near each other, and so that what is left stays whole.
+"""Selects devices that are close together while keeping the remaining groups whole.
 
 Devices that can be given together form groups within groups: an NVLink or similar fabric, a NUMA node, a PCIe switch, a card's
 virtual functions. Taking devices of a group has a price; of all ways to serve a request the one is found whose prices add up

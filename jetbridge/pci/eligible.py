@@ -1,4 +1,4 @@
-"""The steps that decide which devices a request may take. Each keeps some of the candidates it is given."""
+"""The rules that narrow a request's candidate devices."""
 
 from __future__ import annotations
 

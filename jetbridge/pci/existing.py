@@ -1,4 +1,4 @@
-"""How many devices of a request's ids there are on all hosts, free or not: whether waiting helps, or the request names ids nobody has."""
+"""Counts matching devices across all hosts, to distinguish exhausted devices from unknown ids."""
 
 from __future__ import annotations
 

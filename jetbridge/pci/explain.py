@@ -1,4 +1,4 @@
-"""Why a step of the fit left too few devices, in words: each function makes the reason of one step."""
+"""Builds the refusal reason for each rule of the PCI fit."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The one fit: do these requests fit these pools, and with which devices? Used by filters, dry runs and the claim.
+"""Fits PCI requests to pools and selects devices. Filters, dry runs and the claim all use it.
 
 Requests are served in order, each through the same steps: properties, device types that have to be asked for by name,
 what the requests before it left, Placement's providers, PF-VF exclusion, and NUMA last, so that it judges only devices

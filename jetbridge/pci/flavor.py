@@ -1,4 +1,4 @@
-"""From a flavor's extra specs and an image's properties to device requests."""
+"""Builds PCI requests from flavor extra specs and image properties."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Lines of ``[pci]device_spec`` that are legal but surely meant otherwise."""
+"""Finds ``[pci]device_spec`` lines that are valid but probably mistaken."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Network ports as a source of device requests: what a port asks for, and what its binding profile says of the device it got.
+"""Builds a network port's PCI request and binding profile.
 
 The kinds are the ``binding:vnic_type`` words of the Network API (docs/concepts/networking.md).
 """

@@ -1,4 +1,4 @@
-"""How a host's report of a device becomes a record, and how to tell that it is another device."""
+"""Converts a discovered device into a record and detects replaced hardware."""
 
 from __future__ import annotations
 

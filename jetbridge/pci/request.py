@@ -1,4 +1,4 @@
-"""What a server asks for: the device requests that cross every seam."""
+"""Data types for PCI requests and NUMA policies."""
 
 from __future__ import annotations
 

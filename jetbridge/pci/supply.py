@@ -1,4 +1,4 @@
-"""How many devices there are for several requests together: what they want beyond that they get in no order."""
+"""Computes an upper bound on the devices available to several requests together."""
 
 from __future__ import annotations
 

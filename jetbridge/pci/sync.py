@@ -1,4 +1,4 @@
-"""What a complete report of a host changes in its devices, and what waits until they are free.
+"""Computes device changes from a complete host report. Changes to devices in use are deferred.
 
 A probe that failed or was partial is never synchronised: nothing can be concluded from it. ``mark_unknown`` says so on
 the devices until a complete report arrives.

@@ -1,4 +1,4 @@
-"""Which pools a server's requests could use at all: what the weigher counts and the NUMA fit orders host cells by."""
+"""Finds the pools that a server's requests could use, for weighing hosts and ordering NUMA nodes."""
 
 from __future__ import annotations
 

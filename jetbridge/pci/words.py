@@ -1,4 +1,4 @@
-"""Words of configuration and flavors: true, false, the nearest known one, and JSON."""
+"""Parses booleans and JSON in configuration values and suggests the nearest known name."""
 
 from __future__ import annotations
 

@@ -1,2 +1,1 @@
-"""Placement: the ledger of resources that other services share. Names, groups and trees are pure; the client and the embedded
-service are not."""
+"""The Placement client, the embedded Placement, and pure builders for provider trees and request groups."""

@@ -1,7 +1,6 @@
-"""The front door before the embedded Placement: who may come in, and as whom.
+"""Authenticates requests to the embedded Placement.
 
-Placement's mode without Keystone believes whatever a request says of itself. So all that a caller says is taken away here, and
-what was found out about the caller is put there instead.
+Without Keystone, Placement trusts identity headers. This middleware replaces them with the verified identity.
 """
 
 from __future__ import annotations

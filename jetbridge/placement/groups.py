@@ -1,4 +1,4 @@
-"""From a flavor's extra specs and the device requests to groups of a Placement query. Pure.
+"""Builds Placement request groups from flavor extra specs and device requests. Pure.
 
 The keys are those of the Compute API (Nova Administration Guide, Configure scheduling, and Placement API, granular resource requests).
 """

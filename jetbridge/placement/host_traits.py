@@ -1,4 +1,4 @@
-"""What a host must be capable of to take a server, as traits of its own provider (Nova's pre-filters of the same names). Pure."""
+"""Derives the host traits that a request requires, as Nova's prefilters do. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is ours of a provider, and what is somebody else's: the one is brought up to date, the other stays. Pure."""
+"""Updates Jetbridge's inventories and traits on a provider while preserving those set by others. Pure."""
 
 from __future__ import annotations
 

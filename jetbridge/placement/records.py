@@ -1,4 +1,4 @@
-"""What Placement tells, as values. Pure."""
+"""Data types for Placement responses. Pure."""
 
 from __future__ import annotations
 

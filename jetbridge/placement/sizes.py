@@ -1,4 +1,4 @@
-"""What every server takes of its host's own provider. Pure."""
+"""Computes a server's allocation on the root provider. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Requests to Placement: sent again while nothing is lost by it, told to the journey, and their errors turned into ours."""
+"""Sends Placement requests with safe retries, tracing and error translation."""
 
 from __future__ import annotations
 

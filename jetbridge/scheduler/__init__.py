@@ -1,1 +1,1 @@
-"""Which host: snapshot, filters, weighers, selection."""
+"""Selects hosts with filters and weighers."""

@@ -1,4 +1,4 @@
-"""Whether the hosts' agents are enabled and alive, without reading ten thousand rows that say so."""
+"""Tracks disabled and down agents without reading every service row."""
 
 from __future__ import annotations
 

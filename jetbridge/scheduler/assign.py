@@ -1,4 +1,4 @@
-"""Which provider serves which request group, where devices don't decide it. Pure."""
+"""Assigns providers to request groups that have no PCI devices. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How full a host's vGPU cards are in Placement: what a refusal says besides. Nothing is decided by it."""
+"""Reads vGPU card usage from Placement to explain a refusal."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A host after one more server: a new value, the old one stays as it was."""
+"""Returns a copy of a host state with one more server's resources consumed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Why no host was found, in a sentence or two."""
+"""Summarises why no valid host was found."""
 
 from __future__ import annotations
 

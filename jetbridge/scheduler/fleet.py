@@ -1,4 +1,4 @@
-"""All hosts in their order, as values: a fleet in which some hosts changed is another one that shares the rest."""
+"""An immutable, ordered collection of host states. Updated copies share the unchanged hosts."""
 
 from __future__ import annotations
 

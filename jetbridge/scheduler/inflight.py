@@ -1,4 +1,4 @@
-"""Servers that were sent to a host and haven't claimed there yet: counted where they will arrive, or else everybody is sent to the same host."""
+"""Counts scheduled servers until they claim, so that concurrent requests do not all choose one host."""
 
 from __future__ import annotations
 

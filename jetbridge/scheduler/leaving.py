@@ -1,4 +1,4 @@
-"""What there would be without servers that are being deleted: whether it is worth waiting for them."""
+"""Checks whether a request would fit once pending deletes finish."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What was decided before: hosts that look alike are judged once for requests that ask for the same."""
+"""Caches filter results for equivalent hosts and requests."""
 
 from __future__ import annotations
 

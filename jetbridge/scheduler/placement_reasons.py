@@ -1,4 +1,4 @@
-"""Why a host can't serve a server in Placement, in sentences. Pure."""
+"""Builds the reasons for Placement refusals. Pure."""
 
 from __future__ import annotations
 

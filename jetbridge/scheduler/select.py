@@ -1,4 +1,4 @@
-"""Choosing hosts for the servers of one request, each on what the ones before it left."""
+"""Selects a host for each server of a request, counting the servers already placed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Equal values held once."""
+"""Interns equal values to save memory."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every host as a value, reloaded only where its generation moved."""
+"""Caches host states and reloads those whose generation changed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which of the hosts that can take a server is the best."""
+"""Ranks the hosts that passed the filters."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Processes: puts the rooms together, starts and stops them."""
+"""Assembles, starts and stops Jetbridge's processes."""

@@ -1,8 +1,7 @@
-"""The accelerator service of a process: the embedded one with a door for the process itself, or the one that ``[cyborg]`` names.
+"""Connects a process to the embedded accelerator service or to Cyborg.
 
-The services of a process ask the embedded one over HTTP, as they would another. It has a server of its own on the loopback for them: a
-request that waits for an answer must not take the thread that would give it, and the door is there before the first agent starts and until
-the last build has ended.
+Internal callers reach the embedded service through a separate loopback server. A waiting API request therefore cannot
+block the thread that must respond. The server runs from before the first agent starts until the last build ends.
 """
 
 from __future__ import annotations

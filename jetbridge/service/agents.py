@@ -1,4 +1,4 @@
-"""The agents of one process, and what they share."""
+"""Runs a process's compute agents and their shared resources."""
 
 from __future__ import annotations
 

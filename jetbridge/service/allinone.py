@@ -1,4 +1,4 @@
-"""Everything in one process: front doors, conductor, scheduler and the agents of a fleet or of this machine."""
+"""Runs the API, conductor, scheduler and agents in one process."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""jetbridge api: the HTTP front doors as a process of their own. It also takes the images, so there is one per image folder."""
+"""jetbridge api: runs the HTTP APIs as a separate process."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The conductor of a process, whether it has that process to itself or not: what it serves, and what it looks after again and again."""
+"""Registers the conductor's handlers and periodic tasks in a process."""
 
 from __future__ import annotations
 

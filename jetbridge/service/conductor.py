@@ -1,4 +1,4 @@
-"""jetbridge conductor: as many processes as wanted share the work."""
+"""jetbridge conductor: runs a conductor process. Several can share the work."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The agents of a simulated fleet, and what happens when its file changes."""
+"""Runs the agents of a simulated fleet and reloads the fleet file."""
 
 from __future__ import annotations
 

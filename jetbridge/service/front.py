@@ -1,4 +1,4 @@
-"""The HTTP front doors of a process: only those that have some need what serves them."""
+"""Starts a process's HTTP APIs. Processes without an API do not import it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where log lines go and what they look like."""
+"""Configures log files and formats."""
 
 from __future__ import annotations
 

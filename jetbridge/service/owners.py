@@ -1,4 +1,4 @@
-"""Which processes are alive."""
+"""Determines which processes are alive from their heartbeats."""
 
 from __future__ import annotations
 

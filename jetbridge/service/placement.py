@@ -1,4 +1,4 @@
-"""The embedded Placement as its parent sees it: a child process with a socket of ours, started again when it dies."""
+"""Supervises the embedded Placement's child process. The parent keeps the socket open across restarts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the child that serves the embedded Placement is told by its parent."""
+"""The configuration passed to the embedded Placement's child process."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How pools of threads end."""
+"""Shuts down thread pools."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What every process of Jetbridge has, whatever it serves: its folder, log, database, workers, bus, and signs of life."""
+"""The base of every service process: state folder, log, database, workers, bus and heartbeat."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""jetbridge scheduler: as many processes as wanted; what two choose at once, the claims on the hosts decide."""
+"""jetbridge scheduler: runs a scheduler process. Claims resolve races between several schedulers."""
 
 from __future__ import annotations
 

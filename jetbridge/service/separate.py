@@ -1,4 +1,4 @@
-"""What services as processes of their own have in common: one state folder per machine, messages over RabbitMQ."""
+"""The base of separate services, which share a state folder per machine and use RabbitMQ."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The state folder: one process at a time, and the files clients need."""
+"""Locks the state folder and writes the clients' connection files."""
 
 from __future__ import annotations
 

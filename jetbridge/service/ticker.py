@@ -1,4 +1,4 @@
-"""What a process does again and again: one thread that hands work to the pool, whatever the number of hosts."""
+"""Schedules periodic tasks on the worker pool from one thread."""
 
 from __future__ import annotations
 

@@ -1,9 +1,8 @@
-"""Ordered steps with undo: how everything that changes more than one thing is done.
+"""Runs ordered steps and undoes them after a failure.
 
-A step that has an undo is recorded before it changes anything, and its undo counts from that moment: so an undo has to
-cope with a change that happened wholly, half or not at all, and may run twice. An undo uses nothing that only the
-step knew (it reads the database and asks the hypervisor), so that another process can run it after a crash. A step without undo is
-not recorded: whoever comes after a crash would do nothing else for it.
+A step with an undo is recorded before it runs. Its undo must be idempotent and handle a complete, partial or absent
+change. An undo reads only the database and the hypervisor, so another process can run it after a crash. Steps without
+an undo are not recorded.
 """
 
 from __future__ import annotations

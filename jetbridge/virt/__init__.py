@@ -1,1 +1,1 @@
-"""The hypervisor seam: node-device XML in, domain XML out."""
+"""The hypervisor layer: reads node-device XML and writes domain XML."""

@@ -1,4 +1,4 @@
-"""What a host has: libvirt's capabilities document into CPUs, memory and NUMA cells."""
+"""Parses libvirt's capabilities into CPUs, memory and NUMA nodes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What hangs on a function of the host: its network interface, its vDPA device."""
+"""Finds a PCI function's network interface and vDPA device."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What stands on a guest's config drive, in the layout that cloud-init and cirros read.
+"""Builds the contents of a config drive for cloud-init and CirrOS.
 
 https://docs.openstack.org/nova/latest/user/metadata.html describes the format.
 """

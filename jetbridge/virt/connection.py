@@ -1,7 +1,7 @@
-"""The hypervisor seam: the calls Jetbridge makes, and the XML libvirt speaks crossing them.
+"""The hypervisor interface, implemented by libvirt and the simulator.
 
-Nothing above ``virt/`` may ask which implementation it talks to. All methods raise
-``HypervisorError`` (``HypervisorUnavailable`` when nobody answers) with the hypervisor's own text.
+Code outside ``virt/`` must not depend on the implementation. Methods raise ``HypervisorError`` with the hypervisor's
+message, or ``HypervisorUnavailable`` if it is unreachable.
 """
 
 from __future__ import annotations

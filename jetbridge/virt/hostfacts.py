@@ -1,4 +1,4 @@
-"""What device_spec needs to know of a host, read from sysfs."""
+"""Reads the sysfs facts that ``device_spec`` matching needs."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""Node devices as libvirt writes them (https://libvirt.org/formatnode.html): what a PCI function's is called, a mediated device's to make it
-and to find it."""
+"""Builds node-device names and mdev XML (https://libvirt.org/formatnode.html)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""libvirt's node devices: documents into values, and the values into the report that the tracker synchronises with.
+"""Parses libvirt's node-device XML into the host's device report.
 
 The format is that of https://libvirt.org/formatnode.html. Domain, bus, slot and function of a PCI device are decimal
 text, but hexadecimal in ``<address>`` attributes.

@@ -1,4 +1,4 @@
-"""When VFIO gives an IOMMU group: only as a whole (https://docs.kernel.org/driver-api/vfio.html)."""
+"""Checks that an IOMMU group is viable for VFIO (https://docs.kernel.org/driver-api/vfio.html)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A host's vGPUs, from its node devices and sysfs: what can carry some, and what exists.
+"""Discovers vGPU parents and existing vGPUs from node devices and sysfs.
 
 Mediated devices: https://docs.kernel.org/driver-api/vfio-mediated-device.html. VFs with a vendor type, on kernels without mediated
 devices: NVIDIA's vGPU documentation, "Creating an NVIDIA vGPU on a Linux with KVM Hypervisor", for the vendor-specific VFIO framework.

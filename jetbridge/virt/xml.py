@@ -1,4 +1,4 @@
-"""Reading XML that others wrote: no entities, no network, no external documents."""
+"""Parses untrusted XML without entities, network access or external documents."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The Accelerator API, v2: /accelerator/v2. What python-cyborgclient, openstacksdk and a Compute service ask of Cyborg."""
+"""Routes of the Accelerator API at /accelerator/v2."""
 
 from __future__ import annotations
 

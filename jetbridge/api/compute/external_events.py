@@ -1,4 +1,4 @@
-"""``os-server-external-events``: what other services tell about servers. An accelerator service tells how bindings ended."""
+"""``os-server-external-events``: receives events about servers from other services."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Checks of flavor extra specs at the door.
+"""Validates flavor extra specs.
 
-``pci_passthrough:alias`` and the devices' NUMA policy are checked whatever the microversion: a wrong value would otherwise
-be found only when somebody boots. The others are checked from 2.86 on, as the Compute API does.
+The PCI alias and NUMA policy are checked at every microversion, so that mistakes show before a boot. Other keys are
+checked from 2.86.
 """
 
 from __future__ import annotations

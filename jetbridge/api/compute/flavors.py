@@ -1,4 +1,4 @@
-"""Flavors: sizes of servers, their extra specs and who may use them."""
+"""Routes that create, list, update and delete flavors."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""``os-instance-actions``: what was done to a server, and how it went. Works for deleted servers from 2.21 on."""
+"""``os-instance-actions``: a server's actions and their results. Includes deleted servers from 2.21."""
 
 from __future__ import annotations
 

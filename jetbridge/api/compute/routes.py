@@ -1,4 +1,4 @@
-"""Everything under /compute."""
+"""Registers the routes under /compute."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""What can be done to a server: ``POST /servers/{id}/action`` with one key that names the action.
+"""Handles ``POST /servers/{id}/action``.
 
-The check of the server's state and the new task state are one statement, so that of two callers one wins.
+One statement checks the state and sets the task, so only one of two concurrent callers succeeds.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""From the body of ``POST /servers`` to rows: everything that can be refused is refused here, before anything is kept.
+"""Validates ``POST /servers`` completely, then stores the new servers.
 
-Device requests are made once: the same ids stand in the request spec, on the instance and on the devices.
+Device requests are built once, so the request spec, the instance and the devices share their ids.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What hangs on a server: metadata, tags, its history, and the lists clients look into (interfaces, volumes)."""
+"""Routes for a server's subresources, such as metadata and tags."""
 
 from __future__ import annotations
 

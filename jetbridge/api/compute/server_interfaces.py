@@ -1,4 +1,4 @@
-"""NICs of a server: list, show, put in, take out."""
+"""Routes that list, show, attach and detach a server's NICs."""
 
 from __future__ import annotations
 

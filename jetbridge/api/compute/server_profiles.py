@@ -1,4 +1,4 @@
-"""What the device profiles of a server's flavor and of its ports ask of Placement, as they are when the server is created."""
+"""Resolves the device profiles of a flavor and its ports into Placement request groups."""
 
 from __future__ import annotations
 

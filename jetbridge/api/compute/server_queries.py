@@ -1,4 +1,4 @@
-"""Which servers a list shows: the query parameters and what they mean."""
+"""Converts the query parameters of a server list into a filter."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Servers: make, list, show, change, delete."""
+"""Routes that create, list, show, update and delete servers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""``os-services``: the processes' services; switching hosts off and on."""
+"""``os-services``: lists, enables, disables and deletes services."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the servers of a project took over a time: CPU hours and the like, by the time between launch and end."""
+"""Reports a project's CPU, memory and disk hours for a period."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Our own resources, under /jetbridge/v1: what the Compute API has no place for. The command line speaks to these."""
+"""Jetbridge's own API at /jetbridge/v1, used by the CLI and the console."""

@@ -1,4 +1,4 @@
-"""What only admins see: hosts, their devices, and what the hypervisor holds."""
+"""Restricts access to hosts, devices and hypervisor data."""
 
 from __future__ import annotations
 

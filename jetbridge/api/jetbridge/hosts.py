@@ -1,4 +1,4 @@
-"""/jetbridge/v1 of hosts: the hosts themselves, their devices and pools, a scan of one, and the fleet file."""
+"""Routes for hosts, devices, pools, scans and fleet reloads."""
 
 from __future__ import annotations
 

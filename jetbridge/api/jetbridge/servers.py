@@ -1,4 +1,4 @@
-"""/jetbridge/v1/servers: servers with their devices, what the hypervisor holds of one, why it went where it went, and by which way."""
+"""Routes for a server's devices, XML, scheduling explanation and journey."""
 
 from __future__ import annotations
 

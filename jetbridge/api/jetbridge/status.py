@@ -1,4 +1,4 @@
-"""/jetbridge/v1 itself: which version runs, and how the whole is doing."""
+"""Routes for the service's version and health."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""/jetbridge/v1 of vGPUs: the types that cards carry, and the vGPUs that exist."""
+"""Routes that list vGPU types and vGPUs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who asks: without authentication everybody is ``admin``; with http_basic a password file decides.
+"""Authenticates API requests.
 
 A password file has one user per line, ``user:bcrypt:project:roles`` (roles separated by commas; blank lines and
 lines that begin with ``#`` are skipped). ``htpasswd -nBC 10 USER`` prints the first two fields.

@@ -1,6 +1,6 @@
-"""What keeps a service without passwords to this machine: the listening address, and the Host and Origin of requests.
+"""Checks the listen address and the Host and Origin headers.
 
-A page in a browser can reach a loopback address; it can't choose the Host and Origin the browser sends.
+A web page can reach a loopback address, but it cannot forge these headers.
 """
 
 from __future__ import annotations

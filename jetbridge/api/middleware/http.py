@@ -1,4 +1,4 @@
-"""What every request passes through, whichever front door it knocks at.
+"""Middleware that assigns the request id, limits the body, reads the microversion and formats unexpected errors.
 
 It gets its request id, a limit for its body, a microversion where it is for the Compute API; and whatever
 happens inside, the caller gets an answer in the shape of that front door.

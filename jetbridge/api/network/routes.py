@@ -1,4 +1,4 @@
-"""The Network API, as far as servers and their devices need it: /network/v2.0. Networks here, ports in ``api.ports``."""
+"""Network routes of the embedded Network API at /network/v2.0."""
 
 from __future__ import annotations
 

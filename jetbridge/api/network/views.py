@@ -1,4 +1,4 @@
-"""Networks and ports as the Network API shows them, and what is given for them."""
+"""Request and response bodies of networks and ports."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The demo's second story: a device profile, the accelerator request that it becomes, and the device in the guest."""
+"""Demonstrates a boot with a device profile."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""jetbridge demo: a device's way into a guest and back, watched."""
+"""jetbridge demo: boots and deletes servers and prints each stage."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The second half of the demo: the same line once more, by Placement (model 2)."""
+"""Demonstrates a boot with PCI in Placement."""
 
 from __future__ import annotations
 

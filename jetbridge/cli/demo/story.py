@@ -1,4 +1,4 @@
-"""What the demo does: one device's way from a line in a flavor into a guest and back, over HTTP against a real service."""
+"""Runs the demo's alias passthrough boot and delete through the HTTP API."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The demo's second way into a guest: a slice of a GPU."""
+"""Demonstrates a boot with a vGPU."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""How the schema came to be: Alembic revisions, from the first table on."""
+"""Alembic schema migrations."""

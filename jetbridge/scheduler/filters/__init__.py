@@ -1,1 +1,1 @@
-"""Filters: which hosts can take a server, and why the others can't."""
+"""Host filters. Each refusal carries a reason."""

@@ -1,4 +1,4 @@
-"""What a filter is. Others may bring their own by the entry point group ``jetbridge.filters``."""
+"""The filter interface. Plug-ins register in the entry point group ``jetbridge.filters``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Whether the host's agent takes servers at all, and whether the server may go there."""
+"""ComputeFilter: refuses hosts that are disabled, down or in another availability zone."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which filters are enabled, by name."""
+"""Loads the enabled filters by name."""
 
 from __future__ import annotations
 

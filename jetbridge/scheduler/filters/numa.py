@@ -1,4 +1,4 @@
-"""The guest's cells on the host's, with its devices near enough."""
+"""NUMATopologyFilter: refuses hosts that cannot fit the guest topology with its devices."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Devices for the server, wherever on the host they are."""
+"""PciPassthroughFilter: refuses hosts without enough matching free devices."""
 
 from __future__ import annotations
 

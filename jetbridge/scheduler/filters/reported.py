@@ -1,4 +1,4 @@
-"""Whether a host can have allocations at all."""
+"""PlacementFilter: refuses hosts that are not in Placement yet."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""CPUs, memory, disk and networks of a host."""
+"""ResourceFilter: refuses hosts that lack CPUs, memory, disk or a network."""
 
 from __future__ import annotations
 

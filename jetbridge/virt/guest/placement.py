@@ -1,4 +1,4 @@
-"""Where a guest's CPUs and memory lie: a fitted topology as pinning, memory nodes, huge pages and guest cells."""
+"""Translates a fitted topology into CPU pinning, memory nodes, huge pages and guest NUMA nodes."""
 
 from __future__ import annotations
 

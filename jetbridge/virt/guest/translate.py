@@ -1,4 +1,4 @@
-"""From a server and what the claim gave it to its guest: the pure translation."""
+"""Translates a server and its claimed resources into a guest definition. Pure."""
 
 from __future__ import annotations
 

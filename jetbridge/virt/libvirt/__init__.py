@@ -1,4 +1,4 @@
-"""This machine's (or another's) real libvirt behind the hypervisor seam."""
+"""The libvirt implementation of the hypervisor interface."""
 
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.libvirt.files import LocalHostFiles

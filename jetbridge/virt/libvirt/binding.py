@@ -1,4 +1,4 @@
-"""The Python binding of libvirt: there or not, and the one event loop it allows a process."""
+"""Loads the optional libvirt binding and starts its process-wide event loop."""
 
 from __future__ import annotations
 

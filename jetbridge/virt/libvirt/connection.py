@@ -1,4 +1,4 @@
-"""A host's libvirt behind the hypervisor seam."""
+"""Implements the hypervisor interface with libvirt calls."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a failed start most likely needs, beyond libvirt's own text. (What stands in the way of a device, the agent tells.)"""
+"""Adds a likely fix to libvirt's start errors. The agent diagnoses device errors."""
 
 from __future__ import annotations
 

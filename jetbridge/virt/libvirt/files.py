@@ -1,4 +1,4 @@
-"""sysfs of this machine."""
+"""Accesses the local sysfs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The way to a libvirt daemon: connecting and connecting again, calls with deadlines, errors in our words, events."""
+"""Manages the libvirt connection: reconnects, timeouts, error translation and events."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A hypervisor that is played: the hardware of a fleet file as node-device documents and sysfs, and domains that only claim to run."""
+"""The simulated hypervisor. It presents a fleet file's hardware and runs no real guests."""
 
 from jetbridge.virt.simulated.connection import SimulatedConnection, check_fleet_host, open_fleet_host
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles

@@ -1,4 +1,4 @@
-"""A simulated host: its hardware, what it remembers, and how it misbehaves. Connection and files both stand on it."""
+"""A simulated host's hardware, stored state and injected faults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What libvirt, the kernel and QEMU refuse by themselves, in their words."""
+"""Reproduces the refusals and error messages of libvirt, the kernel and QEMU."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a simulated hypervisor remembers: a file per host whose last line is its state, as JSON, and a journal that only grows."""
+"""Persists a simulated host: a file whose last JSON line is the current state, and an append-only journal."""
 
 from __future__ import annotations
 

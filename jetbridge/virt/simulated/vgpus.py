@@ -1,5 +1,4 @@
-"""What a simulated card still carries of vGPUs. A card is one thing however many VFs it has: when it is full, none of them
-has room, and a function that carries one type has no room for another."""
+"""Computes a simulated card's remaining vGPU capacity, which all its VFs share. A function carries one type at a time."""
 
 from __future__ import annotations
 
