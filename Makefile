@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 # Tests start hundreds of processes of ours: without bytecode each would compile the whole project, in more time than all else it does.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: demo test test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench test-peer setup-peer lock-peer
+.PHONY: demo test test-all setup-servers test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench test-peer setup-peer lock-peer
 
 demo: setup
 	@$(BIN)/jetbridge demo
@@ -13,27 +13,31 @@ demo: setup
 test: setup-test check
 	$(BIN)/pytest -n 3 --dist worksteal
 
+# `make test`, plus PostgreSQL, MariaDB, RabbitMQ and the slow system tests.
+test-all: setup-servers check
+	$(BIN)/pytest -n 3 --dist worksteal --all
+
 # The system tests once more, with every service in a process of its own.
-test-services: setup-test
-	JETBRIDGE_TEST_DEPLOYMENT=separate $(BIN)/pytest tests/system
+test-services: setup-servers
+	JETBRIDGE_TEST_DEPLOYMENT=separate $(BIN)/pytest --all tests/system
 
 # Those of Placement once more, with one that runs elsewhere with its own defaults, on PostgreSQL and on MariaDB.
-test-placement: setup-test
-	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest tests/system/test_placement_*.py || exit 1; done
+test-placement: setup-servers
+	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest --all tests/system/test_placement_*.py || exit 1; done
 
 # SIGKILL at every moment of every step: docs/development/tests.md.
-test-kill: setup-test
-	$(BIN)/pytest -n 2 tests/kill
+test-kill: setup-servers
+	$(BIN)/pytest --all -n 2 tests/kill
 
 COME_AND_GO := test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one
 # 200 servers at once on 100 devices, on every database, in one process and in many; races and restarts on database servers.
-test-load: setup-test
-	$(BIN)/pytest tests/long/test_load.py
+test-load: setup-servers
+	$(BIN)/pytest --all tests/long/test_load.py
 	$(BIN)/pytest --long tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_pages.py "tests/system/test_vgpu.py::$(COME_AND_GO)"
 
 # Hours of chance. SEED=NUMBER has a run again.
-test-long: setup-test
-	$(BIN)/pytest tests/long $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
+test-long: setup-servers
+	$(BIN)/pytest --all tests/long $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
 	$(BIN)/pytest --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py
 
 check: setup-test
@@ -48,7 +52,7 @@ test-peer: setup-test setup-peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
 BENCHMARKS := filter_pass pools numa_fit claim boots "boots --mode placement" placement_boot
-bench: setup-test setup-peer
+bench: setup-servers setup-peer
 	@for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
 
 # The client of accelerator services against the released Cyborg, in an environment of its own (about a minute to make, once).
@@ -72,6 +76,7 @@ mutants: setup-test
 
 setup: $(VENV)/.run
 setup-test: $(VENV)/.test
+setup-servers: $(VENV)/.servers
 setup-lab: $(VENV)/.lab
 setup-peer: $(VENV)/.peer
 
@@ -81,6 +86,10 @@ $(VENV)/.run: requirements.lock pyproject.toml scripts/setup
 
 $(VENV)/.test: $(VENV)/.run scripts/setup
 	@scripts/setup test
+	@touch $@
+
+$(VENV)/.servers: $(VENV)/.test scripts/setup
+	@scripts/setup servers
 	@touch $@
 
 $(VENV)/.lab: $(VENV)/.test scripts/setup

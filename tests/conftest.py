@@ -1,4 +1,4 @@
-"""Servers that several kinds of tests use, each started when the first test asks for it."""
+"""Test selection, and the database servers and broker that start on first use."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from tests.servers.databases import SERVERS, DatabaseServer
 from tests.servers.rabbitmq import RabbitNode
 
 DatabaseServers = Callable[[str], DatabaseServer]
+SERVER_VARIANTS = {*SERVERS, "separate", "rabbitmq"}
 
 hypothesis.settings.register_profile("no-clocks", deadline=None)  # a busy machine fails nothing
 hypothesis.settings.load_profile("no-clocks")
@@ -23,14 +24,45 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     )
     parser.addoption("--operations", type=int, help="how many random operations")
     parser.addoption("--long", action="store_true", help="try properties on many more examples, other ones each time")
+    parser.addoption(
+        "--all", action="store_true", help="also run slow tests and those on PostgreSQL, MariaDB or RabbitMQ"
+    )
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    config.hook.pytest_deselected(items=[item for item in items if not _selected(item)])
+    items[:] = filter(_selected, items)
+
+
+def _selected(item: pytest.Item) -> bool:
+    if item.get_closest_marker("at_length"):
+        return item.config.getoption("--long")
+    return _runs_all(item.config) or not (item.get_closest_marker("slow") or _needs_server(item))
+
+
+def _runs_all(config: pytest.Config) -> bool:
+    return config.getoption("--all") or config.getoption("--long")
+
+
+def _needs_server(item: pytest.Item) -> bool:
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    return "rabbit" in item.fixturenames or any(
+        isinstance(value, str) and value in SERVER_VARIANTS for value in parameters
+    )
+
+
+def _require_all(config: pytest.Config, server: str) -> None:
+    if not _runs_all(config):
+        pytest.skip(f"needs {server}: pass --all")
 
 
 @pytest.fixture(scope="session")
-def database_server() -> Iterator[DatabaseServers]:
+def database_server(pytestconfig: pytest.Config) -> Iterator[DatabaseServers]:
     """``database_server("postgresql")`` or ``("mariadb")``: running, one of each for the whole session."""
     running: dict[str, DatabaseServer] = {}
 
     def server(kind: str) -> DatabaseServer:
+        _require_all(pytestconfig, kind)
         if kind not in running:
             running[kind] = SERVERS[kind]()
         return running[kind]
@@ -43,8 +75,9 @@ def database_server() -> Iterator[DatabaseServers]:
 
 
 @pytest.fixture(scope="session")
-def rabbit() -> Iterator[RabbitNode]:
+def rabbit(pytestconfig: pytest.Config) -> Iterator[RabbitNode]:
     """A RabbitMQ of the tests' own."""
+    _require_all(pytestconfig, "RabbitMQ")
     node = RabbitNode()
     try:
         node.start()

@@ -32,13 +32,6 @@ on_both_deployments = pytest.mark.parametrize("deployment", [ALL_IN_ONE, SEPARAT
 """For tests of what may differ between one process and many: messages, races, failures."""
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if not config.getoption("--long"):
-        long = [item for item in items if item.get_closest_marker("at_length")]
-        config.hook.pytest_deselected(items=long)
-        items[:] = [item for item in items if item not in long]
-
-
 def pytest_runtest_setup(item: pytest.Item) -> None:
     many = os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE) == SEPARATE
     if many and "deployment" not in getattr(item, "fixturenames", ()) and item.get_closest_marker("all_in_one"):
