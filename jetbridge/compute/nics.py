@@ -16,6 +16,7 @@ from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Binding, NewPort, Port
 from jetbridge.model.server import NetworkRequest, Server
+from jetbridge.network.vifs import check_binding
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.port import ACCELERATOR_VNICS, DEVICE_VNICS, VnicType, binding_profile
 from jetbridge.virt.children import netdev_of, vdpa_devices
@@ -99,8 +100,7 @@ def bind_port(
         else:
             port = host.ports.make(NewPort(nic.network_id, server.project_id, nic.mac, nic.fixed_ips), binding)
     host.database.write(lambda conn: interfaces.update(conn, nic.id, port_id=port.id, mac=port.mac, now=host.now()))
-    if port.vif_type in ("binding_failed", "unbound"):
-        raise PortBindingFailed(port=port.id, host=host.name, reason=f"its vif_type is {port.vif_type}")
+    check_binding(port, host.name)
     logger.info(
         "Port %s (%s) is bound to server %s on host %s%s",
         port.id,

@@ -38,6 +38,7 @@ def flavor_to_json(flavor: Flavor) -> dict[str, Any]:
         "disabled": flavor.disabled,
         "description": flavor.description,
         "extra_specs": dict(flavor.extra_specs),
+        **({"image_gb": flavor.image_gb} if flavor.image_gb else {}),
     }
 
 

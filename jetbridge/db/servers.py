@@ -89,7 +89,7 @@ def create(
         "flavorid": flavor.flavorid,
         "vcpus": flavor.vcpus,
         "memory_mb": flavor.memory_mb,
-        "root_gb": flavor.root_gb,
+        "root_gb": flavor.root_disk_gb,
         "ephemeral_gb": flavor.ephemeral_gb,
         "swap_mb": flavor.swap_mb,
         "key_name": server.key_name,

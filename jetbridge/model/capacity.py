@@ -12,7 +12,7 @@ from jetbridge.reasons import Reason
 
 def disk_gb(flavor: Flavor) -> int:
     """GiB of local disk a server holds: root, ephemeral and swap, swap rounded up."""
-    return flavor.root_gb + flavor.ephemeral_gb + math.ceil(flavor.swap_mb / 1024)
+    return flavor.root_disk_gb + flavor.ephemeral_gb + math.ceil(flavor.swap_mb / 1024)
 
 
 def capacity_refusals(state: HostState, flavor: Flavor, topology: GuestTopology | None = None) -> tuple[Reason, ...]:

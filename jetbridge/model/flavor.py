@@ -23,3 +23,10 @@ class Flavor:
     disabled: bool = False
     description: str | None = None
     extra_specs: Mapping[str, str] = field(default_factory=dict)
+    image_gb: int = 0
+    """Set in a server's copy of a flavor with ``root_gb`` 0, whose root disk is as large as the image."""
+
+    @property
+    def root_disk_gb(self) -> int:
+        """The capacity that the root disk takes on its host."""
+        return self.root_gb or self.image_gb

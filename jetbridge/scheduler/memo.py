@@ -156,7 +156,7 @@ def asked(spec: RequestSpec) -> Hashable:
     """All of a request that an answer may depend on: not whose server it is, nor the ids made for it alone."""
     flavor = spec.flavor
     return (
-        (flavor.vcpus, flavor.memory_mb, flavor.root_gb, flavor.ephemeral_gb, flavor.swap_mb),
+        (flavor.vcpus, flavor.memory_mb, flavor.root_disk_gb, flavor.ephemeral_gb, flavor.swap_mb),
         frozenset(flavor.extra_specs.items()),
         frozenset(spec.image_properties.items()),
         tuple(_asked_devices(request) for request in spec.pci_requests),

@@ -14,6 +14,8 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavors import visible
+from jetbridge.api.compute.server_images import boot_image, sized_for
+from jetbridge.api.compute.server_images import check_size as check_size
 from jetbridge.api.compute.server_profiles import port_groups, port_profiles, profile_groups
 from jetbridge.api.compute.server_requests import (
     CreateServer,
@@ -24,13 +26,12 @@ from jetbridge.api.compute.server_requests import (
     image_id,
 )
 from jetbridge.api.compute.server_views import ZONE
-from jetbridge.db import actions, compute_nodes, images, keypairs, request_specs, servers
+from jetbridge.db import actions, compute_nodes, keypairs, request_specs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, Invalid, NotFound
-from jetbridge.image.access import require_use
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.image import Image, ImageStatus
+from jetbridge.model.image import Image
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
@@ -43,8 +44,6 @@ from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.placement.groups import flavor_groups, pci_groups
 from jetbridge.placement.host_traits import ACCELERATORS, REMOTE_MANAGED_PORTS, SOCKET_POLICY, with_host_traits
-
-GIB = 1024**3
 
 
 @dataclass(frozen=True)
@@ -78,10 +77,9 @@ def plan(call: Call, body: CreateServer) -> Plan:
     check_new_server(new, call.version)
     hints = body.scheduler_hints()
     placement = _placement(call, new)
+    image = boot_image(call, image_id(new))
     with call.services.database.read() as conn:
-        image = _image(call, conn, image_id(new))
-        flavor = _flavor(call, conn, new.flavorRef)
-    check_size(flavor, image)
+        flavor = sized_for(_flavor(call, conn, new.flavorRef), image)
     nics = _nics(call, new)
     return Plan(
         new=new,
@@ -226,39 +224,6 @@ def _flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
         return visible(call, flavorid, conn)
     except NotFound:
         raise Invalid(f"Flavor {flavorid} could not be found: give the id of a flavor as flavorRef.") from None
-
-
-def _image(call: Call, conn: Connection, key: str) -> Image:
-    try:
-        image = images.get(conn, key)
-        require_use(call.context, image)
-    except NotFound:
-        raise Invalid(f"Image {key} could not be found: give the id of an image as imageRef.") from None
-    if image.status is not ImageStatus.ACTIVE:
-        raise Invalid(f"Image {key} is not active: its status is {image.status}. Upload its data first.")
-    return image
-
-
-def check_size(flavor: Flavor, image: Image) -> None:
-    """Raises ``Invalid`` when the image needs more than the flavor has. A root disk of 0 is as large as the image."""
-    if flavor.memory_mb < image.min_ram:
-        raise Invalid(
-            f"Flavor's memory is too small for requested image: flavor {flavor.name} has {flavor.memory_mb} MiB, image"
-            f" {image.id} needs min_ram={image.min_ram}."
-        )
-    if flavor.root_gb == 0:
-        return
-    if flavor.root_gb < image.min_disk:
-        raise Invalid(
-            f"Flavor's disk is too small for requested image: flavor {flavor.name} has {flavor.root_gb} GiB, image"
-            f" {image.id} needs min_disk={image.min_disk}."
-        )
-    size = max(image.size or 0, image.virtual_size or 0)
-    if flavor.root_gb * GIB < size:
-        raise Invalid(
-            f"Flavor's disk is too small for requested image: flavor {flavor.name} has {flavor.root_gb * GIB} bytes,"
-            f" image {image.id} is {size} bytes."
-        )
 
 
 def _nics(call: Call, new: NewServer) -> tuple[Chosen, ...]:

@@ -85,7 +85,7 @@ def _usage(project: str, found: Sequence[Server], period: Period, *, detailed: b
 
 
 def _disk(server: Server) -> int:
-    return server.flavor.root_gb + server.flavor.ephemeral_gb
+    return server.flavor.root_disk_gb + server.flavor.ephemeral_gb
 
 
 def _of_server(server: Server, hours: float) -> dict[str, Any]:

@@ -1,0 +1,71 @@
+"""Resolves a server's image, kernel and ramdisk as the caller, and checks them against the flavor."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+
+from jetbridge.api.call import Call
+from jetbridge.errors import Invalid, NotFound
+from jetbridge.image.access import require_use
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.image import Image, ImageStatus
+
+GIB = 1024**3
+BOOT_FILES = ("kernel_id", "ramdisk_id")
+"""Image properties that name other images."""
+
+
+def boot_image(call: Call, image_id: str) -> Image:
+    """Return the image if the caller may boot it and every image it refers to. Raises ``Invalid``."""
+    image = _active(call, image_id, "imageRef")
+    for name, value in image.properties.items():
+        if name.startswith(("hw_", "os_", "img_")) and not value.isprintable():
+            raise Invalid(f"Property {name}={value!a} of image {image.id} has a control character: remove it.")
+    for name in BOOT_FILES:
+        if other := image.properties.get(name):
+            _active(call, other, f"{name} of image {image.id}")
+    return image
+
+
+def _active(call: Call, image_id: str, field: str) -> Image:
+    try:
+        image = call.services.images.get(image_id)
+        require_use(call.context, image)
+    except NotFound:
+        raise Invalid(f"Image {image_id} could not be found: give the id of an image as {field}.") from None
+    if image.status is not ImageStatus.ACTIVE:
+        raise Invalid(f"Image {image_id} is not active: its status is {image.status}. Upload its data first.")
+    return image
+
+
+def sized_for(flavor: Flavor, image: Image) -> Flavor:
+    """Return the server's copy of the flavor, with the image's size counted for a disk of 0. Raises ``Invalid``."""
+    check_size(flavor, image)
+    return replace(flavor, image_gb=0 if flavor.root_gb else math.ceil(_size(image) / GIB))
+
+
+def _size(image: Image) -> int:
+    return max(image.size or 0, image.virtual_size or 0)
+
+
+def check_size(flavor: Flavor, image: Image) -> None:
+    """Raises ``Invalid`` when the image needs more than the flavor has. A root disk of 0 is as large as the image."""
+    if flavor.memory_mb < image.min_ram:
+        raise Invalid(
+            f"Flavor's memory is too small for requested image: flavor {flavor.name} has {flavor.memory_mb} MiB, image"
+            f" {image.id} needs min_ram={image.min_ram}."
+        )
+    if flavor.root_gb == 0:
+        return
+    if flavor.root_gb < image.min_disk:
+        raise Invalid(
+            f"Flavor's disk is too small for requested image: flavor {flavor.name} has {flavor.root_gb} GiB, image"
+            f" {image.id} needs min_disk={image.min_disk}."
+        )
+    size = _size(image)
+    if flavor.root_gb * GIB < size:
+        raise Invalid(
+            f"Flavor's disk is too small for requested image: flavor {flavor.name} has {flavor.root_gb * GIB} bytes,"
+            f" image {image.id} is {size} bytes."
+        )

@@ -1,0 +1,30 @@
+import pytest
+
+from jetbridge.errors import PortBindingFailed
+from jetbridge.model.network import Port
+from jetbridge.network.vifs import SUPPORTED, check_binding
+from jetbridge.pci.port import VnicType
+
+
+def bound(vnic, vif, **details):
+    return Port("p1", "n1", "project", "fa:16:3e:00:00:01", vnic_type=VnicType(vnic), vif_type=vif, vif_details=details)
+
+
+@pytest.mark.parametrize(
+    ("port", "named"),
+    [
+        (bound("normal", "ovs", ovs_hybrid_plug=True), "ovs_hybrid_plug"),
+        (bound("normal", "vhostuser"), "vhostuser is not supported"),
+        (bound("normal", "tap"), "tap is not supported"),
+        (bound("vdpa", "ovs"), "ovs is not supported for a vdpa port"),
+        (bound("direct", "ovs"), "ovs is not supported for a direct port"),
+        (bound("direct", "binding_failed"), "binding_failed"),
+    ],
+)
+def test_a_binding_that_would_be_plugged_wrongly_is_refused(port, named):
+    with pytest.raises(PortBindingFailed, match=named):
+        check_binding(port, "net1")
+
+
+def test_every_vnic_type_has_a_binding():
+    assert set(SUPPORTED) == set(VnicType)
