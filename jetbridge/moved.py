@@ -62,6 +62,7 @@ MOVED = {
     "jetbridge.compute.providers": "jetbridge.compute.reporting.providers",
     "jetbridge.compute.report_queue": "jetbridge.compute.reporting.report_queue",
     "jetbridge.compute.server_allocations": "jetbridge.compute.reporting.server_allocations",
+    "jetbridge.virt.pci_names": "jetbridge.pci.names",
 }
 
 

@@ -12,6 +12,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, instances, pci_devices
@@ -144,7 +145,15 @@ def save(
     if fresh:
         conn.execute(pci_devices.insert(), [{"created_at": at, "deleted": 0, **_columns(device)} for device in fresh])
         stored += _read_back(conn, fresh)
+    for node in {device.compute_node_id for device in devices if _may_change_owner(device, before.get(device.address))}:
+        holdings.sync_pci(conn, node, at)
     return stored
+
+
+def _may_change_owner(device: PciDevice, before: PciDevice | None) -> bool:
+    if device.id is None:
+        return device.owned
+    return before is None or before.instance_uuid != device.instance_uuid
 
 
 def forget_node(conn: Connection, compute_node_id: int, *, now: datetime | None = None) -> None:
@@ -154,6 +163,7 @@ def forget_node(conn: Connection, compute_node_id: int, *, now: datetime | None 
         .where(_t.compute_node_id == compute_node_id, _t.deleted == 0)
         .values(_gone(now or utcnow()))
     )
+    holdings.sync_pci(conn, compute_node_id, now or utcnow())
 
 
 def _gone(at: datetime) -> dict[str, Any]:

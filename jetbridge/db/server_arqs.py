@@ -10,6 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables_accelerator import server_arqs
@@ -102,12 +103,15 @@ def note_attached(
             updated_at=now or utcnow(),
         )
     )
+    if (server := guest_of(conn, arq_uuid)) is not None:
+        holdings.sync_accelerators(conn, server, now or utcnow())
 
 
 def note_returned(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
     """The server's guest is gone: what it was given for its requests is in no guest any more. Which mediated device it was stays."""
     query = server_arqs.update().where(_t.instance_uuid == instance_uuid, _t.attach_type.is_not(None))
     conn.execute(query.values(attach_type=None, updated_at=now or utcnow()))
+    holdings.sync_accelerators(conn, instance_uuid, now or utcnow())
 
 
 def guest_of(conn: Connection, arq_uuid: str) -> str | None:
@@ -119,7 +123,11 @@ def guest_of(conn: Connection, arq_uuid: str) -> str | None:
 def forget(conn: Connection, ids: Collection[int]) -> None:
     """Requests that no longer exist."""
     if ids:
+        attached = sa.select(_t.instance_uuid).where(_t.id.in_(list(ids)), _t.attach_type.is_not(None))
+        owners = set(conn.execute(attached).scalars())
         conn.execute(server_arqs.delete().where(_t.id.in_(list(ids))))
+        for server in owners:
+            holdings.sync_accelerators(conn, server, utcnow())
 
 
 def _arq(row: Row[Any]) -> ServerArq:

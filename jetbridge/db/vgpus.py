@@ -10,6 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import compute_nodes, instances
 from jetbridge.db.tables_vgpu import vgpus
@@ -75,6 +76,7 @@ def save(conn: Connection, compute_node_id: int, changed: Iterable[Vgpu], *, now
         updated = conn.execute(vgpus.update().where(_t.uuid == vgpu.uuid).values(updated_at=at, **values))
         if updated.rowcount == 0:
             conn.execute(vgpus.insert().values(compute_node_id=compute_node_id, created_at=at, **values))
+    holdings.sync_vgpus(conn, compute_node_id, at)
 
 
 def set_state(
@@ -97,6 +99,7 @@ def release(
     delete(conn, [vgpu.uuid for vgpu in held if vgpu.state is State.REMOVED])
     query = vgpus.update().where(_t.instance_uuid == server_uuid, _t.compute_node_id == compute_node_id)
     conn.execute(query.values(instance_uuid=None, updated_at=now or utcnow()))
+    holdings.sync_vgpus(conn, compute_node_id, now or utcnow())
     return tuple(held)
 
 
@@ -108,6 +111,7 @@ def delete(conn: Connection, uuids: Collection[str]) -> None:
 def forget_node(conn: Connection, compute_node_id: int) -> None:
     """The host is gone for good."""
     conn.execute(vgpus.delete().where(_t.compute_node_id == compute_node_id))
+    holdings.sync_vgpus(conn, compute_node_id, utcnow())
 
 
 def _columns(vgpu: Vgpu) -> dict[str, Any]:

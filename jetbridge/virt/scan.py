@@ -11,9 +11,9 @@ from typing import Any
 from jetbridge.errors import PciConfigInvalidSpec
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import DeviceType
+from jetbridge.pci.names import PRODUCTS, VENDORS, class_name
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.nodedev import host_report, parse_node_device
-from jetbridge.virt.pci_names import PRODUCTS, VENDORS, class_name
 from jetbridge.virt.vfio import VFIO_DRIVERS, blocking_members
 
 # Classes of what people pass through: displays and GPUs, accelerators and co-processors, network, NVMe.

@@ -10,8 +10,8 @@ from xml.sax.saxutils import escape, quoteattr
 from lxml import etree
 
 from jetbridge.model.fleet import MdevTypeSpec
+from jetbridge.pci.names import PRODUCTS, VENDORS
 from jetbridge.virt.node_xml import pci_node_name
-from jetbridge.virt.pci_names import PRODUCTS, VENDORS
 from jetbridge.virt.xml import parse_xml
 
 _FEATURES = ("rx", "tx", "sg", "tso", "gso", "gro", "rxvlan", "txvlan")
