@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import hashlib
 import shutil
 import subprocess
@@ -41,6 +42,13 @@ def built(name: str, inputs: str, build: Callable[[Path], None]) -> Path:
 
     A build that fails leaves nothing that a later one takes for whole.
     """
+    CACHE.mkdir(exist_ok=True)
+    with (CACHE / f"{name}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        return _build_if_stale(name, inputs, build)
+
+
+def _build_if_stale(name: str, inputs: str, build: Callable[[Path], None]) -> Path:
     folder = CACHE / name
     stamp = folder / ".inputs"
     if stamp.is_file() and stamp.read_text() == inputs:

@@ -1,0 +1,1 @@
+"""Tests on a real libvirtd with real Linux guests: ``make test-guest``."""
