@@ -9,6 +9,7 @@ from pathlib import Path
 from jetbridge.cli.failures import NOT_FOUND, CliError
 from jetbridge.cli.output import note, warn
 from jetbridge.config.load import load_settings
+from jetbridge.config.outside import outside_services
 from jetbridge.config.settings import Settings
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir
 
@@ -22,6 +23,15 @@ def settings_of(config_files: Sequence[Path] | None, database: str | None = None
         return loaded.settings
     origins = {option: file for option, file in loaded.settings.origins.items() if option != ("database", "connection")}
     return replace(loaded.settings, database_connection=database, origins=origins)
+
+
+def announce_outside_services(settings: Settings, *, simulated_fix: str | None) -> None:
+    """Name each outside service before the first write to it. For a simulated fleet, warn with ``simulated_fix``."""
+    services = outside_services(settings)
+    for service in services:
+        note(f"will write to {service}")
+    if simulated_fix and (names := [service.name for service in services if service.optional]):
+        warn(f"the fleet is simulated, but its changes in {', '.join(names)} are real; {simulated_fix}")
 
 
 def note_replaced(fleet: Path, before: Settings, effective: Settings) -> None:

@@ -145,21 +145,20 @@ def placement(
       jetbridge placement --state-dir /var/lib/jetbridge
     """
     stop = StopSignal()
+    from jetbridge.cli.configuration import settings_of
     from jetbridge.service.placement_process import PlacementProcess
 
-    settings, _ = _load(config_file, None)
+    settings = settings_of(config_file)
     _serve(PlacementProcess(settings, state_dir_or_default(state_dir), listen, port), stop)
 
 
 def _load(config_file: list[Path] | None, fleet: Path | None) -> tuple[Settings, Fleet | None]:
-    from jetbridge.cli.output import warn
+    from jetbridge.cli.configuration import announce_outside_services, settings_of
     from jetbridge.config.fleet import load_fleet
-    from jetbridge.config.load import load_settings
 
-    loaded = load_settings(config_file or [])
-    for warning in loaded.warnings:
-        warn(warning)
-    return loaded.settings, load_fleet(fleet) if fleet else None
+    settings = settings_of(config_file)
+    announce_outside_services(settings, simulated_fix="configure only test services" if fleet else None)
+    return settings, load_fleet(fleet) if fleet else None
 
 
 def _serve(process: Process, stop: StopSignal) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import shlex
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -58,6 +59,13 @@ def up(
         ),
     ] = None,
     database: DatabaseUrl = None,
+    ignore_outside_services: Annotated[
+        bool,
+        typer.Option(
+            "--ignore-outside-services",
+            help="Use the embedded services instead of the OpenStack services that the configuration names.",
+        ),
+    ] = False,
 ) -> None:
     """Serve: API, conductor, scheduler and the agents of all hosts, in one process.
 
@@ -76,12 +84,15 @@ def up(
     """
     # Signals first: one that comes while the service starts must stop it as cleanly as later ones.
     stop = StopSignal()
-    from jetbridge.cli.configuration import note_replaced, settings_of
+    from jetbridge.cli.configuration import announce_outside_services, note_replaced, settings_of
     from jetbridge.cli.output import log_warnings_shown, note
     from jetbridge.config.fleet import load_fleet
+    from jetbridge.config.outside import without_outside_services
     from jetbridge.service.allinone import AllInOne
 
     settings = settings_of(config_file, database)
+    if ignore_outside_services:
+        settings = without_outside_services(settings)
     folder = state_dir_or_default(state_dir)
     service = AllInOne(
         settings,
@@ -93,6 +104,10 @@ def up(
     )
     if fleet:
         note_replaced(fleet, settings, service.settings)
+    announce_outside_services(
+        replace(service.settings, transport_url=None),  # one process needs no message bus
+        simulated_fix="add --ignore-outside-services to prevent this" if fleet else None,
+    )
     with log_warnings_shown(service.state.log):
         base_url = service.start()
     try:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 from jetbridge.config.fleet_fields import Section, read_yaml
+from jetbridge.config.named_sections import section_name
 from jetbridge.errors import InvalidFleet
 from jetbridge.model.fleet import (
     DISCOVERY_MODES,
@@ -27,6 +28,7 @@ from jetbridge.model.fleet import (
     VgpuTypeSpec,
     vf_address,
 )
+from jetbridge.textfile import NotText, read_text
 
 __all__ = [
     "FailSpec",
@@ -90,11 +92,11 @@ def templates() -> Mapping[str, Template]:
 def load_fleet(path: Path) -> Fleet:
     """Reads and checks a fleet file. Raises InvalidFleet naming the file, the place in it, the value and the fix."""
     try:
-        text = path.read_bytes().decode()
+        text = read_text(path)
     except OSError as error:
         raise InvalidFleet(path=path, reason=f"can't be read: {error.strerror or error}") from error
-    except UnicodeDecodeError as error:
-        raise InvalidFleet(path=path, reason=f"is not UTF-8 text: {error.reason} at byte {error.start}") from error
+    except NotText as error:
+        raise InvalidFleet(path=path, reason=str(error)) from error
     top = Section(str(path), "", read_yaml(str(path), text))
     config = _options(top.section("config"))
     hosts: dict[str, FleetHost] = {}
@@ -128,12 +130,14 @@ def expand_names(pattern: str) -> list[str]:
             if int(last) < int(first):
                 raise ValueError(f"[{match[1]}] ends before it begins; write [{last}-{first}]")
             values += [str(number).zfill(len(first)) for number in range(int(first), int(last) + 1)]
+            if count * len(values) > MAX_HOSTS:
+                raise ValueError(f"makes more than {MAX_HOSTS} hosts")
         count *= len(values)
-        if count > MAX_HOSTS:
-            raise ValueError(f"makes more than {MAX_HOSTS} hosts")
         parts += [[pattern[end : match.start()]], values]
         end = match.end()
     parts.append([pattern[end:]])
+    if sum(len(part[0]) for part in parts) > 255:
+        raise ValueError("makes names of more than 255 characters")
     return ["".join(choice) for choice in itertools.product(*parts)]
 
 
@@ -365,7 +369,7 @@ def _nodedevs(section: Section, path: Path) -> tuple[str | None, str]:
     folder = Path(path.absolute().parent, given)
     digest = hashlib.sha256()
     try:
-        documents = sorted(entry for entry in folder.iterdir() if entry.suffix == ".xml")
+        documents = sorted(entry for entry in folder.iterdir() if entry.suffix.lower() == ".xml")
         for document in documents:
             digest.update(f"{document.name}\0{document.stat().st_size}\0".encode(errors="surrogateescape"))
             digest.update(document.read_bytes())
@@ -398,10 +402,11 @@ def _simulate(section: Section) -> SimulateSpec:
 
 
 def _options(section: Section) -> Options:
-    return {
-        group: {option: section.section(group).raw(option) for option in section.section(group).keys()}  # noqa: SIM118
-        for group in section.keys()  # noqa: SIM118
-    }
+    found: dict[str, dict[str, Any]] = {}
+    for group in section.keys():  # noqa: SIM118
+        values = section.section(group)
+        found.setdefault(section_name(group), {}).update({name: values.raw(name) for name in values.keys()})  # noqa: SIM118
+    return found
 
 
 def _merged(base: Options, over: Options) -> Options:

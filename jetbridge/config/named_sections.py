@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -10,6 +10,7 @@ from oslo_config import cfg, types
 
 from jetbridge.config.neutron_options import NODES, node_list
 from jetbridge.config.setting import Setting
+from jetbridge.config.settings import Settings
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
 
@@ -108,6 +109,7 @@ class Family:
 
     def with_option(self, known: Mapping[str, Any], about: str, option: str, value: Any) -> dict[str, Any]:
         """The sections with one option of one of them replaced."""
+        about = _spelled_as(about, known)
         return {**known, about: replace(known.get(about, self.blank), **{option: value})}
 
 
@@ -124,3 +126,26 @@ def family_of(section: str) -> tuple[Family, str] | None:
             if prefix is not None and section.startswith(prefix) and len(section) > len(prefix):
                 return family, section.removeprefix(prefix)
     return None
+
+
+def section_name(written: str) -> str:
+    """Normalise the case of a section name. The name of a vGPU type or physical network in it is kept."""
+    name = written.lower()
+    if named := family_of(name):
+        prefix = name.removesuffix(named[1])
+        return prefix + written[len(prefix) :]
+    return "DEFAULT" if name == "default" else name
+
+
+def match_section_case(settings: Settings) -> Settings:
+    """Spell each section's vGPU type or physical network as the option that enables it does."""
+    types, physnets = settings.mdev_types, settings.neutron_physnet_sections
+    return replace(
+        settings,
+        mdev_types={_spelled_as(name, settings.enabled_mdev_types): types[name] for name in types},
+        neutron_physnet_sections={_spelled_as(name, settings.neutron_physnets): physnets[name] for name in physnets},
+    )
+
+
+def _spelled_as(name: str, known: Iterable[str]) -> str:
+    return next((each for each in known if each.lower() == name.lower()), name)

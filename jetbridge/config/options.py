@@ -100,6 +100,16 @@ def _scheduling() -> list[Setting]:
             "names separated by commas, such as ComputeFilter,PciPassthroughFilter,NUMATopologyFilter",
         ),
         Setting(
+            "jetbridge",
+            "ignored_filters",
+            cfg.ListOpt(
+                "ignored_filters",
+                help="Filters in [filter_scheduler]enabled_filters that Jetbridge does not support and may run without. "
+                "Otherwise an unsupported filter that restricts placement stops the start.",
+            ),
+            "names separated by commas, such as MetricsFilter",
+        ),
+        Setting(
             "filter_scheduler",
             "pci_in_placement",
             cfg.BoolOpt(

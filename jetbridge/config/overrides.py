@@ -7,7 +7,8 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.config import options
-from jetbridge.config.named_sections import Family, family_of
+from jetbridge.config.dropped import affects_placement
+from jetbridge.config.named_sections import Family, family_of, match_section_case, section_name
 from jetbridge.config.setting import Setting, converted, json_text
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
@@ -23,7 +24,7 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
     changes: dict[str, Any] = {}
     origins = dict(settings.origins)
     for group, values in overrides.items():
-        section = "DEFAULT" if group.upper() == "DEFAULT" else group
+        section = section_name(group)
         if section in options.SECTIONS_WITHOUT_OPTIONS_YET:
             raise InvalidConfiguration(
                 reason=f"{origin}: config: section {group!r} is for a part that this version of Jetbridge doesn't have; remove it"
@@ -54,7 +55,7 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             setting = _setting(section, name, origin)
             changes[setting.field] = converted(setting, _texts(setting, value, origin), origin)
             origins[setting.group, setting.name] = origin
-    return replace(settings, **changes, origins=origins)
+    return match_section_case(replace(settings, **changes, origins=origins))
 
 
 def _named_setting(family: Family, section: str, name: str, origin: str) -> Setting:
@@ -71,6 +72,8 @@ def _setting(group: str, name: str, origin: str) -> Setting:
     setting = options.lookup(group, name) or options.lookup_old(group, name)
     if setting is not None:
         return setting
+    if affects_placement(group, name):
+        raise InvalidConfiguration(reason=f"{origin}: config: [{group}]{name} is not supported; remove it")
     near = options.nearest_option(group, name)
     known = ", ".join(setting.name for setting in options.SETTINGS if setting.group == group)
     fix = f"did you mean {near}?" if near else f"use one of {known}"

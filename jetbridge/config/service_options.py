@@ -20,6 +20,13 @@ class _AnyName(dict[str, str]):
         return name
 
 
+class AuthType(types.String):
+    """Accepts keystoneauth's ``v3password`` as another name of ``password``."""
+
+    def __call__(self, value: str) -> str:
+        return super().__call__("password" if value == "v3password" else value)
+
+
 class ServiceUrl(types.String):
     """The URL of a service, kept as text once it is known to be one that can be asked. ``filled_in``: keystoneauth fills in names that
     are written as ``%(project_id)s``."""
@@ -60,7 +67,7 @@ def service_settings(
             cfg.Opt("endpoint_override", type=ServiceUrl(filled_in=True), help=endpoint), f"a URL such as {example}"
         ),
         setting(
-            cfg.StrOpt("auth_type", choices=["none", "http_basic", "password"], help=auth_type),
+            cfg.Opt("auth_type", type=AuthType(choices=["none", "http_basic", "password"]), help=auth_type),
             "none, http_basic or password",
         ),
         setting(

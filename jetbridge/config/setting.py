@@ -57,6 +57,14 @@ class CpuSet(types.String):
 def converted(setting: Setting, texts: Sequence[str], origin: str) -> Any:
     """The value of ``Settings`` for what was written; the last counts, of multi-valued options all do. Empty text of an option that
     may be absent means absent. Raises ``InvalidConfiguration`` naming origin, option, value and what to write instead."""
+    try:
+        return parse_value(setting, texts)
+    except ValueError as error:
+        raise InvalidConfiguration(reason=f"{origin}: {error}; write {setting.expects}") from error
+
+
+def parse_value(setting: Setting, texts: Sequence[str]) -> Any:
+    """Convert like ``converted``. Raises ``ValueError`` naming the option and the value."""
     if setting.multi:
         return tuple(text for text in texts if text.strip())
     text = texts[-1]
@@ -67,9 +75,7 @@ def converted(setting: Setting, texts: Sequence[str], origin: str) -> Any:
         if isinstance(value, float) and not math.isfinite(value):
             raise ValueError("not a finite number")
     except ValueError as error:
-        raise InvalidConfiguration(
-            reason=f"{origin}: {setting.label} = {text!r}: {error}; write {setting.expects}"
-        ) from error
+        raise ValueError(f"{setting.label} = {text!r}: {error}") from error
     if setting.field in ("http_basic_auth_user_file", "image_dir"):
         return Path(value).expanduser()
     return tuple(value) if isinstance(value, list) else value

@@ -120,3 +120,4 @@ class Settings:
     placement_insecure: bool = False
     # the file each option came from, for messages: (group, option) -> path
     origins: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    ignored_filters: tuple[str, ...] = ()  # [jetbridge]

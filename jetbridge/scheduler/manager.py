@@ -33,6 +33,7 @@ from jetbridge.scheduler.consume import with_reported
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.load import installed_filters, load_filters, needs_pools
 from jetbridge.scheduler.filters.reported import PlacementFilter
+from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.inflight import InFlight
 from jetbridge.scheduler.leaving import emptied
@@ -87,7 +88,9 @@ class SchedulerManager:
         self._snapshot = snapshot or SnapshotCache(
             database, service_down_time=settings.service_down_time, with_pools=needs_pools(settings)
         )
-        filters = load_filters(settings, installed_filters() if installed is None else installed)
+        installed = installed_filters() if installed is None else installed
+        require_filters(settings, installed)
+        filters = load_filters(settings, installed)
         self._choosing = Choosing(
             filters=filters if placement is None else (PlacementFilter(), *filters),
             random=rng or random.Random(),

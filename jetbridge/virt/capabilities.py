@@ -114,7 +114,9 @@ class _Host:
 def _read(xml: str) -> _Host:
     try:
         root = parse_xml(xml)
-        cells = tuple(_cell(cell) for cell in root.findall("host/topology/cells/cell"))
+        # libvirt lists an offline CPU with its id alone. A host without topology data lists every CPU that way.
+        detailed = root.find("host/topology/cells/cell/cpus/cpu[@socket_id]") is not None
+        cells = tuple(_cell(cell, skip_bare=detailed) for cell in root.findall("host/topology/cells/cell"))
         topology = root.find("host/cpu/topology")
         sizes = {} if topology is None else {str(key): _number(topology, str(key)) for key in topology.keys()}  # noqa: SIM118
         cpus = frozenset().union(*(cell.cpus for cell in cells))
@@ -133,11 +135,13 @@ def _read(xml: str) -> _Host:
         raise HypervisorError(f"The hypervisor's capabilities document can't be used: {error}") from error
 
 
-def _cell(cell: Element) -> HostCell:
+def _cell(cell: Element, *, skip_bare: bool) -> HostCell:
     cpus: set[int] = set()
     groups: set[frozenset[int]] = set()
     sockets: set[int | None] = set()
     for cpu in cell.findall("cpus/cpu"):
+        if skip_bare and cpu.keys() == ["id"]:
+            continue
         number = _number(cpu, "id")
         cpus.add(number)
         sockets.add(_number(cpu, "socket_id") if cpu.get("socket_id") else None)

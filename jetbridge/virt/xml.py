@@ -2,9 +2,20 @@
 
 from __future__ import annotations
 
+import re
+
 from lxml import etree
 
+from jetbridge.textfile import decode
+
 Element = etree._Element
+
+
+def decode_xml(data: bytes) -> str:
+    """Decode a saved document. Firmware strings can hold any bytes, so those that XML forbids are replaced."""
+    text = re.sub("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]", "\ufffd", decode(data, "replace"))
+    # The declaration names the encoding of the bytes, which no longer applies.
+    return re.sub(r"\A(\s*)<\?xml\s[^>]*>", r"\1", text)
 
 
 def parse_xml(text: str) -> Element:

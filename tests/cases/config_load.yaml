@@ -202,11 +202,11 @@
       x = 1
   settings: {}
   warnings:
-    - 'section \[libvrit\] is not known and has no effect; did you mean \[libvirt\]\?'
-    - 'section \[elsewhere\] is not known and has no effect$'
-    - '\[pci\]device_specs \(did you mean \[pci\]device_spec\?\) is not known and has no effect'
-    - '\[scheduler\]host_subset_size \(did you mean \[filter_scheduler\]host_subset_size\?\)'
+    - '\[pci\]device_specs is not known and has no effect; did you mean \[pci\]device_spec\?'
+    - '\[scheduler\]host_subset_size is not known and has no effect; did you mean \[filter_scheduler\]host_subset_size\?'
     - '\[scheduler\]nonsense is not known and has no effect'
+    - 'section \[libvrit\] is not known and has no effect; did you mean \[libvirt\]\?'
+    - 'section \[elsewhere\] is not known and has no effect; remove it$'
 
 - name: a slip in nova.conf is told apart from options that are none of ours
   files:
@@ -218,8 +218,8 @@
       images_type = rbd
   settings: {}
   warnings:
-    - '\[pci\]allias \(did you mean \[pci\]alias\?\) is not known'
-    - '\[pci\]alais \(did you mean \[pci\]alias\?\) is not known'
+    - '\[pci\]allias is not known and has no effect; did you mean \[pci\]alias\?'
+    - '\[pci\]alais is not known and has no effect; did you mean \[pci\]alias\?'
     - '\[libvirt\]images_type: options that Jetbridge does not have'
 
 - name: parts that come later
@@ -229,7 +229,7 @@
       max_placement_results = 100
   settings: {}
   warnings:
-    - '\[scheduler\]max_placement_results: without effect'
+    - '\[scheduler\]max_placement_results: options that Jetbridge does not have'
 
 - name: vGPU types of a nova.conf
   files:
@@ -320,14 +320,14 @@
     nova.conf: |
       [mdev_nvidia-35]
       mdev_class = CUSTOM_small
-  error: 'nova.conf: \[mdev_nvidia-35\]mdev_class = .CUSTOM_small.*VGPU, or CUSTOM_'
+  error: 'nova.conf:2: \[mdev_nvidia-35\]mdev_class = .CUSTOM_small.*VGPU, or CUSTOM_'
 
 - name: a class of more than 255 characters
   files:
     nova.conf: |
       [mdev_nvidia-35]
       mdev_class = CUSTOM_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
-  error: 'nova.conf: \[mdev_nvidia-35\]mdev_class = .CUSTOM_AAA.*VGPU, or CUSTOM_'
+  error: 'nova.conf:2: \[mdev_nvidia-35\]mdev_class = .CUSTOM_AAA.*VGPU, or CUSTOM_'
 
 - name: no instances at all
   files:
@@ -343,7 +343,7 @@
       device_address = 0000:84:00.0
   settings: {}
   warnings:
-    - '\[mdev_nvidia-35\]device_address \(did you mean \[mdev_nvidia-35\]device_addresses\?\) is not known'
+    - '\[mdev_nvidia-35\]device_address is not known and has no effect; did you mean \[mdev_nvidia-35\]device_addresses\?'
 
 - name: a database of its own
   files:
@@ -365,7 +365,7 @@
       [database]
       connection = postgresql://jetbridge:$pw@db/jetbridge
   settings: {database_connection: "postgresql://jetbridge:$pw@db/jetbridge"}
-  warnings: ['\[database\]connection = \*\*\*: references']
+  warnings: ['\[database\]connection is used as written: references[^$]*$']
 
 
 - name: references are not resolved silently
@@ -378,7 +378,7 @@
 
 - name: a number out of range
   files: {jetbridge.conf: "[scheduler]\nmax_attempts = 0\n"}
-  error: 'jetbridge\.conf: \[scheduler\]max_attempts = .0.: .*; write a whole number of at least 1'
+  error: 'jetbridge\.conf:2: \[scheduler\]max_attempts = .0.: .*; write a whole number of at least 1'
 
 - name: a command without a program
   files: {jetbridge.conf: "[pci]\ncleaner = '' --full\n"}
@@ -417,12 +417,12 @@
 
 - name: an option before any section
   files: {jetbridge.conf: "max_attempts = 1\n"}
-  error: 'jetbridge\.conf, line 1: .*write \[section\]'
+  error: 'jetbridge\.conf:1: .*write \[section\]'
 
 - name: a line that is neither section nor option
   files: {jetbridge.conf: "[pci]\nalias\n"}
-  error: 'jetbridge\.conf, line 2: .*alias'
+  error: 'jetbridge\.conf:2: .*alias'
 
 - name: a section that is not closed
   files: {jetbridge.conf: "[pci\nalias = x\n"}
-  error: 'jetbridge\.conf, line 1'
+  error: 'jetbridge\.conf:1'

@@ -41,6 +41,6 @@ def test_rooms_import_what_the_page_says() -> None:
         wrong = (
             {*imported(path if path.exists() else path.with_suffix(".py"))}
             - may
-            - {name, "errors", "reasons", "moved", "textfile"}
+            - {name, "errors", "reasons", "moved", "textfile", "findings"}
         )
         assert not wrong, f"docs/architecture.md, Rooms: {name} imports {sorted(wrong)}"

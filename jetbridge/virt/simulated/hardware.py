@@ -7,7 +7,6 @@ when documents are asked for.
 from __future__ import annotations
 
 import hashlib
-import re
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -28,9 +27,10 @@ from jetbridge.virt.simulated.documents import (
     with_available,
     with_driver,
 )
+from jetbridge.virt.xml import decode_xml, parse_xml
 
 # "<device>" is the first element, after a declaration and comments at most.
-_DEVICE_DOCUMENT = re.compile(r"\s*(<\?xml[^>]*>\s*)?(<!--.*?-->\s*)*<device[\s>]", re.DOTALL)
+
 _VF_DRIVERS = {"i40e": "iavf", "ice": "iavf", "igb": "igbvf", "ixgbe": "ixgbevf", "nvidia": None}
 
 
@@ -132,18 +132,26 @@ def _parts(devices: tuple[FleetDevice, ...], dump: _Dump, folder: str, seed: str
 
 def _read_dump(folder: str) -> _Dump:
     try:
-        paths = sorted(path for path in Path(folder).iterdir() if path.suffix == ".xml" and path.is_file())
+        paths = sorted(path for path in Path(folder).iterdir() if path.suffix.lower() == ".xml" and path.is_file())
         return _read_files(tuple((path, path.stat().st_mtime_ns, path.stat().st_size) for path in paths))
-    except (OSError, UnicodeDecodeError) as error:
+    except OSError as error:
         raise InvalidFleet(path=folder, reason=f"nodedevs can't be read: {error}") from error
 
 
 @lru_cache(maxsize=32)
 def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Dump:
     """Cached by time and size of the files: many hosts may name one folder."""
-    texts = {path.name: path.read_bytes().decode() for path, _, _ in files}
-    documents = tuple((name, text) for name, text in texts.items() if _DEVICE_DOCUMENT.match(text))
-    return _Dump(documents, texts.get("capabilities.xml"), texts.get("domcapabilities.xml"))
+    texts, documents = {}, []
+    for path, _, _ in files:
+        if path.name.startswith("._"):  # macOS metadata
+            continue
+        text = texts[path.name.lower()] = decode_xml(path.read_bytes())
+        try:
+            if text and parse_xml(text).tag == "device":
+                documents.append((path.name, text))
+        except ValueError as error:
+            raise InvalidFleet(path=path, reason=f"{error}; save the document again, or remove it") from error
+    return _Dump(tuple(documents), texts.get("capabilities.xml"), texts.get("domcapabilities.xml"))
 
 
 def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], bool]:

@@ -103,7 +103,7 @@ def test_an_address_that_nobody_can_ask_is_refused(tmp_path: Path, group: str, n
     path.write_text(f"[{group}]\n{name} = {value}\n")
     with pytest.raises(InvalidConfiguration) as caught:
         load_settings([path])
-    assert f"{path}: [{group}]{name} = {value!r}: not the URL of a service" in caught.value.message
+    assert f"{path}:2: [{group}]{name} = {value!r}: not the URL of a service" in caught.value.message
     assert "; write a URL such as http://controller:" in caught.value.message
 
 
@@ -140,7 +140,7 @@ def test_a_file_that_is_missing_or_no_text_is_refused(tmp_path: Path) -> None:
     with pytest.raises(InvalidConfiguration, match=r"none\.conf: the file does not exist"):
         load_settings([tmp_path / "none.conf"])
     (tmp_path / "binary.conf").write_bytes(b"[pci]\nalias = \xff\xfe\n")
-    with pytest.raises(InvalidConfiguration, match=r"binary\.conf: can't be read"):
+    with pytest.raises(InvalidConfiguration, match=r"binary\.conf:2: byte 0xff is not UTF-8"):
         load_settings([tmp_path / "binary.conf"])
     with pytest.raises(InvalidConfiguration, match="can't be read"):
         load_settings([tmp_path])

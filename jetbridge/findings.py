@@ -1,0 +1,41 @@
+"""The result type of all diagnostic checks. docs/troubleshooting.md lists the codes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass
+from enum import StrEnum
+
+
+class Severity(StrEnum):
+    """In descending order. Only ``ERROR`` makes a command exit with 1."""
+
+    ERROR = "error"
+    WARNING = "warning"
+    INFO = "info"
+
+
+ERROR, WARNING, INFO = Severity
+
+
+@dataclass(frozen=True)
+class Finding:
+    """One problem. ``code`` is stable; ``location`` is a file and line, a host or a device."""
+
+    code: str
+    severity: Severity
+    location: str
+    cause: str
+    fix: str
+
+    def __str__(self) -> str:
+        return f"{self.location}: {self.cause}; {self.fix}"
+
+    def to_message(self) -> dict[str, str]:
+        return {name: str(value) for name, value in asdict(self).items()}
+
+    @classmethod
+    def from_message(cls, message: Mapping[str, str]) -> Finding:
+        return cls(
+            message["code"], Severity(message["severity"]), message["location"], message["cause"], message["fix"]
+        )
