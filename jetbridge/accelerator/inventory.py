@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match
@@ -114,6 +114,17 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
     return Changes(tuple(saved), tuple(removed), tuple(handles_removed), tuple(lost))
 
 
+def hold_back(wanted: Sequence[Accelerator], known: Sequence[Accelerator], held: Container[str]) -> list[Accelerator]:
+    """Mark the handles whose PCI address or stored mdev UUID is in ``held``."""
+    mdevs = {_place(handle) for each in known for handle in each.handles if handle.uuid in held}
+
+    def mark(handle: AttachHandle) -> AttachHandle:
+        taken = handle.address in held or _place(handle) in mdevs
+        return replace(handle, condition=AcceleratorCondition.HELD) if taken else handle
+
+    return [replace(each, handles=tuple(map(mark, each.handles))) for each in wanted]
+
+
 def handle_info(address: str) -> Mapping[str, str]:
     """A function's place as attach handles carry it: hexadecimal text without prefix."""
     parsed = PciAddress.parse(address)
@@ -173,7 +184,7 @@ def _merged(
             merged.append(handle)
         elif same:
             known.pop(_place(handle))
-            merged.append(replace(before, condition=AcceleratorCondition.OK))
+            merged.append(replace(before, condition=handle.condition))
     return merged, list(known.values())
 
 

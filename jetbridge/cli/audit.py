@@ -22,7 +22,8 @@ def audit(
 
     Nothing is changed. What the hosts' agents put right by themselves is gone
     after their next pass; what stays is for a person. Exit code 0: all agree;
-    1: something doesn't, or a host can't be asked.
+    1: something doesn't, or a host can't be asked. Guests of other systems are
+    listed, and count only if they use a device that Jetbridge manages.
 
     [bold]Examples[/bold]
 
@@ -41,7 +42,7 @@ def audit(
         print_table(("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=agreement(answer["hosts"], len(answer["unseen"])))
         for name, error in answer["unseen"].items():
             typer.echo(f"{name}: can't be asked: {error}")
-    if answer["findings"] or answer["unseen"]:
+    if any(not each.get("notice") for each in answer["findings"]) or answer["unseen"]:
         raise typer.Exit(FAILURE)
 
 

@@ -7,13 +7,14 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, parse_accelerator_specs
-from jetbridge.accelerator.inventory import Changes, changes, declared
+from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back
 from jetbridge.accelerator.ownership import Claims, check_one_owner
+from jetbridge.compute.holders import Holders, unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import accelerators, compute_nodes
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.errors import InvalidConfiguration
+from jetbridge.errors import HypervisorError, InvalidConfiguration
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.virt.hostfacts import SysfsFacts
 
@@ -39,12 +40,22 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
     """Bring the host's accelerators up to what it says now. ``reports`` None: discovery failed, so that none is given away until one
     succeeds, and none is freed. Raises ``InvalidConfiguration`` when the lines contradict the hardware: nothing is changed then."""
     lines = read_lines(host)
+    held: Holders = {}
+    if lines and reports is not None:
+        try:
+            held = unknown_holders(host)
+        except HypervisorError as error:
+            logger.error(
+                "Accelerators of host %s are not offered until its domains can be listed: %s", host.name, error
+            )
+            reports = None
 
     def wanted(conn: Connection) -> Changes:
         known = accelerators.of_host(conn, node.id)
         if reports is None:
             return Changes()
-        return changes(known, declared(lines, reports, node.id, node.hypervisor_hostname, host.new_id))
+        present = declared(lines, reports, node.id, node.hypervisor_hostname, host.new_id)
+        return changes(known, hold_back(present, known, held))
 
     def write(conn: Connection) -> Changes:
         compute_nodes.lock(conn, node.id)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 
-from jetbridge.compute import cleaning
+from jetbridge.compute import cleaning, ownership
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.glance import Glances
 from jetbridge.compute.host import AgentHost, about
@@ -302,6 +302,8 @@ class ComputeAgent:
 
     def _console_output(self, context: RequestContext, payload: Payload) -> Payload:
         server = self._existing(payload["server_uuid"])
+        if not ownership.owns_folder(self.host, server):
+            return {"output": ""}
         with self.host.library(context, "console_log", server.uuid):
             text = self.host.connection.console_log(server.domain_name).decode("utf-8", "replace")
         length = payload.get("length")
@@ -313,7 +315,7 @@ class ComputeAgent:
     def _domain_xml(self, context: RequestContext, payload: Payload) -> Payload:
         server = self._existing(payload["server_uuid"])
         with self.host.library(context, "domain_xml", server.uuid, domain=server.domain_name):
-            return {"xml": self.host.connection.domain_xml(server.domain_name)}
+            return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
     def _update_resources(self, context: RequestContext, payload: Payload) -> Payload:
         self.inventory()

@@ -12,6 +12,7 @@ from jetbridge.accelerator.inventory import address_of, identity_of
 from jetbridge.accelerator.ports import binding_profile
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.compute.domain import device_reports
+from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import accelerators, builds, compute_nodes, server_arqs, servers
 from jetbridge.db.connection import Connection
@@ -227,8 +228,9 @@ def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequenc
     ours = {row.handle_uuid for row in rows if row.handle_uuid and _is_ours(host, row.handle_uuid)}
     if not ours:
         return
+    held = unknown_holders(host)
     for uuid, name in _mdevs(host):
-        if uuid in ours:
+        if uuid in ours and uuid not in held:
             try:
                 with host.library(context, "destroy_mdev", rows[0].instance_uuid, uuid=uuid):
                     host.connection.destroy_mdev(name)

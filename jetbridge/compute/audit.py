@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import shlex
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from jetbridge.compute.holders import holders_of, stray_domains
+from jetbridge.compute.holders import holders_of, known_servers, stray_domains
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import judge
 from jetbridge.compute.vgpu_cards import look, provider_name
@@ -32,11 +33,12 @@ NOUNS = {"pci": "devices", providers.VGPU_CARD: "vGPUs"}
 @dataclass(frozen=True)
 class Finding:
     """``ledger``: devices, vgpus, domains or allocations, the one that says something else than the others; ``subject``: the device, vGPU,
-    domain, server or provider it is about."""
+    domain, server or provider it is about. ``notice``: it is listed for information, and nothing is wrong."""
 
     ledger: str
     subject: str
     text: str
+    notice: bool = False
 
     def to_json(self) -> dict[str, Any]:
         return asdict(self)
@@ -61,6 +63,7 @@ def audit(host: AgentHost) -> list[Finding]:
         strays = [info for info in strays if info.name in left]
     sizes = {server.uuid: server_resources(server.flavor, topologies.get(server.uuid)) for server in here}
     findings = [*_devices(devices, placed, busy, held), *_domains(placed, busy, domains, strays)]
+    findings += _unknown_guests(host, domains, placed)
     if slices:
         findings += _vgpus(slices, placed, busy, held, look(host))
     if host.placement is not None:
@@ -87,9 +90,7 @@ def _devices(
         accelerator = device.condition is Condition.ACCELERATOR and not device.owned
         if holder is not None and holder.uuid != owner and holder.uuid not in busy and not accelerator:
             whose = f"server {owner}" if device.owned else "nobody"
-            findings.append(
-                Finding("domains", device.address, f"is owned by {whose}, and domain {holder.name} runs with it")
-            )
+            findings.append(Finding("domains", device.address, f"is owned by {whose}, and {_use(holder)}"))
     return findings
 
 
@@ -111,14 +112,14 @@ def _vgpus(
             findings.append(Finding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
         if holder is not None and holder.uuid != owner and holder.uuid not in busy:
             whose = "nobody's" if owner is None else f"server {owner}'s"
-            findings.append(Finding("domains", vgpu.uuid, f"is {whose}, and domain {holder.name} runs with it"))
+            findings.append(Finding("domains", vgpu.uuid, f"is {whose}, and {_use(holder)}"))
     return findings
 
 
 def _domains(
     placed: Mapping[str, str], busy: set[str], domains: Sequence[DomainInfo], strays: Sequence[DomainInfo]
 ) -> list[Finding]:
-    there = {info.name for info in domains}
+    there = {info.uuid for info in domains}
     left = [
         Finding("domains", info.name, f"is of server {info.uuid}, which does not live here: the next pass removes it")
         for info in strays
@@ -126,8 +127,37 @@ def _domains(
     return left + [
         Finding("domains", name, f"of server {uuid} does not exist")
         for uuid, name in placed.items()
-        if name not in there and uuid not in busy
+        if uuid not in there and uuid not in busy
     ]
+
+
+def _use(holder: DomainInfo) -> str:
+    return f"domain {holder.name} {'is defined' if holder.state == 'shutoff' else 'runs'} with it"
+
+
+def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[Finding]:
+    """List the domains and guest folders that the database has no server for, with the commands that remove them."""
+    folders = host.connection.folders
+    owners = folders.owners()
+    known = known_servers(host, [*(info.uuid for info in domains), *filter(None, owners.values())])
+    unknown = {name for name, owner in owners.items() if owner not in known and (owner or name not in placed.values())}
+    findings = []
+    for info in domains:
+        has_folder = info.name in unknown and owners[info.name] in (None, info.uuid)
+        if has_folder:
+            unknown.remove(info.name)
+        if info.uuid in known:
+            continue
+        commands = [] if info.state == "shutoff" else [f"virsh destroy {info.uuid}"]
+        commands.append(f"virsh undefine --nvram {info.uuid}")
+        if has_folder:
+            commands.append(shlex.join(["rm", "-r", str(folders.path(info.name))]))
+        text = f"is not in the database and is left alone, with its devices. To remove it: {'; '.join(commands)}"
+        findings.append(Finding("domains", info.name, text, notice=not has_folder))
+    for name in sorted(name for name in unknown if name.startswith("instance-")):
+        command = shlex.join(["rm", "-r", str(folders.path(name))])
+        findings.append(Finding("domains", name, f"is a guest folder without a server. To remove it: {command}"))
+    return findings
 
 
 def _allocations(

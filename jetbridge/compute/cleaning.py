@@ -21,12 +21,13 @@ from functools import partial
 from pathlib import Path
 from typing import BinaryIO
 
+from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.one_time_use import LAST_SERVER, cleaned, waits
 from jetbridge.db import cleanings, compute_nodes, pci_devices
 from jetbridge.db.cleanings import CUT, DONE, RUNNING, Cleaning
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, NotFound
+from jetbridge.errors import Conflict, HypervisorError, NotFound
 from jetbridge.pci.device import Condition, PciDevice
 
 logger = logging.getLogger(__name__)
@@ -222,13 +223,26 @@ def _run_on_record(
         raise
 
 
+def _refusal(host: AgentHost, address: str) -> Outcome | None:
+    """Return a failed outcome if the cleaner could erase the device of an unknown guest."""
+    try:
+        holder = unknown_holders(host).get(address)
+    except HypervisorError as error:
+        return Outcome(None, 0.0, "", f"the cleaner was not run: {error.message}")
+    if holder is None:
+        return None
+    return Outcome(None, 0.0, "", f"the cleaner was not run: the device is assigned to domain {holder.name}")
+
+
 def _run(
     host: AgentHost, node_id: int, address: str, command: str, cleaning_id: int, changed: Callable[[], None]
 ) -> None:
     with host.database.read() as conn:
         mark = _mark(compute_nodes.get(conn, node_id).uuid, cleaning_id)
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
-    outcome = run_cleaner(command, address, host.settings.pci_cleaner_timeout, mark, host.stopping)
+    outcome = _refusal(host, address) or run_cleaner(
+        command, address, host.settings.pci_cleaner_timeout, mark, host.stopping
+    )
     if outcome.cut:
         host.database.write(partial(cleanings.cut, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(

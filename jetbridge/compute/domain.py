@@ -1,4 +1,4 @@
-"""The guest of one server on the hypervisor: making it, and leaving nothing of it."""
+"""Create a server's disks, and define and start its domain."""
 
 from __future__ import annotations
 
@@ -11,11 +11,12 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.accelerator.inventory import address_of, identity_of
+from jetbridge.compute import ownership
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.vgpus import guest_vgpus
 from jetbridge.db import compute_nodes, pci_devices, request_specs, server_arqs, servers, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
-from jetbridge.errors import BuildAborted, DeviceIdentityMismatch, DomainNotFound, HypervisorError, NotFound
+from jetbridge.errors import BuildAborted, DeviceIdentityMismatch, HypervisorError, NotFound
 from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_spec import RequestSpec
@@ -34,7 +35,6 @@ from jetbridge.virt.guest import (
     GuestVgpu,
     build_domain,
     guest_spec,
-    uses_nvram,
 )
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.vfio import blocking_members, physical_functions_with_vfs, still_held
@@ -155,37 +155,6 @@ def domain_xml(
     return build_domain(translation.guest)
 
 
-def remove_domain(host: AgentHost, context: RequestContext | None, name: str, server_uuid: str | None = None) -> None:
-    """Nothing of the domain runs, is defined or lies on disk afterwards."""
-    destroy_domain(host, context, name, server_uuid)
-    undefine_domain(host, context, name, server_uuid)
-    remove_files(host, context, name, server_uuid)
-
-
-def undefine_domain(host: AgentHost, context: RequestContext | None, name: str, server_uuid: str | None = None) -> None:
-    """The domain, which doesn't run, isn't defined afterwards. A domain that isn't there: nothing happens."""
-    try:
-        nvram = uses_nvram(host.connection.domain_xml(name))
-    except DomainNotFound:
-        return
-    with host.library(context, "undefine_domain", server_uuid, domain=name):
-        host.connection.undefine_domain(name, nvram=nvram)
-
-
-def destroy_domain(host: AgentHost, context: RequestContext | None, name: str, server_uuid: str | None = None) -> None:
-    """The domain doesn't run afterwards."""
-    try:
-        with host.library(context, "destroy_domain", server_uuid, domain=name):
-            host.connection.destroy_domain(name)
-    except DomainNotFound:
-        return
-
-
-def remove_files(host: AgentHost, context: RequestContext | None, name: str, server_uuid: str | None = None) -> None:
-    with host.library(context, "delete_guest_files", server_uuid, domain=name):
-        host.connection.delete_guest_files(name)
-
-
 def verify_devices(
     host: AgentHost,
     context: RequestContext,
@@ -235,7 +204,7 @@ def start_domain(host: AgentHost, context: RequestContext, server: Server, *, tr
     for left in reversed(range(tries)):
         try:
             with host.library(context, "start_domain", server.uuid, domain=server.domain_name):
-                host.connection.start_domain(server.domain_name)
+                host.connection.start_domain(ownership.own_domain(host, server))
         except HypervisorError as error:
             explanations = _explanations(host, context, server, error.message)
             if explanations:

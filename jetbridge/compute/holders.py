@@ -1,4 +1,4 @@
-"""Who runs with which device, as the hypervisor has it, against who owns it by our tables."""
+"""Compare the devices that domains use with the owners in the database."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.one_time_use import after_release
 from jetbridge.db import compute_nodes, interfaces, pci_devices, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
@@ -21,16 +22,40 @@ from jetbridge.virt.nodedev import parse_node_device
 logger = logging.getLogger(__name__)
 
 Holders = Mapping[str, DomainInfo]
-"""Address of a function to the running domain that has it, or its network interface or vDPA device; UUID of a mediated device, too."""
+"""The domain that uses each PCI address or mdev UUID."""
+
+_RUNNING = ("running", "paused")
 
 
-def holders_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
-    """Raises ``HypervisorError`` when the hypervisor doesn't answer."""
+def known_servers(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
+    """Return those UUIDs that the database has a server for, deleted or not."""
+    wanted = frozenset(uuids)
+    if not wanted:
+        return wanted
+    with host.database.read() as conn:
+        return frozenset(servers.find_uuids(conn, ServerFilter(uuids=wanted, deleted=None)))
+
+
+def unknown_holders(host: AgentHost) -> Holders:
+    """Return the devices of guests that the database does not know. Raises ``HypervisorError``."""
+    domains = host.connection.domains()
+    known = known_servers(host, (info.uuid for info in domains))
+    return _devices_of(host, [info for info in domains if info.uuid not in known])
+
+
+def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
+    """Return the devices of running guests, and of stopped guests that the database does not know.
+
+    Raises ``HypervisorError``.
+    """
+    stopped_servers = known_servers(host, (info.uuid for info in domains if info.state not in _RUNNING))
+    return _devices_of(host, [info for info in domains if info.uuid not in stopped_servers])
+
+
+def _devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
     held: dict[str, DomainInfo] = {}
     lent: dict[str, DomainInfo] = {}
-    for info in domains:
-        if info.state not in ("running", "paused"):
-            continue
+    for info in sorted(domains, key=lambda info: info.state in _RUNNING):  # a running guest wins
         try:
             xml = host.connection.domain_xml(info.name)
         except DomainNotFound:
@@ -52,11 +77,7 @@ def stray_domains(
 ) -> list[DomainInfo]:
     """Those of servers of ours that aren't ``here`` (any more), nor ``busy``. Others are another system's, or another Jetbridge's."""
     strays = [info for info in domains if info.uuid not in here and info.uuid not in busy]
-    if not strays:
-        return []
-    wanted = ServerFilter(uuids=frozenset(info.uuid for info in strays), deleted=None)
-    with host.database.read() as conn:
-        known = set(servers.find_uuids(conn, wanted))
+    known = known_servers(host, (info.uuid for info in strays))
     return [info for info in strays if info.uuid in known]
 
 
@@ -70,7 +91,9 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
         return
     domains = host.connection.domains()
     held = holders_of(host, domains)
-    marked = marks(devices, held)
+    # A device that an unknown guest releases is cleaned like one that a server releases.
+    cleaner, in_placement = host.settings.pci_cleaner is not None, host.settings.pci_in_placement
+    marked = [after_release(device, cleaner=cleaner, in_placement=in_placement) for device in marks(devices, held)]
 
     def write(conn: Connection) -> bool:
         # What was read before the hypervisor was asked still counts: no claim and no free came between.
@@ -114,21 +137,23 @@ def _is_foreign(device: PciDevice, held: Holders) -> bool:
 def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     holder = held.get(device.address)
     owner = f"owned by server {device.instance_uuid}" if device.owned else "owned by nobody"
-    runs = f"runs in domain {holder.name} ({holder.uuid})" if holder else "has a relative that runs in a foreign domain"
+    use = "its PF or one of its VFs is assigned to an unknown guest"
+    if holder is not None:
+        use = f"{'runs in' if holder.state in _RUNNING else 'is assigned to stopped'} domain {holder.name} ({holder.uuid})"
     logger.error(
-        "Device %s of host %s is %s in our tables, but %s: it is given to nobody until that guest has let go of it; if it is"
-        " yours, stop it or take the device out of [pci]device_spec",
+        "Device %s of host %s is %s in the database, but %s. It is not offered. Remove it from that guest's definition,"
+        " or from [pci]device_spec",
         device.identity,
         host.name,
         owner,
-        runs,
+        use,
         extra=about(None, device.instance_uuid),
     )
 
 
 def _tell_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
     """A guest of ours that runs without a device it was given: somebody took it out. A VF behind a forwarder never is in the guest."""
-    running = {info.uuid: info for info in domains if info.state in ("running", "paused")}
+    running = {info.uuid: info for info in domains if info.state in _RUNNING}
     missing = [
         device
         for device in devices

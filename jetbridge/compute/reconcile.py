@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from jetbridge.compute import domain, tracker
+from jetbridge.compute import ownership, tracker
 from jetbridge.compute.arqs import drop_stray_accelerators
 from jetbridge.compute.holders import holders_of, note_holders, stray_domains
 from jetbridge.compute.host import AgentHost, about
@@ -44,7 +44,7 @@ class _Ledgers:
     servers: Mapping[str, Server]  # living, placed here, by UUID
     busy: frozenset[str]  # servers with a running build
     devices: tuple[PciDevice, ...]
-    domains: Mapping[str, DomainInfo]
+    domains: Mapping[str, DomainInfo]  # by UUID
 
 
 def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: bool = False) -> None:
@@ -74,7 +74,7 @@ def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: b
             host,
             node.hypervisor_hostname,
             placed=frozenset(ledgers.servers),
-            domains=frozenset(info.uuid for info in ledgers.domains.values()),
+            domains=frozenset(ledgers.domains),
         )
         _follow_domains(host, ledgers)
         note_holders(host, node.id, starting=starting)
@@ -94,7 +94,7 @@ def _is_idle(host: AgentHost, node: ComputeNode) -> bool:
 
 def _look(host: AgentHost, node_id: int) -> _Ledgers:
     # Domains first: a server that is built after this look has no domain in it, and its running build protects it.
-    domains = {info.name: info for info in host.connection.domains()}
+    domains = {info.uuid: info for info in host.connection.domains()}
     with host.database.read() as conn:
         placed = servers.of_node(conn, node_id)
         return _Ledgers(
@@ -167,21 +167,20 @@ def _end_delete(host: AgentHost, node_id: int, build: Build) -> None:
     uuid = build.instance_uuid
     server = _living(host, uuid)
     if server is None:
-        _remove_deleted(host, uuid)  # before the record that tells of it ends
+        _remove_guest(host, uuid)  # before the record that tells of it ends
     host.database.write(lambda conn: builds.fail(conn, build.id, "the process is gone", now=host.now()))
     if server is not None and server.task_state is TaskState.DELETING:
         delete_server(host, _deleting(host, server), server, node_id)
 
 
-def _remove_deleted(host: AgentHost, uuid: str) -> None:
-    """A conductor finished the delete in the tables meanwhile. A domain that is still there is found as a stray, but files that
-    outlived theirs are known by the delete's record alone."""
+def _remove_guest(host: AgentHost, uuid: str) -> None:
+    """Remove the domain and files of a server that is deleted or on another host."""
     with host.database.read() as conn:
         try:
             server = servers.get(conn, uuid, deleted_too=True)
         except ServerNotFound:
             return
-    domain.remove_domain(host, None, server.domain_name, uuid)
+    ownership.remove_guest(host, None, server)
 
 
 def _end_change(host: AgentHost, build: Build) -> None:
@@ -293,7 +292,7 @@ def _remove_stray_domains(host: AgentHost, ledgers: _Ledgers) -> bool:
                 info.uuid,
                 extra=about(None, info.uuid),
             )
-            domain.remove_domain(host, None, info.name, info.uuid)
+            _remove_guest(host, info.uuid)
             removed = True
     return removed
 
@@ -351,7 +350,7 @@ def _release_stray_ports(host: AgentHost, ledgers: _Ledgers) -> None:
 def _follow_domains(host: AgentHost, ledgers: _Ledgers) -> None:
     """Servers follow what their domains do; one whose domain is gone is stopped, not deleted."""
     for seen in ledgers.servers.values():
-        states = state_for(seen, ledgers.domains.get(seen.domain_name), task_ended=False)
+        states = state_for(seen, ledgers.domains.get(seen.uuid), task_ended=False)
         as_it_was = (seen.vm_state, seen.power_state)
         if seen.task_state is not None or seen.uuid in ledgers.busy or as_it_was == states:
             continue

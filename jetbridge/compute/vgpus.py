@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Iterable, Sequence
 
+from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.vgpu_cards import current_shares, look, provider_name
 from jetbridge.db import compute_nodes, providers, request_specs, vgpus
@@ -236,7 +237,7 @@ def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> No
 def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
     """Only what carries our type: a VF that was given another one meanwhile is somebody else's."""
     address = _vf(host, vgpu)
-    if current_type(address, host.files) == vgpu.type:
+    if current_type(address, host.files) == vgpu.type and address not in unknown_holders(host):
         with host.library(context, "clear_vgpu_type", vgpu.server, device=address):
             host.files.write_text(type_file(address), NO_TYPE)
         logger.info("Took type %s from %s of host %s", vgpu.type, address, host.name)

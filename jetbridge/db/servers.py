@@ -59,6 +59,7 @@ class Changes(TypedDict, total=False):
     config_drive: bool
     locked: bool
     locked_reason: str | None
+    instance_name: str | None
 
 
 def create(
@@ -426,4 +427,5 @@ def _server(
         networks=nics,
         request_id=row.request_id,
         deleted=row.deleted,
+        instance_name=row.instance_name,
     )

@@ -190,6 +190,7 @@ instances = Table(
     Column("request_id", short_text(64)),
     Column("launched_at", moment()),
     Column("terminated_at", moment()),
+    Column("instance_name", short_text(255)),
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
     *_times(),

@@ -99,7 +99,8 @@ class Server:
     networks: tuple[NetworkRequest, ...] = ()
     request_id: str | None = None  # of the API request that made it
     deleted: int = 0
+    instance_name: str | None = None  # set if the default domain name was taken
 
     @property
     def domain_name(self) -> str:
-        return f"instance-{self.id:08x}"
+        return self.instance_name or f"instance-{self.id:08x}"

@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, Protocol
 
+from jetbridge.virt.folders import GuestFolders
+
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
 
 
@@ -105,6 +107,10 @@ class HypervisorConnection(Protocol):
         """Every defined or running domain, foreign ones included."""
         ...
 
+    def domain_by_uuid(self, uuid: str) -> DomainInfo | None: ...
+
+    def domain_by_name(self, name: str) -> DomainInfo | None: ...
+
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         """As it is now; ``defined``: as its next start finds it. Raises ``DomainNotFound``."""
         ...
@@ -132,6 +138,9 @@ class HypervisorConnection(Protocol):
         ...
 
     # --- files that belong to a guest ---
+    @property
+    def folders(self) -> GuestFolders: ...
+
     def create_root_disk(self, disk: DiskRequest) -> Path: ...
 
     def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:

@@ -143,6 +143,9 @@ def test_a_device_that_runs_in_somebody_elses_guest_is_told_and_given_to_nobody_
     assert cloud.statuses() == ["available"]
     hypervisor(cloud, "h1").destroy_domain(name)
     cloud.update_resources("h1")
+    assert conditions(cloud) == ["held"], "a stopped guest keeps its devices"
+    hypervisor(cloud, "h1").undefine_domain(name)
+    cloud.update_resources("h1")
     assert conditions(cloud) == ["ok"]
     assert cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")["status"] == "ACTIVE"
 

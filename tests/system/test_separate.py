@@ -209,7 +209,7 @@ def test_the_accelerator_service_of_the_api_may_be_away_while_servers_have_somet
     assert len(accelerators.xml(good, "h2").hostdevs) == 1
     bad = accelerators.boot("one")
     step = "SELECT step FROM builds WHERE host = 'h1' AND state = 'running'"
-    cloud.until(lambda: cloud.sql(step) == [("root-disk",)], "h1 builds")
+    cloud.until(lambda: cloud.sql(step) == [("folder",)], "h1 builds")
     again = cloud.kill("api")
     cloud.until(
         lambda: cloud.sql("SELECT vm_state FROM instances WHERE uuid = :id", id=bad) == [("error",)], "it fails"

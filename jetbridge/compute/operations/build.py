@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from jetbridge.accelerator.bindings import wanted_of
-from jetbridge.compute import domain, nics, tracker, vgpus
+from jetbridge.compute import domain, nics, ownership, tracker, vgpus
 from jetbridge.compute.arqs import attach_accelerators, drop_accelerators
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.reporting.outdated import Renew, is_put_right
@@ -110,6 +110,10 @@ def _unmake_vgpus(build: BuildContext) -> None:
     vgpus.unmake(build.host, build.context, build.server.uuid)
 
 
+def _make_folder(build: BuildContext) -> BuildContext:
+    return replace(build, server=ownership.reserve_name(build.host, build.context, build.server))
+
+
 def _make_root_disk(build: BuildContext) -> BuildContext:
     return replace(build, root_disk=domain.make_root_disk(build.host, build.context, build.server))
 
@@ -119,7 +123,7 @@ def _make_config_drive(build: BuildContext) -> BuildContext:
 
 
 def _remove_files(build: BuildContext) -> None:
-    domain.remove_files(build.host, build.context, build.server.domain_name, build.server.uuid)
+    ownership.remove_files(build.host, build.context, build.server)
 
 
 def _define(build: BuildContext) -> BuildContext:
@@ -138,7 +142,7 @@ def _given(build: BuildContext) -> domain.Given:
 
 
 def _undefine(build: BuildContext) -> None:
-    domain.undefine_domain(build.host, build.context, build.server.domain_name, build.server.uuid)
+    ownership.undefine_domain(build.host, build.context, build.server.uuid)
 
 
 def _start(build: BuildContext) -> BuildContext:
@@ -147,7 +151,7 @@ def _start(build: BuildContext) -> BuildContext:
 
 
 def _stop(build: BuildContext) -> None:
-    domain.destroy_domain(build.host, build.context, build.server.domain_name, build.server.uuid)
+    ownership.destroy_domain(build.host, build.context, build.server.uuid)
 
 
 def _activate(build: BuildContext) -> BuildContext:
@@ -187,10 +191,9 @@ BUILD_STEPS: tuple[Step[BuildContext], ...] = (
     Step("vgpus", _make_vgpus, _unmake_vgpus, needed=_has_vgpus),
     Step("accelerators", _attach_accelerators, _drop_accelerators, needed=_wants_accelerators),
     Step("ports", _bind_ports, _release_ports, needed=lambda build: bool(build.server.networks)),
-    Step("root-disk", _make_root_disk, _remove_files, needed=lambda build: domain.wants_root_disk(build.server)),
-    Step(
-        "config-drive", _make_config_drive, _remove_files, needed=lambda build: domain.wants_config_drive(build.server)
-    ),
+    Step("folder", _make_folder, _remove_files),
+    Step("root-disk", _make_root_disk, needed=lambda build: domain.wants_root_disk(build.server)),
+    Step("config-drive", _make_config_drive, needed=lambda build: domain.wants_config_drive(build.server)),
     Step("define", _define, _undefine),
     Step("start", _start, _stop, holds=True),  # a guest that can't be stopped runs on with all of it
     Step("activate", _activate),  # its undo is the claim's, after the guest is gone

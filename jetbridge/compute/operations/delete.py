@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
-from jetbridge.compute import domain, nics, tracker, vgpus
+from jetbridge.compute import nics, ownership, tracker, vgpus
 from jetbridge.compute.arqs import drop_accelerators
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.record import event_begins, event_failed, operation_failed
@@ -44,17 +44,17 @@ class DeleteContext:
 
 
 def _stop(delete: DeleteContext) -> DeleteContext:
-    domain.destroy_domain(delete.host, delete.context, delete.server.domain_name, delete.server.uuid)
+    ownership.destroy_domain(delete.host, delete.context, delete.server.uuid)
     return delete
 
 
 def _undefine(delete: DeleteContext) -> DeleteContext:
-    domain.undefine_domain(delete.host, delete.context, delete.server.domain_name, delete.server.uuid)
+    ownership.undefine_domain(delete.host, delete.context, delete.server.uuid)
     return delete
 
 
 def _remove_files(delete: DeleteContext) -> DeleteContext:
-    domain.remove_files(delete.host, delete.context, delete.server.domain_name, delete.server.uuid)
+    ownership.remove_files(delete.host, delete.context, delete.server)
     return delete
 
 

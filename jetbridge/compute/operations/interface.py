@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from jetbridge.compute import nics, tracker
+from jetbridge.compute import nics, ownership, tracker
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import builds, compute_nodes, interfaces, pci_devices, request_specs, servers
 from jetbridge.db.connection import Connection
@@ -87,8 +87,9 @@ def _unplug(work: NicContext) -> None:
 
 def _take_out(work: NicContext, *, defined: bool = False) -> None:
     """Of the guest, or of its definition; a NIC that isn't there: nothing happens."""
-    host, name, element = work.host, work.server.domain_name, _element(work, defined=defined)
+    host, element = work.host, _element(work, defined=defined)
     if element is not None:
+        name = ownership.own_domain(host, work.server)
         with host.library(work.context, "detach_device", work.server.uuid, domain=name):
             host.connection.detach_device(name, element, defined=defined)
 
@@ -140,7 +141,7 @@ def _bind(work: NicContext) -> NicContext:
 
 def _plug(work: NicContext) -> NicContext:
     assert work.guest_nic is not None
-    host, name = work.host, work.server.domain_name
+    host, name = work.host, ownership.own_domain(work.host, work.server)
     with host.database.read() as conn:
         properties = request_specs.get(conn, work.server.uuid).image_properties
     xml = nic_xml(work.guest_nic, properties.get("hw_vif_model", "virtio"))
@@ -337,7 +338,7 @@ def _element(work: NicContext, *, defined: bool = False) -> str | None:
     """The NIC in the domain's XML, or in its definition; None: it isn't there."""
     row, device = _row(work) or work.nic, _device(work)
     try:
-        xml = work.host.connection.domain_xml(work.server.domain_name, defined=defined)
+        xml = work.host.connection.domain_xml(ownership.own_domain(work.host, work.server), defined=defined)
     except DomainNotFound:
         return None
     return attached_xml(xml, row.mac, device.address if device else None)

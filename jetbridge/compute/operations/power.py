@@ -6,7 +6,7 @@ import logging
 import threading
 from collections.abc import Callable
 
-from jetbridge.compute import domain, nics, vgpus
+from jetbridge.compute import domain, nics, ownership, vgpus
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.record import UNDELETED, action_event, operation_failed
 from jetbridge.db import pci_devices, server_arqs, servers
@@ -79,9 +79,9 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
         _verify_devices(host, context, server)
         if not hard and _state_of(host, server) == "running":
             with host.library(context, "reboot_domain", server.uuid, domain=server.domain_name):
-                host.connection.reboot_domain(server.domain_name)
+                host.connection.reboot_domain(ownership.own_domain(host, server))
             return
-        domain.destroy_domain(host, context, server.domain_name, server.uuid)
+        ownership.destroy_domain(host, context, server.uuid)
         vgpus.make(host, context, server.uuid)
         if info_of(host, server) is None:
             _define_again(host, context, server)
@@ -98,6 +98,7 @@ def _verify_devices(host: AgentHost, context: RequestContext, server: Server) ->
 
 def _define_again(host: AgentHost, context: RequestContext, server: Server) -> None:
     """A domain that got lost: what the server has stands in the tables, not in the domain's document."""
+    ownership.require_folder(host, server)
     root_disk, config_drive = host.connection.disk_paths(server.domain_name)
     bound = nics.bind_ports(host, context, server)
     domain.define_domain(host, context, server, domain.given(host, server), root_disk, config_drive, bound)
@@ -150,7 +151,7 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, ta
 
 def info_of(host: AgentHost, server: Server) -> DomainInfo | None:
     """The server's domain as the hypervisor has it now; None: there is none."""
-    return next((info for info in host.connection.domains() if info.name == server.domain_name), None)
+    return host.connection.domain_by_uuid(server.uuid)
 
 
 def _run(host: AgentHost, context: RequestContext, server: Server, event: str, operation: Callable[[], None]) -> None:
@@ -176,12 +177,12 @@ def _settle(host: AgentHost, server: Server) -> None:
 
 def _shut_down(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
     if _state_of(host, server) != "running":
-        domain.destroy_domain(host, context, server.domain_name, server.uuid)
+        ownership.destroy_domain(host, context, server.uuid)
         return
     stopped = waits.expect(server.domain_name)
     try:
         with host.library(context, "shutdown_domain", server.uuid, domain=server.domain_name):
-            host.connection.shutdown_domain(server.domain_name)
+            host.connection.shutdown_domain(ownership.own_domain(host, server))
         if _state_of(host, server) == "running" and not stopped.wait(host.shutdown_seconds):
             logger.info(
                 "Server %s did not power off within %g s: the plug is pulled",
@@ -191,7 +192,7 @@ def _shut_down(host: AgentHost, context: RequestContext, server: Server, waits: 
             )
     finally:
         waits.forget(server.domain_name)
-    domain.destroy_domain(host, context, server.domain_name, server.uuid)
+    ownership.destroy_domain(host, context, server.uuid)
 
 
 def _state_of(host: AgentHost, server: Server) -> str | None:

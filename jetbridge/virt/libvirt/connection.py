@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import logging
-import shutil
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -20,6 +19,7 @@ from jetbridge.virt.connection import (
     HypervisorVersion,
     NetworkInfo,
 )
+from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.session import DEADLINES, Session
@@ -50,6 +50,7 @@ class LibvirtConnection:
     ) -> None:
         self._host = host
         self._state_dir = Path(state_dir)
+        self.folders = GuestFolders(self._state_dir.absolute() / "instances", host)
         self._files = files if files is not None else LocalHostFiles(host=host)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
         self._libvirt = self._session.libvirt
@@ -185,15 +186,27 @@ class LibvirtConnection:
 
     def domains(self) -> Sequence[DomainInfo]:
         def describe(domain: Any) -> DomainInfo | None:
-            def look(flags: int) -> DomainInfo:
-                return DomainInfo(domain.name(), domain.UUIDString(), self._state(domain.state(flags)[0]))
-
-            return self._session.unless_gone(look, "DOMAIN")
+            return self._session.unless_gone(lambda _flags: self._info(domain), "DOMAIN")
 
         def ask(virt: Any) -> tuple[DomainInfo, ...]:
             return tuple(info for domain in virt.listAllDomains(0) if (info := describe(domain)) is not None)
 
         return self._session.call("domains", ask, repeatable=True)
+
+    def domain_by_uuid(self, uuid: str) -> DomainInfo | None:
+        return self._find(lambda virt: virt.lookupByUUIDString(uuid))
+
+    def domain_by_name(self, name: str) -> DomainInfo | None:
+        return self._find(lambda virt: virt.lookupByName(name))
+
+    def _find(self, lookup: Callable[[Any], Any]) -> DomainInfo | None:
+        def ask(virt: Any) -> DomainInfo | None:
+            return self._session.unless_gone(lambda _flags: self._info(lookup(virt)), "DOMAIN")
+
+        return self._session.call("domains", ask, repeatable=True)
+
+    def _info(self, domain: Any) -> DomainInfo:
+        return DomainInfo(domain.name(), domain.UUIDString(), self._state(domain.state(0)[0]))
 
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         flags = self._libvirt.VIR_DOMAIN_XML_INACTIVE if defined else 0
@@ -261,7 +274,7 @@ class LibvirtConnection:
     # --- files that belong to a guest ---
 
     def create_root_disk(self, disk: DiskRequest) -> Path:
-        path = self._folder(disk.domain) / _ROOT_DISK
+        path = self.folders.path(disk.domain) / _ROOT_DISK
         guest_files.create_root_disk(disk, path, host=self._host)
         closed = guest_files.closed_folder(path)
         if closed is not None:
@@ -272,18 +285,12 @@ class LibvirtConnection:
         return path
 
     def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:
-        path = self._folder(domain) / _CONFIG_DRIVE
+        path = self.folders.path(domain) / _CONFIG_DRIVE
         guest_files.create_config_drive(files, path)
         return path
 
     def delete_guest_files(self, domain: str) -> None:
-        folder = self._folder(domain)
-        try:
-            shutil.rmtree(folder)
-        except FileNotFoundError:
-            return
-        except OSError as error:
-            raise HypervisorError(operation=f"deleting {folder}", host=self._host, reason=str(error)) from error
+        self.folders.remove(domain)
 
     def console_log(self, domain: str) -> bytes:
         path = self.console_log_path(domain)
@@ -300,17 +307,10 @@ class LibvirtConnection:
         return content
 
     def console_log_path(self, domain: str) -> Path:
-        return self._folder(domain) / "console.log"
+        return self.folders.path(domain) / "console.log"
 
     def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
-        return guest_files.existing(self._folder(domain), _ROOT_DISK, _CONFIG_DRIVE)
-
-    def _folder(self, domain: str) -> Path:
-        if Path(domain).name != domain or domain in ("", ".."):
-            raise HypervisorError(
-                operation=f"finding the files of {domain!r}", host=self._host, reason="not a domain name"
-            )
-        return self._state_dir.absolute() / "instances" / domain
+        return guest_files.existing(self.folders.path(domain), _ROOT_DISK, _CONFIG_DRIVE)
 
     # --- events ---
 

@@ -6,7 +6,7 @@ import base64
 import json
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 
 from jetbridge.errors import DomainNotFound, HypervisorError
@@ -14,6 +14,7 @@ from jetbridge.model.fleet import FleetHost
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
 from jetbridge.virt.files import existing
+from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.simulated import mdevs
 from jetbridge.virt.simulated.guest import (
     POWER_DOWN,
@@ -63,11 +64,16 @@ def check_fleet_host(host: FleetHost) -> None:
     hardware_of(host)
 
 
+def _info(domain: Domain) -> DomainInfo:
+    return DomainInfo(domain.name, domain.uuid, "running" if domain.running else "shutoff")
+
+
 class SimulatedConnection:
     """``HypervisorConnection`` over a ``SimulatedMachine``."""
 
     def __init__(self, machine: SimulatedMachine) -> None:
         self._machine = machine
+        self.folders = GuestFolders(machine.store.folder / "guests", machine.host)
 
     @property
     def host(self) -> str:
@@ -178,8 +184,16 @@ class SimulatedConnection:
 
     def domains(self) -> Sequence[DomainInfo]:
         with self._call("domains"), self._machine.lock:
-            found = self._machine.memory.domains.values()
-            return [DomainInfo(d.name, d.uuid, "running" if d.running else "shutoff") for d in found]
+            return [_info(domain) for domain in self._machine.memory.domains.values()]
+
+    def domain_by_uuid(self, uuid: str) -> DomainInfo | None:
+        with self._machine.lock:
+            return next((_info(each) for each in self._machine.memory.domains.values() if each.uuid == uuid), None)
+
+    def domain_by_name(self, name: str) -> DomainInfo | None:
+        with self._machine.lock:
+            domain = self._machine.memory.domains.get(name)
+            return None if domain is None else _info(domain)
 
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         with self._call("domain_xml", domain=name), self._machine.lock:
@@ -272,11 +286,7 @@ class SimulatedConnection:
 
     def delete_guest_files(self, domain: str) -> None:
         with self._call("delete_guest_files", domain=domain):
-            folder = self._guest_folder(domain)
-            for name in (_ROOT_DISK, _CONFIG_DRIVE, "console.log"):
-                (folder / name).unlink(missing_ok=True)
-            with suppress(FileNotFoundError):
-                folder.rmdir()
+            self.folders.remove(domain)
 
     def console_log(self, domain: str) -> bytes:
         with self._call("console_log", domain=domain):
@@ -286,7 +296,7 @@ class SimulatedConnection:
                 return b""
 
     def console_log_path(self, domain: str) -> Path:
-        return self._guest_folder(domain) / "console.log"
+        return self.folders.path(domain) / "console.log"
 
     # --- events, and hardware that changes ---
 
@@ -355,14 +365,11 @@ class SimulatedConnection:
         return True
 
     def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
-        return existing(self._guest_folder(domain), _ROOT_DISK, _CONFIG_DRIVE)
-
-    def _guest_folder(self, domain: str) -> Path:
-        return self._machine.store.folder / "guests" / domain
+        return existing(self.folders.path(domain), _ROOT_DISK, _CONFIG_DRIVE)
 
     def _write_marker(self, domain: str, name: str, about: Mapping[str, object]) -> Path:
         """No real disk: a small file that tells what it stands for."""
-        path = self._guest_folder(domain) / name
+        path = self.folders.path(domain) / name
         write(path, os.O_TRUNC, json.dumps({"simulated": name, **about}, indent=1) + "\n")
         return path
 

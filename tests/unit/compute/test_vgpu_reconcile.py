@@ -231,6 +231,7 @@ def test_one_that_nobody_has_is_left_alone_while_a_guest_runs_with_it(
     assert [vgpu.state for vgpu in ours(without)] == [State.HELD]
     assert list(existing(without)) == [mine.uuid]
     simulated(host).destroy_domain("instance-00000001")
+    simulated(host).undefine_domain("instance-00000001")
     reconcile_vgpus(without.host, host.node_id)
     assert (ours(without), existing(without)) == ((), {})
 
@@ -249,6 +250,7 @@ def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 3"):
         claim(host, ONE)
     simulated(host).destroy_domain("instance-00000001")
+    simulated(host).undefine_domain("instance-00000001")
     reconcile_vgpus(host.host, host.node_id)
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 4}}

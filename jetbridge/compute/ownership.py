@@ -1,0 +1,129 @@
+"""Find, name and remove a server's domain and folder.
+
+A name proves nothing: Nova uses the same domain names, and a restored database repeats them. Every function here
+checks the server's UUID first.
+"""
+
+from __future__ import annotations
+
+import itertools
+import logging
+import zlib
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import servers
+from jetbridge.errors import DomainNotFound, HypervisorError
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server
+from jetbridge.virt.guest import uses_nvram
+
+logger = logging.getLogger(__name__)
+
+
+def reserve_name(host: AgentHost, context: RequestContext | None, server: Server) -> Server:
+    """Create the server's folder under a name that no other domain or folder has. Return the server with that name."""
+    folders = host.connection.folders
+    name = next(
+        name
+        for name in _candidate_names(server)
+        if not _names_other_domain(host, name, server.uuid) and folders.create(name, server.uuid)
+    )
+    if name == server.domain_name:
+        return server
+    host.database.write(lambda conn: servers.update(conn, server.uuid, instance_name=name, now=host.now()))
+    logger.info(
+        "Name %s is taken on host %s; server %s is named %s",
+        server.domain_name,
+        host.name,
+        server.uuid,
+        name,
+        extra=about(context, server.uuid),
+    )
+    return replace(server, instance_name=name)
+
+
+def _candidate_names(server: Server) -> Iterator[str]:
+    yield server.domain_name
+    # The upper half of the range, which row ids do not reach.
+    for number in itertools.count(zlib.crc32(server.uuid.encode())):
+        yield f"instance-{number % 2**31 + 2**31:08x}"
+
+
+def _names_other_domain(host: AgentHost, name: str, server_uuid: str) -> bool:
+    info = host.connection.domain_by_name(name)
+    return info is not None and info.uuid != server_uuid
+
+
+def own_domain(host: AgentHost, server: Server) -> str:
+    """Return the name of the domain with the server's UUID. Raises ``DomainNotFound``."""
+    info = host.connection.domain_by_uuid(server.uuid)
+    if info is None:
+        raise DomainNotFound(name=server.domain_name, host=host.name)
+    return info.name
+
+
+def owns_folder(host: AgentHost, server: Server) -> bool:
+    """Return whether the folder with the server's name is the server's.
+
+    The first release recorded no owners. Such a folder is adopted if the server ran here and no other domain has its name.
+    """
+    folders, name = host.connection.folders, server.domain_name
+    ran_here = server.launched_at is not None and server.host == host.name
+    if ran_here and folders.owner(name) is None and not _names_other_domain(host, name, server.uuid):
+        folders.adopt(name, server.uuid)
+    return folders.owner(name) == server.uuid
+
+
+def require_folder(host: AgentHost, server: Server) -> None:
+    """Raise ``HypervisorError`` unless the server owns its folder. Call before using or replacing a file in it."""
+    if not owns_folder(host, server):
+        raise HypervisorError(
+            operation=f"opening the files of server {server.uuid}",
+            host=host.name,
+            reason=f"{host.connection.folders.path(server.domain_name)} is missing or belongs to another guest."
+            " Restore the folder, or delete the server",
+        )
+
+
+def destroy_domain(host: AgentHost, context: RequestContext | None, server_uuid: str) -> None:
+    """Power off the domain with this UUID, if there is one."""
+    info = host.connection.domain_by_uuid(server_uuid)
+    if info is not None:
+        with suppress(DomainNotFound), host.library(context, "destroy_domain", server_uuid, domain=info.name):
+            host.connection.destroy_domain(info.name)
+
+
+def undefine_domain(host: AgentHost, context: RequestContext | None, server_uuid: str) -> None:
+    """Undefine the stopped domain with this UUID, if there is one, and delete its NVRAM file."""
+    info = host.connection.domain_by_uuid(server_uuid)
+    if info is None:
+        return
+    try:
+        xml = host.connection.domain_xml(info.name)
+    except DomainNotFound:
+        return
+    if f"/{info.name}/" in xml:  # the definition is the only proof for a folder that names no owner
+        host.connection.folders.adopt(info.name, server_uuid)
+    with host.library(context, "undefine_domain", server_uuid, domain=info.name):
+        host.connection.undefine_domain(info.name, nvram=uses_nvram(xml))
+
+
+def remove_files(host: AgentHost, context: RequestContext | None, server: Server) -> None:
+    """Delete the server's folder, even if a crash kept its name from being stored."""
+    if owns_folder(host, server):
+        names = [server.domain_name]
+    else:
+        names = [name for name, owner in host.connection.folders.owners().items() if owner == server.uuid]
+    for name in names:
+        with host.library(context, "delete_guest_files", server.uuid, domain=name):
+            host.connection.delete_guest_files(name)
+
+
+def remove_guest(host: AgentHost, context: RequestContext | None, server: Server) -> None:
+    """Remove the server's domain and files from this host."""
+    destroy_domain(host, context, server.uuid)
+    undefine_domain(host, context, server.uuid)
+    remove_files(host, context, server)
