@@ -12,7 +12,7 @@ from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
-from jetbridge.api.jetbridge import hosts, servers, status, vgpus
+from jetbridge.api.jetbridge import capacity, hosts, servers, status, vgpus
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestFrame
@@ -53,7 +53,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.state.services = services
     errors.install(app)
     openapi.install(app)
-    for door in (compute_routes, identity, image, network, status, hosts, servers, vgpus):
+    for door in (compute_routes, identity, image, network, status, capacity, hosts, servers, vgpus):
         app.include_router(door.router(services))
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))

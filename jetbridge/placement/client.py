@@ -19,7 +19,7 @@ from jetbridge.errors import (
 )
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
-from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, Resources
+from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, ProviderSummary, Resources
 from jetbridge.placement.transport import Answer, Caller, Transport, detail_of, error_of, quoted
 
 logger = logging.getLogger(__name__)
@@ -171,6 +171,11 @@ class PlacementClient:
                 raise PlacementUnknownName(names=", ".join(sorted(unknown)))
         return _checked(answer).read(_providers)
 
+    def summaries(self) -> tuple[ProviderSummary, ...]:
+        """Return all providers of the hosts that have free memory. Since 1.29 a summary covers a candidate's whole tree."""
+        answer = self._send("GET", "/allocation_candidates", query={"resources": "MEMORY_MB:1"})
+        return _checked(answer).read(_summaries)
+
     def provider_allocations(self, uuid: str) -> Mapping[str, Resources]:
         """By consumer, what it has of the provider; nothing when there is no such provider."""
         answer = self._send("GET", f"/resource_providers/{quoted(uuid)}/allocations")
@@ -313,6 +318,19 @@ def _provider(entry: Mapping[str, Any]) -> ProviderRecord:
 
 def _providers(content: Mapping[str, Any]) -> tuple[ProviderRecord, ...]:
     return tuple(_provider(entry) for entry in content["resource_providers"])
+
+
+def _summaries(content: Mapping[str, Any]) -> tuple[ProviderSummary, ...]:
+    return tuple(
+        ProviderSummary(
+            uuid=uuid,
+            root_uuid=entry["root_provider_uuid"],
+            capacity={name: each["capacity"] for name, each in entry["resources"].items()},
+            free={name: each["capacity"] - each["used"] for name, each in entry["resources"].items()},
+            traits=frozenset(entry["traits"]),
+        )
+        for uuid, entry in content["provider_summaries"].items()
+    )
 
 
 def _resources(content: Mapping[str, Any]) -> Mapping[str, Resources]:

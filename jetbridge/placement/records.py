@@ -21,6 +21,17 @@ class ProviderRecord:
 
 
 @dataclass(frozen=True)
+class ProviderSummary:
+    """A provider's capacity after reservations and allocation ratios, and the free part of it."""
+
+    uuid: str
+    root_uuid: str
+    capacity: Resources
+    free: Resources
+    traits: frozenset[str]
+
+
+@dataclass(frozen=True)
 class ConsumerAllocations:
     """All that a consumer has, by provider. ``generation`` None: it has nothing, and Placement doesn't know it."""
 

@@ -28,6 +28,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.names import resource_class_name
 from jetbridge.reasons import Reason
 from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.scheduler.capacity import CapacityCounter
 from jetbridge.scheduler.cards import Card, cards_of
 from jetbridge.scheduler.consume import with_reported
 from jetbridge.scheduler.filters.base import FilterFactory
@@ -104,6 +105,7 @@ class SchedulerManager:
         self._placement = placement
         self._devices_in_placement = placement is not None and settings.pci_in_placement
         self._memo = Memo(self._choosing.filters, packing=self._choosing.packing)
+        self._capacity = CapacityCounter(self._choosing, placement)
         self._in_flight = InFlight(settings.packing_host_numa_cells_allocation_strategy)
         self._choosing_alone = threading.Condition(threading.Lock())
         """Two at once would choose the same device; let go while Placement is asked."""
@@ -114,7 +116,19 @@ class SchedulerManager:
 
     def handlers(self) -> Mapping[str, Handler]:
         """For ``Bus.serve("scheduler", ...)``."""
-        return {"select_destinations": self.handle_select_destinations}
+        return {"select_destinations": self.handle_select_destinations, "count_capacity": self.handle_count_capacity}
+
+    def handle_count_capacity(self, context: RequestContext, payload: Payload) -> Payload:
+        """Return how many more servers fit for each request spec, and the reason if none does."""
+        specs = [request_specs.from_json(spec) for spec in payload["specs"]]
+        counted = self._capacity.count(context, self._snapshot.hosts(), specs)
+        existing = cache(self._existing)
+        return {
+            "capacity": [
+                {"fits": each.fits, "reason": each.refusal and failure(each.refusal, [spec], existing)}
+                for spec, each in zip(specs, counted, strict=True)
+            ]
+        }
 
     def handle_select_destinations(self, context: RequestContext, payload: Payload) -> Payload:
         """Payload and answer as in ``rpc/bus.py``. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""

@@ -6,7 +6,7 @@ Device requests are built once, so the request spec, the instance and the device
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -94,17 +94,17 @@ def plan(call: Call, body: CreateServer) -> Plan:
         hints=hints,
         groups=with_host_traits(
             (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor), *port_groups(call, nics)),
-            _host_traits(flavor, image, nics),
+            host_traits(flavor, image.properties, nics),
         ),
         reservation_id=f"r-{call.services.new_id().replace('-', '')[:8]}",
         now=utcnow(),
     )
 
 
-def _host_traits(flavor: Flavor, image: Image, nics: Sequence[Chosen]) -> frozenset[str]:
+def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[Chosen]) -> frozenset[str]:
     """Of the host that the server needs. An alias' or a port's own policy is left to the fit of the devices."""
     needed = {
-        SOCKET_POLICY: flavor_policy(flavor.extra_specs, image.properties) is NumaPolicy.SOCKET,
+        SOCKET_POLICY: flavor_policy(flavor.extra_specs, image_properties) is NumaPolicy.SOCKET,
         ACCELERATORS: PROFILE in flavor.extra_specs,
         REMOTE_MANAGED_PORTS: any(nic.vnic_type is VnicType.REMOTE_MANAGED for nic in nics),
     }

@@ -1,0 +1,33 @@
+"""Build the scheduling request of a flavor without creating a server."""
+
+from __future__ import annotations
+
+from jetbridge.api.call import Call
+from jetbridge.api.compute.server_create import host_traits
+from jetbridge.api.compute.server_profiles import profile_groups
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.image import Image
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.numa.request import guest_topology
+from jetbridge.pci.flavor import requests_from_flavor
+from jetbridge.placement.groups import flavor_groups, pci_groups
+from jetbridge.placement.host_traits import with_host_traits
+
+
+def request_for(call: Call, flavor: Flavor, image: Image | None = None) -> RequestSpec:
+    """Return the request of a server without NICs. Raises the errors of ``POST /servers`` for invalid extra specs."""
+    services, properties = call.services, image.properties if image else {}
+    requests = requests_from_flavor(flavor.extra_specs, properties, services.aliases, services.new_id)
+    groups = with_host_traits(
+        (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor)), host_traits(flavor, properties, ())
+    )
+    return RequestSpec(
+        instance_uuid=services.new_id(),
+        project_id=call.context.project,
+        flavor=flavor,
+        image_ref=image.id if image else None,
+        image_properties=properties,
+        pci_requests=requests,
+        numa_topology=guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties),
+        groups=(*groups, *(pci_groups(requests) if services.settings.pci_in_placement else ())),
+    )

@@ -1,0 +1,63 @@
+"""/jetbridge/v1/capacity: how many more servers of each flavor fit. The response names no host."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.flavor_request import request_for
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.services import ApiServices
+from jetbridge.db import flavors, request_specs
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.placement.groups import groups_of
+from jetbridge.products import product_name
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.get("/capacity")
+    def capacity(call: ComputeCall) -> Any:
+        with services.database.read() as conn:
+            project = None if call.context.is_admin else call.context.project
+            visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
+        views: dict[str, dict[str, Any]] = {}
+        specs = []
+        for flavor in sorted(visible, key=lambda flavor: flavor.name):
+            view = views[flavor.flavorid] = {
+                "id": flavor.flavorid,
+                "name": flavor.name,
+                "vcpus": flavor.vcpus,
+                "memory_mb": flavor.memory_mb,
+            }
+            try:
+                specs.append(request_for(call, flavor))
+            except JetbridgeError as error:
+                view.update(devices={}, fits=0, reason=error.message)
+        payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
+        counted = services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
+        for spec, result in zip(specs, counted["capacity"], strict=True):
+            views[spec.flavor.flavorid].update(result, devices=requested_devices(spec))
+        return {"flavors": list(views.values())}
+
+    return routes
+
+
+def requested_devices(spec: RequestSpec) -> dict[str, int]:
+    """Count the devices of a request by product name, or else by alias or resource class."""
+    devices: Counter[str] = Counter()
+    for request in spec.pci_requests:
+        ids = {(each.get("vendor_id"), each.get("product_id")) for each in request.spec}
+        vendor, product = ids.pop() if len(ids) == 1 else (None, None)
+        name = product_name(vendor.lower(), product.lower()) if vendor and product else request.alias_name
+        devices[name or "SR-IOV port"] += request.count
+    of_aliases = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
+    for group in spec.groups:
+        if group.requester_id not in of_aliases:
+            devices.update(group.resources)
+    return dict(devices)

@@ -1,0 +1,99 @@
+"""An in-memory copy of Placement's providers, on which the scheduler can try allocations without writing any."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from jetbridge.errors import PlacementConflict
+from jetbridge.model.request_group import RequestGroup
+from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, ProviderSummary, Resources
+
+
+class ProviderTrees:
+    """The providers of every host that has free memory, read in one request."""
+
+    def __init__(self, summaries: Iterable[ProviderSummary]) -> None:
+        self.by_uuid = {summary.uuid: summary for summary in summaries}
+        self.by_root: dict[str, list[ProviderSummary]] = {}
+        for summary in self.by_uuid.values():
+            self.by_root.setdefault(summary.root_uuid, []).append(summary)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlacementSnapshot(PlacementClient):
+    """Answers the scheduler's queries from ``trees``. Each allocation counts as a new consumer and stays in memory."""
+
+    trees: ProviderTrees
+    members: Mapping[str, frozenset[str]]
+    """Provider UUIDs by aggregate UUID."""
+    taken: Counter[tuple[str, str]] = field(default_factory=Counter)
+
+    @classmethod
+    def of(cls, client: PlacementClient, trees: ProviderTrees, groups: Sequence[RequestGroup]) -> PlacementSnapshot:
+        """Return a snapshot that knows the aggregates which ``groups`` refer to."""
+        named = {uuid for group in groups for uuid in group.member_of | group.outside_of}
+        members = {
+            uuid: frozenset(client.eligible(RequestGroup("", member_of=frozenset({uuid})), None)) for uuid in named
+        }
+        return cls(client.transport, client.caller, trees=trees, members=members)
+
+    def fingerprint(self, uuid: str | None) -> Hashable:
+        """Return a value that is equal for providers that could serve the same requests when they were read."""
+        summary = self.trees.by_uuid.get(uuid or "")
+        if summary is None:
+            return None
+        return frozenset(summary.free.items()), summary.traits, self.aggregates(summary.uuid)
+
+    def eligible_providers(self, group: RequestGroup, root_uuid: str | None) -> tuple[ProviderRecord, ...]:
+        candidates = self.trees.by_uuid.values() if root_uuid is None else self.trees.by_root.get(root_uuid, [])
+        return tuple(
+            ProviderRecord(each.uuid, each.uuid, 0, None, each.root_uuid)
+            for each in candidates
+            if self._has(each.uuid, group.resources)
+            and group.required <= each.traits
+            and group.forbidden.isdisjoint(each.traits)
+            and group.member_of <= self.aggregates(each.uuid)
+            and group.outside_of.isdisjoint(self.aggregates(each.uuid))
+        )
+
+    def inventories(self, uuid: str) -> tuple[int, Mapping[str, Mapping[str, Any]]]:
+        capacity = self._summary(uuid).capacity
+        return 0, {name: {"total": total, "reserved": 0, "allocation_ratio": 1} for name, total in capacity.items()}
+
+    def usages(self, uuid: str) -> Resources:
+        summary = self._summary(uuid)
+        return {name: summary.capacity[name] - free + self.taken[uuid, name] for name, free in summary.free.items()}
+
+    def traits(self, uuid: str) -> tuple[int, frozenset[str]]:
+        return 0, self._summary(uuid).traits
+
+    def aggregates(self, uuid: str) -> frozenset[str]:
+        return frozenset(aggregate for aggregate, members in self.members.items() if uuid in members)
+
+    def allocations(self, consumer: str) -> ConsumerAllocations:
+        return ConsumerAllocations()
+
+    def put_allocations(
+        self,
+        consumer: str,
+        by_provider: Mapping[str, Resources],
+        project: str,
+        user: str,
+        generation: int | None = None,
+    ) -> None:
+        for uuid, resources in by_provider.items():
+            if not self._has(uuid, resources):
+                raise PlacementConflict(reason=f"the request exceeds the capacity of resource provider '{uuid}'")
+        for uuid, resources in by_provider.items():
+            self.taken.update({(uuid, name): amount for name, amount in resources.items()})
+
+    def _summary(self, uuid: str) -> ProviderSummary:
+        return self.trees.by_uuid.get(uuid) or ProviderSummary(uuid, uuid, {}, {}, frozenset())
+
+    def _has(self, uuid: str, resources: Resources) -> bool:
+        free = self._summary(uuid).free
+        return all(free.get(name, 0) - self.taken[uuid, name] >= amount for name, amount in resources.items())

@@ -1,0 +1,52 @@
+"""The number of servers that are said to fit is the number that can be booted."""
+
+import pytest
+
+from tests.system.cloud import fleet, gpu, host
+
+V100 = {"vendor_id": "10de", "product_id": "1db6"}
+A40 = gpu(0x65, product_id="2235", driver="nvidia", mdev_types={"nvidia-566": {"available": 2}})
+
+
+def capacity(cloud):
+    answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/capacity").raise_for_status()
+    return {flavor["name"]: flavor for flavor in answer.json()["flavors"]}
+
+
+@pytest.mark.parametrize("in_placement", [False, True])
+def test_exactly_as_many_servers_boot_as_are_said_to_fit(launch, in_placement):
+    cloud = launch(
+        fleet(
+            host("first", [gpu(1), gpu(2), gpu(3), A40]),
+            host("second", [gpu(1), gpu(0x5E, **V100)]),
+            pci={"report_in_placement": in_placement},
+            filter_scheduler={"pci_in_placement": in_placement},
+            devices={"enabled_mdev_types": ["nvidia-566"]},
+            accelerator={"device_spec": [{**V100, "type": "GPU"}]},
+        )
+    )
+    cloud.reported()
+    profile = [{"name": "p", "groups": [{"resources:PGPU": "1"}]}]
+    cloud.client.post(f"{cloud.url}/accelerator/v2/device_profiles", json=profile).raise_for_status()
+    cases = {
+        "pair": (cloud.flavor("pair", {"pci_passthrough:alias": "GPU:2"}), 1),  # four are free, on two hosts
+        "vgpu": (cloud.flavor("vgpu", {"resources:VGPU": "1"}), 2),
+        "cyborg": (cloud.flavor("cyborg", {"accel:device_profile": "p"}), 1),
+        "trait": (cloud.flavor("trait", {"trait:CUSTOM_NOWHERE": "required"}), 0),
+        "large": (cloud.flavor("large", {}, ram=100_000), 4),
+    }
+    cloud.flavor("typo", {"pci_passthrough:alias": "GUP:1"})
+    before = cloud.ledgers()["instances"]
+    assert capacity(cloud)["pair"]["devices"] == {"Tesla T4": 2}
+    assert "GUP" in capacity(cloud)["typo"]["reason"]
+    assert cloud.ledgers()["instances"] == before
+
+    for name, (flavor, fits) in cases.items():
+        for left in range(fits, 0, -1):
+            assert capacity(cloud)[name]["fits"] == left, name
+            cloud.wait(cloud.boot(flavor), "ACTIVE")
+        full = capacity(cloud)[name]
+        assert full["fits"] == 0
+        assert "2 hosts considered" in full["reason"]
+        assert "second" not in full["reason"]
+        cloud.wait(cloud.boot(flavor), "ERROR")
