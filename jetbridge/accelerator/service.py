@@ -25,6 +25,7 @@ from jetbridge.model.accelerator import (
     DeviceProfile,
 )
 from jetbridge.model.context import RequestContext
+from jetbridge.policy.engine import allowed, require
 
 logger = logging.getLogger(__name__)
 
@@ -76,7 +77,7 @@ class AcceleratorService:
         uuid: str | None = None,
     ) -> DeviceProfile:
         """Raises ``Forbidden``, ``Invalid``, ``Conflict``."""
-        _require_admin(context, "create a device profile")
+        require(context, "cyborg:device_profile:create")
         profile = DeviceProfile(uuid or self._new_id(), name, check_profile(name, groups), description)
         return self._database.write(lambda conn: device_profiles.create(conn, profile))
 
@@ -91,7 +92,7 @@ class AcceleratorService:
 
     def delete_profiles(self, context: RequestContext, keys: Sequence[str]) -> None:
         """All or none. Raises ``Forbidden``, ``NotFound``, and ``Conflict`` while a request made of one is there."""
-        _require_admin(context, "delete a device profile")
+        require(context, "cyborg:device_profile:delete")
 
         def write(conn: Connection) -> None:
             for key in keys:
@@ -119,7 +120,7 @@ class AcceleratorService:
 
     def enable(self, context: RequestContext, uuid: str, enabled: bool) -> None:
         """One that is not enabled is bound no more; what is bound stays. Raises ``Forbidden``, ``NotFound``."""
-        _require_admin(context, "enable or disable a device")
+        require(context, "cyborg:device:enable" if enabled else "cyborg:device:disable")
 
         def write(conn: Connection) -> None:
             known = accelerators.get(conn, uuid)
@@ -217,16 +218,11 @@ class AcceleratorService:
 
 def _sees(context: RequestContext) -> str | None:
     """The project whose requests the caller sees; None: all."""
-    return None if context.is_admin or SERVICE_ROLE in context.roles else context.project
-
-
-def _require_admin(context: RequestContext, what: str) -> None:
-    if not context.is_admin:
-        raise Forbidden(f"Policy doesn't allow to {what}: it needs the role admin.")
+    return None if allowed(context, "cyborg:arq:all_projects") else context.project
 
 
 def _require_service(context: RequestContext, what: str) -> None:
-    if SERVICE_ROLE not in context.roles:
+    if not allowed(context, "cyborg:arq:update"):
         raise Forbidden(f"Policy doesn't allow to {what}: it needs the role {SERVICE_ROLE}, use the Compute API.")
 
 

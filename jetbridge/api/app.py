@@ -17,7 +17,6 @@ from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticato
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestFrame
 from jetbridge.api.network import routes as network
-from jetbridge.api.one_server import OneServer
 from jetbridge.api.services import ApiServices
 
 OWN_TRACES_ONLY: TelemetryConfig = {"tracing": False, "metrics": False, "logs": False}
@@ -58,7 +57,6 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))
     # The last added is the outermost.
-    app.add_middleware(OneServer)
     app.add_middleware(
         AuthenticationMiddleware, authenticator=authenticator or Authenticator.from_settings(services.settings)
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
 from fastapi import Depends, Request
@@ -21,6 +21,8 @@ class Call:
     services: ApiServices
     version: Version
     url: str
+    rule: str | None = None
+    """The policy rule of the route or action."""
 
     def at_least(self, minor: int) -> bool:
         return self.version.minor >= minor
@@ -28,8 +30,18 @@ class Call:
     def allowed(self, rule: str) -> bool:
         return policy.allowed(self.context, rule)
 
-    def require(self, rule: str) -> None:
-        policy.require(self.context, rule)
+    def require(self, rule: str, project: str | None = None, user: str | None = None) -> None:
+        policy.require(self.context, rule, project, user)
+
+    def under(self, rule: str) -> Call:
+        """Check the rule of an action, and return the call that the action's handler uses."""
+        self.require(rule)
+        return replace(self, rule=rule)
+
+    def require_owner(self, project: str, user: str) -> None:
+        """Check the call's rule against the owner of the object that it acts on."""
+        if self.rule is not None:
+            self.require(self.rule, project, user)
 
     def shape(self, view: str, full: dict[str, Any]) -> dict[str, Any]:
         return microversions.shape(view, full, self.version, self.allowed)
@@ -39,10 +51,10 @@ class Call:
 
 
 async def context_of(request: Request) -> RequestContext:
-    """The context that authentication left in the request's state. Raises ``Forbidden`` for a change by somebody who may only look:
-    here, where every handler gets its caller from, none can forget it."""
+    """Return the caller's context. Raises ``Forbidden`` for a reader's change to a route without its own rule."""
     context: RequestContext = request.state.context
-    policy.require_method(context, request.method)
+    if not hasattr(request.state, "rule"):
+        policy.require_method(context, request.method)
     return context
 
 
@@ -57,6 +69,7 @@ async def compute_call(request: Request) -> Call:
         services=await services_of(request),
         version=getattr(request.state, "version", microversions.MINIMUM),
         url=f"{str(request.base_url).rstrip('/')}/compute/v2.1",
+        rule=getattr(request.state, "rule", None),
     )
 
 

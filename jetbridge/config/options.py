@@ -13,6 +13,7 @@ from oslo_config import cfg, types
 
 from jetbridge.config import (
     accelerator_options,
+    auth_options,
     cleaning_options,
     neutron_options,
     placement_options,
@@ -385,6 +386,7 @@ SETTINGS: tuple[Setting, ...] = (
     *accelerator_options.SETTINGS,
     *placement_options.SETTINGS,
     *neutron_options.SETTINGS,
+    *auth_options.SETTINGS,
 )
 
 SECTIONS_WITHOUT_OPTIONS_YET: tuple[str, ...] = ()

@@ -121,3 +121,5 @@ class Settings:
     # the file each option came from, for messages: (group, option) -> path
     origins: Mapping[tuple[str, str], str] = field(default_factory=dict)
     ignored_filters: tuple[str, ...] = ()  # [jetbridge]
+    # [oslo_policy]
+    policy_file: str | None = None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from jetbridge.errors import Forbidden, NotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, Visibility
+from jetbridge.policy.engine import allowed, require
 
 
 def may_use(context: RequestContext, image: Image) -> bool:
@@ -12,7 +13,7 @@ def may_use(context: RequestContext, image: Image) -> bool:
 
 
 def may_change(context: RequestContext, image: Image) -> bool:
-    return context.is_admin or context.project == image.owner
+    return context.sees(image.owner)
 
 
 def require_use(context: RequestContext, image: Image) -> None:
@@ -30,5 +31,7 @@ def require_change(context: RequestContext, image: Image) -> None:
 
 def require_visibility(context: RequestContext, visibility: Visibility) -> None:
     """Raises ``Forbidden``: only admins put an image before everybody."""
-    if visibility is Visibility.PUBLIC and not context.is_admin:
+    if visibility is Visibility.COMMUNITY:
+        require(context, "communitize_image")
+    if visibility is Visibility.PUBLIC and not allowed(context, "publicize_image"):
         raise Forbidden(reason="visibility=public needs the role admin; community lets everybody use the image as well")

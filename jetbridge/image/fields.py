@@ -13,6 +13,7 @@ from jetbridge.image.access import require_visibility
 from jetbridge.image.formats import DISK_FORMATS
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.policy.engine import require
 
 CONTAINER_FORMATS = ("bare", "ami", "aki", "ari")
 READ_ONLY = frozenset(
@@ -80,8 +81,8 @@ def with_field(context: RequestContext, image: Image, name: str, value: Any) -> 
             return replace(image, visibility=visibility)
         case "owner":
             owner = _text(name, value)
-            if owner != image.owner and not context.is_admin:
-                raise Forbidden(reason="owner can be changed by admins only")
+            if owner != image.owner:
+                require(context, "modify_image:owner")
             return replace(image, owner=owner)
         case "container_format":
             return replace(image, container_format=None if value is None else _one_of(name, value, CONTAINER_FORMATS))

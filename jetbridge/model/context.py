@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from typing import Protocol
 
 ADMIN_ID = "a0000000000000000000000000000001"
 """Fixed user and project id of the one user there is without authentication (32 hexadecimal digits as Keystone's)."""
+
+
+class Rules(Protocol):
+    def allows(self, context: RequestContext, rule: str, project: str, user: str) -> bool: ...
 
 
 @dataclass(frozen=True)
@@ -16,17 +21,33 @@ class RequestContext:
     project: str
     roles: frozenset[str]
     request_id: str
+    policy: Rules | None = field(default=None, compare=False, repr=False)
+    """The operator's rules, set by the API. None: the defaults."""
+    token: str | None = field(default=None, compare=False, repr=False)
+    """The caller's Keystone token, for requests to other services on the caller's behalf."""
 
     @property
     def is_admin(self) -> bool:
-        return "admin" in self.roles
+        if self.policy is None:
+            return "admin" in self.roles
+        return self.policy.allows(self, "context_is_admin", self.project, self.user)
+
+    @property
+    def project_scope(self) -> str | None:
+        """The project whose objects the caller can look up. None: all projects."""
+        return None if self.is_admin else self.project
+
+    def sees(self, project: str) -> bool:
+        return self.project_scope in (None, project)
 
     def to_message(self) -> dict[str, object]:
         return {
             "user": self.user,
             "project": self.project,
-            "roles": sorted(self.roles),
+            # The receiver has no policy file, so the role carries the API's decision.
+            "roles": sorted(self.roles | {"admin"} if self.is_admin else self.roles - {"admin"}),
             "request_id": self.request_id,
+            **({"auth_token": self.token} if self.token else {}),
         }
 
     @classmethod
@@ -38,4 +59,5 @@ class RequestContext:
             project=str(message["project"]),
             roles=frozenset(str(role) for role in roles),
             request_id=str(message["request_id"]),
+            token=str(message.get("auth_token") or "") or None,
         )

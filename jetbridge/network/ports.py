@@ -51,7 +51,7 @@ class Ports(Protocol):
 
 
 def may_see(context: RequestContext, network: Network) -> bool:
-    return context.is_admin or network.shared or network.project_id == context.project
+    return network.shared or context.sees(network.project_id)
 
 
 def seen_networks(ports: Ports, context: RequestContext) -> Sequence[Network]:
@@ -69,6 +69,6 @@ def seen_network(ports: Ports, context: RequestContext, key: str) -> Network:
 def seen_port(ports: Ports, context: RequestContext, port_id: str) -> Port:
     """Raises ``NotFound``, also for another project's."""
     port = ports.port(port_id)
-    if not context.is_admin and port.project_id != context.project:
+    if not context.sees(port.project_id):
         raise NotFound(noun="Port", key=port_id)
     return port

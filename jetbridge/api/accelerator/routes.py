@@ -15,6 +15,7 @@ from jetbridge.api import fields
 from jetbridge.api.accelerator.views import arq_view, deployable_view, device_view, profile_view
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import LongDescription, Name, Text, Uuid, Whole, is_uuid
+from jetbridge.api.policy import needs
 from jetbridge.errors import Invalid, NotFound
 
 PREFIX = "/accelerator"
@@ -183,7 +184,7 @@ def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
 
 
 def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
-    @routes.get("/v2/devices")
+    @routes.get("/v2/devices", dependencies=[needs("cyborg:device:get_all")])
     def devices(
         request: Request,
         context: ContextOf,
@@ -194,7 +195,7 @@ def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
         found = service.devices(device_type=type, vendor=vendor, hostname=hostname)
         return {"devices": [device_view(device, _url(request)) for device in found]}
 
-    @routes.get("/v2/devices/{uuid}")
+    @routes.get("/v2/devices/{uuid}", dependencies=[needs("cyborg:device:get_one")])
     def device(uuid: str, request: Request, context: ContextOf) -> Any:
         return device_view(service.device(_known(uuid)), _url(request))
 
@@ -203,11 +204,11 @@ def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
         service.enable(context, _known(uuid), action == "enable")
         return JSONResponse(None)
 
-    @routes.get("/v2/deployables")
+    @routes.get("/v2/deployables", dependencies=[needs("cyborg:deployable:get_all")])
     def deployables(request: Request, context: ContextOf) -> Any:
         return {"deployables": [deployable_view(each, _url(request)) for each in service.devices()]}
 
-    @routes.get("/v2/deployables/{uuid}")
+    @routes.get("/v2/deployables/{uuid}", dependencies=[needs("cyborg:deployable:get_one")])
     def deployable(uuid: str, request: Request, context: ContextOf) -> Any:
         return deployable_view(service.device(_known(uuid)), _url(request))
 

@@ -11,6 +11,7 @@ from jetbridge.accelerator import events as arq_events
 from jetbridge.accelerator.service import BoundEvent
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.fields import Body, Text, Uuid
+from jetbridge.api.policy import needs
 from jetbridge.db import servers
 from jetbridge.errors import Invalid, NotFound
 
@@ -19,7 +20,6 @@ router = APIRouter(tags=["external events"])
 ACCELERATOR_SINCE = 82
 IN_PROGRESS = "in-progress"
 """Nothing has ended yet: it is answered, and ends nobody's wait."""
-RULE = "os_compute_api:os-server-external-events:create"
 
 Kind = Literal[
     "accelerator-request-bound",
@@ -44,10 +44,13 @@ class Events(Body):
     events: Annotated[list[Event], Field(min_length=1, max_length=256)]
 
 
-@router.post("/os-server-external-events", responses={207: {"description": "Some are about no server there is."}})
+@router.post(
+    "/os-server-external-events",
+    responses={207: {"description": "Some are about no server there is."}},
+    dependencies=[needs("os_compute_api:os-server-external-events:create")],
+)
 def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any]:
     """Answers each event with a code of its own: 200, 404 for a server that is not there, 400 for a request it doesn't have."""
-    call.require(RULE)
     for event in body.events:
         if event.name == arq_events.NAME and not call.at_least(ACCELERATOR_SINCE):
             raise Invalid(f"Invalid event name {event.name}: it is known from microversion 2.{ACCELERATOR_SINCE} on.")

@@ -10,13 +10,12 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.extra_specs import SpecKey, SpecValue, check_extra_specs, warn_of_ineffective
 from jetbridge.api.compute.flavors import visible
 from jetbridge.api.fields import Body, Line
+from jetbridge.api.policy import needs
 from jetbridge.db import flavors as db
 from jetbridge.errors import Conflict, Invalid, NotFound
 
 router = APIRouter(tags=["flavors"])
 
-_SPECS = "os_compute_api:os-flavor-extra-specs"
-_ACCESS = "os_compute_api:os-flavor-access"
 CONFLICT_SINCE = 7
 
 
@@ -24,19 +23,20 @@ class ExtraSpecs(Body):
     extra_specs: dict[SpecKey, SpecValue]
 
 
-@router.get("/flavors/{flavor_id}/os-extra_specs")
+@router.get("/flavors/{flavor_id}/os-extra_specs", dependencies=[needs("os_compute_api:os-flavor-extra-specs:index")])
 def index(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"extra_specs": dict(visible(call, flavor_id).extra_specs)}
 
 
-@router.post("/flavors/{flavor_id}/os-extra_specs")
+@router.post("/flavors/{flavor_id}/os-extra_specs", dependencies=[needs("os_compute_api:os-flavor-extra-specs:create")])
 def create(flavor_id: str, body: ExtraSpecs, call: ComputeCall) -> dict[str, Any]:
-    call.require(f"{_SPECS}:create")
     _set(call, flavor_id, body.extra_specs)
     return {"extra_specs": body.extra_specs}
 
 
-@router.get("/flavors/{flavor_id}/os-extra_specs/{key}")
+@router.get(
+    "/flavors/{flavor_id}/os-extra_specs/{key}", dependencies=[needs("os_compute_api:os-flavor-extra-specs:show")]
+)
 def show(flavor_id: str, key: str, call: ComputeCall) -> dict[str, str]:
     specs = visible(call, flavor_id).extra_specs
     if key not in specs:
@@ -44,18 +44,20 @@ def show(flavor_id: str, key: str, call: ComputeCall) -> dict[str, str]:
     return {key: specs[key]}
 
 
-@router.put("/flavors/{flavor_id}/os-extra_specs/{key}")
+@router.put(
+    "/flavors/{flavor_id}/os-extra_specs/{key}", dependencies=[needs("os_compute_api:os-flavor-extra-specs:update")]
+)
 def update(flavor_id: str, key: str, body: dict[SpecKey, SpecValue], call: ComputeCall) -> dict[str, str]:
-    call.require(f"{_SPECS}:update")
     if list(body) != [key]:
         raise Invalid(f"The body has the keys {sorted(body)}, the URL {key!r}: send exactly that one key.")
     _set(call, flavor_id, body)
     return body
 
 
-@router.delete("/flavors/{flavor_id}/os-extra_specs/{key}")
+@router.delete(
+    "/flavors/{flavor_id}/os-extra_specs/{key}", dependencies=[needs("os_compute_api:os-flavor-extra-specs:delete")]
+)
 def delete(flavor_id: str, key: str, call: ComputeCall) -> Response:
-    call.require(f"{_SPECS}:delete")
     call.services.database.write(lambda conn: db.delete_extra_spec(conn, flavor_id, key))
     return Response(status_code=200)
 
@@ -78,9 +80,8 @@ class AccessAction(Body):
     removeTenantAccess: Tenant | None = None
 
 
-@router.get("/flavors/{flavor_id}/os-flavor-access")
+@router.get("/flavors/{flavor_id}/os-flavor-access", dependencies=[needs("os_compute_api:os-flavor-access")])
 def access(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
-    call.require(_ACCESS)
     if visible(call, flavor_id).is_public:
         raise NotFound(f"Access list not available for public flavors: flavor {flavor_id} is public.")
     return _access_list(call, flavor_id)
@@ -88,16 +89,17 @@ def access(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
 
 @router.post("/flavors/{flavor_id}/action")
 def change_access(flavor_id: str, body: AccessAction, call: ComputeCall) -> dict[str, Any]:
-    call.require(_ACCESS)
     database = call.services.database
     add, remove = body.addTenantAccess, body.removeTenantAccess
     if (add is None) == (remove is None):
         raise Invalid("Send exactly one action: addTenantAccess or removeTenantAccess.")
     if add is not None:
+        call.require("os_compute_api:os-flavor-access:add_tenant_access")
         if visible(call, flavor_id).is_public and call.at_least(CONFLICT_SINCE):
             raise Conflict(f"Can not add access to a public flavor: {flavor_id} is public.")
         database.write(lambda conn: db.add_project(conn, flavor_id, add.tenant))
     if remove is not None:
+        call.require("os_compute_api:os-flavor-access:remove_tenant_access")
         database.write(lambda conn: db.remove_project(conn, flavor_id, remove.tenant))
     return _access_list(call, flavor_id)
 

@@ -12,6 +12,7 @@ from jetbridge.api.compute.flavor_views import brief, detailed
 from jetbridge.api.fields import Body, LongDescription, Name, Positive, Whole
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import Limit, Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.policy import needs
 from jetbridge.db import flavors as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
@@ -19,7 +20,6 @@ from jetbridge.model.flavor import Flavor
 
 router = APIRouter(tags=["flavors"])
 
-_RULE = "os_compute_api:os-flavor-manage"
 SORT_KEYS = {
     "flavorid": "flavorid",
     "id": "id",
@@ -94,18 +94,13 @@ _LIST_PARAMETERS = frozenset({"is_public", "minRam", "minDisk", "limit", "marker
 def visible(call: Call, flavorid: str, conn: Connection | None = None) -> Flavor:
     """Raises ``NotFound``, also where the flavor is for other projects only."""
     if conn is not None:
-        return db.get(conn, flavorid, project_id=_project(call))
+        return db.get(conn, flavorid, project_id=call.context.project_scope)
     with call.services.database.read() as reading:
-        return db.get(reading, flavorid, project_id=_project(call))
+        return db.get(reading, flavorid, project_id=call.context.project_scope)
 
 
-def _project(call: Call) -> str | None:
-    return None if call.context.is_admin else call.context.project
-
-
-@router.post("/flavors")
+@router.post("/flavors", dependencies=[needs("os_compute_api:os-flavor-manage:create")])
 def create(body: CreateFlavor, call: ComputeCall) -> dict[str, Any]:
-    call.require(f"{_RULE}:create")
     new = body.flavor
     check_request("flavor", new.model_fields_set, call.version)
     flavor = Flavor(
@@ -141,8 +136,8 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
     with call.services.database.read() as conn:
         rows = db.find(
             conn,
-            is_public=_wanted_public(listing.is_public) if call.context.is_admin else None,
-            project_id=_project(call),
+            is_public=_wanted_public(listing.is_public) if call.context.project_scope is None else None,
+            project_id=call.context.project_scope,
             min_memory_mb=listing.min_ram,
             min_root_gb=listing.min_disk,
             page=page,
@@ -173,16 +168,16 @@ def show(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"flavor": detailed(call, visible(call, flavor_id))}
 
 
-@router.put("/flavors/{flavor_id}", dependencies=[at_version("flavor-update")])
+@router.put(
+    "/flavors/{flavor_id}", dependencies=[needs("os_compute_api:os-flavor-manage:update"), at_version("flavor-update")]
+)
 def update(flavor_id: str, body: UpdateFlavor, call: ComputeCall) -> dict[str, Any]:
-    call.require(f"{_RULE}:update")
     description = body.flavor.description
     changed = call.services.database.write(lambda conn: db.set_description(conn, flavor_id, description))
     return {"flavor": detailed(call, changed)}
 
 
-@router.delete("/flavors/{flavor_id}", status_code=202)
+@router.delete("/flavors/{flavor_id}", status_code=202, dependencies=[needs("os_compute_api:os-flavor-manage:delete")])
 def delete(flavor_id: str, call: ComputeCall) -> Response:
-    call.require(f"{_RULE}:delete")
     call.services.database.write(lambda conn: db.delete(conn, flavor_id))
     return Response(status_code=202)

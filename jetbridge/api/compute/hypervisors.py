@@ -11,6 +11,7 @@ from fastapi import APIRouter, Query, Request
 
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.policy import needs
 from jetbridge.db import compute_nodes, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode, Usage
@@ -21,7 +22,6 @@ from jetbridge.model.server import Server
 
 router = APIRouter(tags=["hosts"])
 
-RULE = "os_compute_api:os-hypervisors"
 PAGES_SINCE = 33
 UUIDS_SINCE = 53
 
@@ -59,18 +59,17 @@ def state_of(call: Call, agent: Service | None) -> tuple[str, str]:
     return "up" if alive else "down", "disabled" if agent is not None and agent.disabled else "enabled"
 
 
-@router.get("/os-hypervisors")
+@router.get("/os-hypervisors", dependencies=[needs("os_compute_api:os-hypervisors:list")])
 def index(listing: Annotated[HypervisorListing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
     return _list(listing, request, call, "/os-hypervisors", _brief)
 
 
-@router.get("/os-hypervisors/detail")
+@router.get("/os-hypervisors/detail", dependencies=[needs("os_compute_api:os-hypervisors:list-detail")])
 def detail(listing: Annotated[HypervisorListing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
     return _list(listing, request, call, "/os-hypervisors/detail", _detailed)
 
 
 def _list(listing: HypervisorListing, request: Request, call: Call, path: str, view: Any) -> dict[str, Any]:
-    call.require(RULE)
     known = {"limit", "marker"} if call.at_least(PAGES_SINCE) else set()
     if call.at_least(UUIDS_SINCE):
         known |= {"hypervisor_hostname_pattern", "with_servers"}
@@ -113,9 +112,11 @@ def _matching(nodes: Sequence[ComputeNode], pattern: str) -> list[ComputeNode]:
     return found
 
 
-@router.get("/os-hypervisors/statistics", dependencies=[at_version("hypervisor-statistics")])
+@router.get(
+    "/os-hypervisors/statistics",
+    dependencies=[needs("os_compute_api:os-hypervisors:statistics"), at_version("hypervisor-statistics")],
+)
 def statistics(call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     with call.services.database.read() as conn:
         hosts = _hosts(call, conn, compute_nodes.listing(conn), with_servers=False)
     numbers = [_numbers(host) for host in hosts]
@@ -128,26 +129,29 @@ def statistics(call: ComputeCall) -> dict[str, Any]:
     }
 
 
-@router.get("/os-hypervisors/{hypervisor_id}")
+@router.get("/os-hypervisors/{hypervisor_id}", dependencies=[needs("os_compute_api:os-hypervisors:show")])
 def show(hypervisor_id: str, call: ComputeCall, with_servers: bool = False) -> dict[str, Any]:
-    call.require(RULE)
     with call.services.database.read() as conn:
         node = _find(call, conn, hypervisor_id)
         host = _hosts(call, conn, [node], with_servers=with_servers and call.at_least(UUIDS_SINCE))[0]
     return {"hypervisor": _detailed(call, host)}
 
 
-@router.get("/os-hypervisors/{hypervisor_id}/search", dependencies=[at_version("hypervisor-search")])
+@router.get(
+    "/os-hypervisors/{hypervisor_id}/search",
+    dependencies=[needs("os_compute_api:os-hypervisors:search"), at_version("hypervisor-search")],
+)
 def search(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     with call.services.database.read() as conn:
         nodes = _matching(compute_nodes.listing(conn), hypervisor_id)
         return {"hypervisors": [_brief(call, host) for host in _hosts(call, conn, nodes, with_servers=False)]}
 
 
-@router.get("/os-hypervisors/{hypervisor_id}/servers", dependencies=[at_version("hypervisor-search")])
+@router.get(
+    "/os-hypervisors/{hypervisor_id}/servers",
+    dependencies=[needs("os_compute_api:os-hypervisors:servers"), at_version("hypervisor-search")],
+)
 def host_servers(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     with call.services.database.read() as conn:
         nodes = _matching(compute_nodes.listing(conn), hypervisor_id)
         hosts = _hosts(call, conn, nodes, with_servers=True)
@@ -158,9 +162,11 @@ def host_servers(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
     }
 
 
-@router.get("/os-hypervisors/{hypervisor_id}/uptime", dependencies=[at_version("hypervisor-uptime")])
+@router.get(
+    "/os-hypervisors/{hypervisor_id}/uptime",
+    dependencies=[needs("os_compute_api:os-hypervisors:uptime"), at_version("hypervisor-uptime")],
+)
 def uptime(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     with call.services.database.read() as conn:
         host = _hosts(call, conn, [_find(call, conn, hypervisor_id)], with_servers=False)[0]
     return {"hypervisor": {**_brief(call, host), "uptime": None}}

@@ -10,6 +10,7 @@ from fastapi import APIRouter, Query, Request
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
 from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import actions as db
 from jetbridge.db import servers
@@ -31,11 +32,14 @@ class ActionListing(Listing):
 
 
 def _server(call: Call, conn: Connection, server_id: str) -> Server:
-    project = None if call.context.is_admin else call.context.project
-    return servers.get(conn, server_id, project_id=project, deleted_too=call.at_least(DELETED_SINCE))
+    server = servers.get(
+        conn, server_id, project_id=call.context.project_scope, deleted_too=call.at_least(DELETED_SINCE)
+    )
+    call.require_owner(server.project_id, server.user_id)
+    return server
 
 
-@router.get("/servers/{server_id}/os-instance-actions")
+@router.get("/servers/{server_id}/os-instance-actions", dependencies=[needs("os_compute_api:os-instance-actions:list")])
 def index(
     server_id: str, listing: Annotated[ActionListing, Query()], request: Request, call: ComputeCall
 ) -> dict[str, Any]:
@@ -72,7 +76,10 @@ def _touched_within(action: Action, since: datetime | None, before: datetime | N
     return (since is None or touched >= since) and (before is None or touched <= before)
 
 
-@router.get("/servers/{server_id}/os-instance-actions/{request_id}")
+@router.get(
+    "/servers/{server_id}/os-instance-actions/{request_id}",
+    dependencies=[needs("os_compute_api:os-instance-actions:show")],
+)
 def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
     with call.services.database.read() as conn:
         server = _server(call, conn, server_id)
@@ -81,7 +88,7 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
     shown = _action(call, action)
-    if call.context.is_admin or call.at_least(EVENTS_FOR_ALL_SINCE):
+    if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
         shown["events"] = [_event(call, server, event) for event in events]
     return {"instanceAction": shown}
 

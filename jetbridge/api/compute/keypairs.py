@@ -18,6 +18,7 @@ from jetbridge.api.compute.server_views import microseconds
 from jetbridge.api.fields import Body, Name, Text
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.policy import needs
 from jetbridge.db import keypairs as db
 from jetbridge.db.keypairs import KeyPair
 from jetbridge.errors import Invalid
@@ -50,11 +51,15 @@ def _user(call: Call, user_id: str | None) -> str:
     """Whose keys: the caller's, or from 2.10 another's, for admins."""
     if user_id is None or not call.at_least(OTHERS_SINCE) or user_id == call.context.user:
         return call.context.user
-    call.require("os_compute_api:os-keypairs:others")
+    call.require_owner(call.context.project, user_id)
     return user_id
 
 
-@router.post("/os-keypairs", responses={201: {"description": "From 2.2 on."}})
+@router.post(
+    "/os-keypairs",
+    responses={201: {"description": "From 2.2 on."}},
+    dependencies=[needs("os_compute_api:os-keypairs:create")],
+)
 def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[str, Any]:
     new = body.keypair
     check_request("keypair", new.model_fields_set, call.version)
@@ -89,7 +94,7 @@ def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[s
     return {"keypair": call.shape("keypair", shown)}
 
 
-@router.get("/os-keypairs")
+@router.get("/os-keypairs", dependencies=[needs("os_compute_api:os-keypairs:index")])
 def index(listing: Annotated[KeyPairListing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
     known = {"user_id"} if call.at_least(OTHERS_SINCE) else set()
     paged = call.at_least(PAGES_SINCE)
@@ -104,7 +109,7 @@ def index(listing: Annotated[KeyPairListing, Query()], request: Request, call: C
     return answer
 
 
-@router.get("/os-keypairs/{name}")
+@router.get("/os-keypairs/{name}", dependencies=[needs("os_compute_api:os-keypairs:show")])
 def show(name: str, call: ComputeCall, user_id: str | None = None) -> dict[str, Any]:
     with call.services.database.read() as conn:
         pair = db.get(conn, _user(call, user_id), name)
@@ -120,7 +125,12 @@ def show(name: str, call: ComputeCall, user_id: str | None = None) -> dict[str, 
     return {"keypair": call.shape("keypair", full)}
 
 
-@router.delete("/os-keypairs/{name}", status_code=204, responses={202: {"description": "Before 2.2."}})
+@router.delete(
+    "/os-keypairs/{name}",
+    status_code=204,
+    responses={202: {"description": "Before 2.2."}},
+    dependencies=[needs("os_compute_api:os-keypairs:delete")],
+)
 def delete(name: str, call: ComputeCall, user_id: str | None = None) -> Response:
     user = _user(call, user_id)
     call.services.database.write(lambda conn: db.delete(conn, user, name))

@@ -8,6 +8,7 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.policy import needs
 from jetbridge.db import servers
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Forbidden
@@ -51,7 +52,7 @@ _LIMITS = (
 def _project(call: Call, project: str | None) -> str:
     if project is None or project == call.context.project:
         return call.context.project
-    call.require("os_compute_api:os-quota-sets:others")
+    call.require("os_compute_api:limits:other_project")
     return project
 
 
@@ -65,7 +66,7 @@ def _used(call: Call, project: str) -> Mapping[str, int]:
     }
 
 
-@router.get("/limits")
+@router.get("/limits", dependencies=[needs("os_compute_api:limits")])
 def limits(call: ComputeCall, tenant_id: str | None = None, reserved: str | None = None) -> dict[str, Any]:
     used = _used(call, _project(call, tenant_id))
     absolute = {
@@ -82,23 +83,23 @@ def limits(call: ComputeCall, tenant_id: str | None = None, reserved: str | None
 
 @router.get("/os-quota-sets/{project_id}")
 def quota(project_id: str, call: ComputeCall, user_id: str | None = None) -> dict[str, Any]:
-    project = _project(call, project_id)
+    call.require("os_compute_api:os-quota-sets:show", project := project_id)
     return {"quota_set": {"id": project, **call.shape("quota", dict.fromkeys(RESOURCES, UNLIMITED))}}
 
 
-@router.get("/os-quota-sets/{project_id}/defaults")
+@router.get("/os-quota-sets/{project_id}/defaults", dependencies=[needs("os_compute_api:os-quota-sets:defaults")])
 def default_quota(project_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"quota_set": {"id": project_id, **call.shape("quota", dict.fromkeys(RESOURCES, UNLIMITED))}}
 
 
 @router.get("/os-quota-sets/{project_id}/detail")
 def quota_detail(project_id: str, call: ComputeCall, user_id: str | None = None) -> dict[str, Any]:
-    project = _project(call, project_id)
+    call.require("os_compute_api:os-quota-sets:detail", project := project_id)
     used = _used(call, project)
     full = {name: {"limit": UNLIMITED, "in_use": used.get(name, 0), "reserved": 0} for name in RESOURCES}
     return {"quota_set": {"id": project, **call.shape("quota", full)}}
 
 
-@router.put("/os-quota-sets/{project_id}")
+@router.put("/os-quota-sets/{project_id}", dependencies=[needs("os_compute_api:os-quota-sets:update")])
 def set_quota(project_id: str, call: ComputeCall) -> dict[str, Any]:
     raise Forbidden(f"There are no quotas here: none can be set for project {project_id}.")

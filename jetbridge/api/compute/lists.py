@@ -9,20 +9,20 @@ from fastapi import APIRouter
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.hypervisors import state_of
 from jetbridge.api.compute.server_views import ZONE, microseconds
+from jetbridge.api.policy import needs
 from jetbridge.db import services
 from jetbridge.errors import NotFound
 
 router = APIRouter(tags=["lists"])
 
 
-@router.get("/os-availability-zone")
+@router.get("/os-availability-zone", dependencies=[needs("os_compute_api:os-availability-zone:list")])
 def zones(call: ComputeCall) -> dict[str, Any]:
     return {"availabilityZoneInfo": [{"zoneName": ZONE, "zoneState": {"available": True}, "hosts": None}]}
 
 
-@router.get("/os-availability-zone/detail")
+@router.get("/os-availability-zone/detail", dependencies=[needs("os_compute_api:os-availability-zone:detail")])
 def zones_in_detail(call: ComputeCall) -> dict[str, Any]:
-    call.require("os_compute_api:os-availability-zone:detail")
     hosts: dict[str, dict[str, Any]] = {ZONE: {}, "internal": {}}
     with call.services.database.read() as conn:
         for service in services.listing(conn):
@@ -41,38 +41,36 @@ def zones_in_detail(call: ComputeCall) -> dict[str, Any]:
     }
 
 
-@router.get("/os-aggregates")
+@router.get("/os-aggregates", dependencies=[needs("os_compute_api:os-aggregates:index")])
 def aggregates(call: ComputeCall) -> dict[str, Any]:
-    call.require("os_compute_api:os-aggregates")
     return {"aggregates": []}
 
 
-@router.get("/os-aggregates/{aggregate_id}")
+@router.get("/os-aggregates/{aggregate_id}", dependencies=[needs("os_compute_api:os-aggregates:show")])
 def aggregate(aggregate_id: str, call: ComputeCall) -> dict[str, Any]:
-    call.require("os_compute_api:os-aggregates")
     raise NotFound(f"Aggregate {aggregate_id} could not be found.")
 
 
-@router.get("/os-server-groups")
+@router.get("/os-server-groups", dependencies=[needs("os_compute_api:os-server-groups:index")])
 def server_groups(call: ComputeCall) -> dict[str, Any]:
     return {"server_groups": []}
 
 
-@router.get("/os-server-groups/{group_id}")
+@router.get("/os-server-groups/{group_id}", dependencies=[needs("os_compute_api:os-server-groups:show")])
 def server_group(group_id: str, call: ComputeCall) -> dict[str, Any]:
     raise NotFound(f"Instance group {group_id} could not be found.")
 
 
-@router.get("/os-migrations")
+@router.get("/os-migrations", dependencies=[needs("os_compute_api:os-migrations:index")])
 def migrations(call: ComputeCall) -> dict[str, Any]:
     return {"migrations": []}
 
 
-@router.get("/extensions")
+@router.get("/extensions", dependencies=[needs("os_compute_api:extensions")])
 def extensions(call: ComputeCall) -> dict[str, Any]:
     return {"extensions": []}
 
 
-@router.get("/extensions/{alias}")
+@router.get("/extensions/{alias}", dependencies=[needs("os_compute_api:extensions")])
 def extension(alias: str, call: ComputeCall) -> dict[str, Any]:
     raise NotFound(f"Extension {alias} could not be found: what exists follows from the microversion.")

@@ -18,8 +18,10 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.servers import SOURCE, find
+from jetbridge.api.compute.servers import refuse_locked as refuse_locked
 from jetbridge.api.fields import MAX_INT, Description
 from jetbridge.api.microversions import check_request
+from jetbridge.api.policy import needs
 from jetbridge.api.validation import describe_validation, shorten
 from jetbridge.db import actions
 from jetbridge.db import servers as db
@@ -140,12 +142,6 @@ def wrong_state(server: Server, transition: Transition) -> ServerInvalidState:
     return ServerInvalidState(action=transition.name, server=server.uuid, attr=attr, state=state)
 
 
-def refuse_locked(call: Call, server: Server) -> None:
-    """Raises ``Conflict`` for everyone but admins."""
-    if server.locked and not call.context.is_admin:
-        raise Conflict(f"Instance {server.uuid} is locked: unlock it first.")
-
-
 def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> Response:
     server = _begin(call, server_id, transition)
     assert server.host is not None
@@ -229,13 +225,14 @@ def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -
     return Response(status_code=202)
 
 
-ACTIONS: Mapping[str, Callable[[Call, str, Any], Response]] = {
-    "os-start": _start,
-    "os-stop": _stop,
-    "reboot": _reboot,
-    "os-getConsoleOutput": _console_output,
-    "lock": _lock,
-    "unlock": _unlock,
+ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
+    # action: policy rule, handler
+    "os-start": ("os_compute_api:servers:start", _start),
+    "os-stop": ("os_compute_api:servers:stop", _stop),
+    "reboot": ("os_compute_api:servers:reboot", _reboot),
+    "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
+    "lock": ("os_compute_api:os-lock-server:lock", _lock),
+    "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
 }
 
 
@@ -260,6 +257,7 @@ def refuse_accelerators(server: Server, action: str) -> None:
 
 @router.post(
     "/servers/{server_id}/action",
+    dependencies=[needs("project_reader_or_admin")],  # each action has its own rule
     status_code=202,
     responses={200: {"description": "The console's output."}, 409: {"description": "The state doesn't allow it."}},
 )
@@ -276,4 +274,5 @@ def act(
         refuse_accelerators(find(call, server_id), name)
     if name not in ACTIONS:
         raise Invalid(f"There is no such action: {name!r}. Use one of {', '.join(ACTIONS)}.")
-    return ACTIONS[name](call, server_id, argument)
+    rule, handler = ACTIONS[name]
+    return handler(call.under(rule), server_id, argument)

@@ -80,7 +80,11 @@ def plan(call: Call, body: CreateServer) -> Plan:
     image = boot_image(call, image_id(new))
     with call.services.database.read() as conn:
         flavor = sized_for(_flavor(call, conn, new.flavorRef), image)
+    if flavor.root_gb == 0:
+        call.require("os_compute_api:servers:create:zero_disk_flavor")
     nics = _nics(call, new)
+    if nics:
+        call.require("os_compute_api:servers:create:attach_network")
     return Plan(
         new=new,
         flavor=flavor,
@@ -292,7 +296,7 @@ def _placement(call: Call, new: NewServer) -> Placement:
     if rest:
         call.require("os_compute_api:servers:create:forced_host")
     elif new.host or new.hypervisor_hostname:
-        call.require("os_compute_api:compute:servers:create:requested_destination")
+        call.require("compute:servers:create:requested_destination")
         host, node = new.host or "", new.hypervisor_hostname or ""
     return Placement(zone or None, _host(call, host, node) if host or node else None)
 

@@ -13,6 +13,7 @@ from jetbridge.api.compute.server_requests import MOST_TAGS, Tags
 from jetbridge.api.compute.server_views import addresses
 from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Metadata, MetadataKey, MetadataValue, Tag
+from jetbridge.api.policy import needs
 from jetbridge.db import server_labels as labels
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
@@ -42,22 +43,22 @@ def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, repl
     return call.services.database.write(write)
 
 
-@router.get("/servers/{server_id}/metadata")
+@router.get("/servers/{server_id}/metadata", dependencies=[needs("os_compute_api:server-metadata:index")])
 def metadata(server_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"metadata": dict(find(call, server_id).metadata)}
 
 
-@router.post("/servers/{server_id}/metadata")
+@router.post("/servers/{server_id}/metadata", dependencies=[needs("os_compute_api:server-metadata:create")])
 def add_metadata(server_id: str, body: MetadataBody, call: ComputeCall) -> dict[str, Any]:
     return {"metadata": _change_metadata(call, server_id, body.metadata, replace=False)}
 
 
-@router.put("/servers/{server_id}/metadata")
+@router.put("/servers/{server_id}/metadata", dependencies=[needs("os_compute_api:server-metadata:update_all")])
 def replace_metadata(server_id: str, body: MetadataBody, call: ComputeCall) -> dict[str, Any]:
     return {"metadata": _change_metadata(call, server_id, body.metadata, replace=True)}
 
 
-@router.get("/servers/{server_id}/metadata/{key}")
+@router.get("/servers/{server_id}/metadata/{key}", dependencies=[needs("os_compute_api:server-metadata:show")])
 def metadata_item(server_id: str, key: str, call: ComputeCall) -> dict[str, Any]:
     values = find(call, server_id).metadata
     if key not in values:
@@ -65,7 +66,7 @@ def metadata_item(server_id: str, key: str, call: ComputeCall) -> dict[str, Any]
     return {"meta": {key: values[key]}}
 
 
-@router.put("/servers/{server_id}/metadata/{key}")
+@router.put("/servers/{server_id}/metadata/{key}", dependencies=[needs("os_compute_api:server-metadata:update")])
 def set_metadata_item(server_id: str, key: str, body: MetadataItem, call: ComputeCall) -> dict[str, Any]:
     if key not in body.meta:
         raise Invalid(f"The body has the key {next(iter(body.meta))!r}, the URL {key!r}: send the same one.")
@@ -73,7 +74,11 @@ def set_metadata_item(server_id: str, key: str, body: MetadataItem, call: Comput
     return {"meta": body.meta}
 
 
-@router.delete("/servers/{server_id}/metadata/{key}", status_code=204)
+@router.delete(
+    "/servers/{server_id}/metadata/{key}",
+    status_code=204,
+    dependencies=[needs("os_compute_api:server-metadata:delete")],
+)
 def delete_metadata_item(server_id: str, key: str, call: ComputeCall) -> Response:
     def write(conn: Connection) -> None:
         server = find(call, server_id, conn)
@@ -107,37 +112,53 @@ def _change_tags(call: Call, server_id: str, change: Any) -> tuple[Server, tuple
     return call.services.database.write(write)
 
 
-@router.get("/servers/{server_id}/tags", dependencies=_TAGS)
+@router.get("/servers/{server_id}/tags", dependencies=[needs("os_compute_api:os-server-tags:index"), *_TAGS])
 def tags(server_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"tags": list(find(call, server_id).tags)}
 
 
-@router.put("/servers/{server_id}/tags", dependencies=_TAGS)
+@router.put("/servers/{server_id}/tags", dependencies=[needs("os_compute_api:os-server-tags:update_all"), *_TAGS])
 def replace_tags(server_id: str, body: TagsBody, call: ComputeCall) -> dict[str, Any]:
     return {"tags": list(_change_tags(call, server_id, lambda server: body.tags)[1])}
 
 
-@router.delete("/servers/{server_id}/tags", status_code=204, dependencies=_TAGS)
+@router.delete(
+    "/servers/{server_id}/tags",
+    status_code=204,
+    dependencies=[needs("os_compute_api:os-server-tags:delete_all"), *_TAGS],
+)
 def delete_tags(server_id: str, call: ComputeCall) -> Response:
     _change_tags(call, server_id, lambda server: ())
     return Response(status_code=204)
 
 
-@router.get("/servers/{server_id}/tags/{tag}", status_code=204, dependencies=_TAGS)
+@router.get(
+    "/servers/{server_id}/tags/{tag}",
+    status_code=204,
+    dependencies=[needs("os_compute_api:os-server-tags:show"), *_TAGS],
+)
 def has_tag(server_id: str, tag: str, call: ComputeCall) -> Response:
     if tag not in find(call, server_id).tags:
         raise NotFound(f"Server {server_id} has no tag {tag!r}.")
     return Response(status_code=204)
 
 
-@router.put("/servers/{server_id}/tags/{tag}", status_code=201, dependencies=_TAGS)
+@router.put(
+    "/servers/{server_id}/tags/{tag}",
+    status_code=201,
+    dependencies=[needs("os_compute_api:os-server-tags:update"), *_TAGS],
+)
 def add_tag(server_id: str, tag: Tag, call: ComputeCall) -> Response:
     server, _ = _change_tags(call, server_id, lambda server: tuple(dict.fromkeys((*server.tags, tag))))
     location = {"Location": f"{call.url}/servers/{server_id}/tags/{tag}"} if tag.isascii() else {}
     return Response(status_code=204 if tag in server.tags else 201, headers=location)
 
 
-@router.delete("/servers/{server_id}/tags/{tag}", status_code=204, dependencies=_TAGS)
+@router.delete(
+    "/servers/{server_id}/tags/{tag}",
+    status_code=204,
+    dependencies=[needs("os_compute_api:os-server-tags:delete"), *_TAGS],
+)
 def delete_tag(server_id: str, tag: str, call: ComputeCall) -> Response:
     def without(server: Server) -> tuple[str, ...]:
         if tag not in server.tags:
@@ -151,18 +172,20 @@ def delete_tag(server_id: str, tag: str, call: ComputeCall) -> Response:
 # --- what clients look into ------------------------------------------------------------------------
 
 
-@router.get("/servers/{server_id}/os-volume_attachments")
+@router.get(
+    "/servers/{server_id}/os-volume_attachments", dependencies=[needs("os_compute_api:os-volumes-attachments:index")]
+)
 def volumes(server_id: str, call: ComputeCall) -> dict[str, Any]:
     find(call, server_id)
     return {"volumeAttachments": []}
 
 
-@router.get("/servers/{server_id}/ips")
+@router.get("/servers/{server_id}/ips", dependencies=[needs("os_compute_api:ips:index")])
 def ips(server_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"addresses": addresses(find(call, server_id))}
 
 
-@router.get("/servers/{server_id}/ips/{network}")
+@router.get("/servers/{server_id}/ips/{network}", dependencies=[needs("os_compute_api:ips:show")])
 def ips_of_network(server_id: str, network: str, call: ComputeCall) -> dict[str, Any]:
     known = addresses(find(call, server_id))
     if network not in known:
@@ -170,7 +193,7 @@ def ips_of_network(server_id: str, network: str, call: ComputeCall) -> dict[str,
     return {network: known[network]}
 
 
-@router.get("/servers/{server_id}/os-security-groups")
+@router.get("/servers/{server_id}/os-security-groups", dependencies=[needs("os_compute_api:os-security-groups:list")])
 def security_groups(server_id: str, call: ComputeCall) -> dict[str, Any]:
     find(call, server_id)
     return {"security_groups": []}

@@ -12,6 +12,7 @@ from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.servers import SOURCE, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
 from jetbridge.api.microversions import check_request
+from jetbridge.api.policy import needs
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -60,17 +61,19 @@ def interface_view(call: Call, nic: NetworkRequest) -> dict[str, Any]:
     )
 
 
-@router.get("/servers/{server_id}/os-interface")
+@router.get("/servers/{server_id}/os-interface", dependencies=[needs("os_compute_api:os-attach-interfaces:list")])
 def index(server_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"interfaceAttachments": [interface_view(call, nic) for nic in find(call, server_id).networks]}
 
 
-@router.get("/servers/{server_id}/os-interface/{port_id}")
+@router.get(
+    "/servers/{server_id}/os-interface/{port_id}", dependencies=[needs("os_compute_api:os-attach-interfaces:show")]
+)
 def show(server_id: str, port_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"interfaceAttachment": interface_view(call, _nic(find(call, server_id), port_id))}
 
 
-@router.post("/servers/{server_id}/os-interface")
+@router.post("/servers/{server_id}/os-interface", dependencies=[needs("os_compute_api:os-attach-interfaces:create")])
 def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str, Any]:
     """Answers when the NIC is in the guest."""
     wanted = body.interfaceAttachment
@@ -106,7 +109,11 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
     return {"interfaceAttachment": interface_view(call, _nic(find(call, server_id), port_id))}
 
 
-@router.delete("/servers/{server_id}/os-interface/{port_id}", status_code=202)
+@router.delete(
+    "/servers/{server_id}/os-interface/{port_id}",
+    status_code=202,
+    dependencies=[needs("os_compute_api:os-attach-interfaces:delete")],
+)
 def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     nic = _nic(find(call, server_id), port_id)
     if nic.vnic_type in ACCELERATOR_VNICS:

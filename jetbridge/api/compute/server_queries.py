@@ -66,6 +66,7 @@ class Filters:
 
     def __init__(self, call: Call, request: Request) -> None:
         self.call = call
+        self.unrestricted = call.allowed("os_compute_api:servers:allow_all_filters")
         self.all_values: dict[str, list[str]] = {}
         for key, value in request.query_params.multi_items():
             self.all_values.setdefault(key, []).append(value)
@@ -73,7 +74,7 @@ class Filters:
 
     def _allowed_names(self) -> frozenset[str]:
         names = _OWNERS
-        if self.call.allowed("os_compute_api:servers:allow_all_filters"):
+        if self.unrestricted:
             names |= _ADMINS
         elif self.call.at_least(83):
             names |= _OWNERS_SINCE_83
@@ -157,7 +158,7 @@ def _project(filters: Filters) -> str | None:
     everybody = filters.boolean("all_tenants") or filters.boolean("all_projects")
     if not everybody:
         return call.context.project
-    call.require("os_compute_api:servers:index:get_all_tenants")
+    call.require(f"{call.rule}:get_all_tenants")
     return filters.text("project_id", "tenant_id")
 
 
@@ -165,7 +166,7 @@ def _deleted(filters: Filters, since: datetime | None, vm_states: frozenset[VmSt
     if vm_states == frozenset({VmState.DELETED}):
         return True
     wanted = filters.boolean("deleted")
-    if filters.call.context.is_admin and wanted is not None:
+    if filters.unrestricted and wanted is not None:
         return wanted
     # Who polls for changes wants to learn of deletions too.
     return None if since is not None else False
@@ -183,7 +184,7 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
             vm_states = vm_states or set()
             continue
         state, with_tasks = states
-        if state is VmState.DELETED and not filters.call.context.is_admin:
+        if state is VmState.DELETED and not filters.unrestricted:
             raise Forbidden("Only administrators may list deleted instances")
         if tasks is not None and tasks != set(with_tasks):
             raise Invalid(f"The statuses {', '.join(words)} can't be asked together: ask one at a time.")
@@ -234,9 +235,7 @@ def _sort(filters: Filters, keys: Sequence[str], directions: Sequence[str]) -> l
     pairs: list[tuple[str, Direction]] = []
     for position, key in enumerate(keys):
         known: dict[str, Any] = {
-            name: column
-            for name, column in SORT_KEYS.items()
-            if name not in _ADMIN_SORT_KEYS or filters.call.context.is_admin
+            name: column for name, column in SORT_KEYS.items() if name not in _ADMIN_SORT_KEYS or filters.unrestricted
         }
         if key not in known:
             raise Invalid(f"Invalid sort_key={key!r}: use one of {', '.join(sorted(known))}.")

@@ -17,6 +17,7 @@ from jetbridge.api.compute.server_requests import CreateServer
 from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import cut, next_link
+from jetbridge.api.policy import needs
 from jetbridge.db import actions, faults
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
@@ -41,14 +42,23 @@ class UpdateServer(Body):
 
 def find(call: Call, server_id: str, conn: Connection | None = None) -> Server:
     """A living server that the caller may see. Raises ``ServerNotFound``, also for another project's."""
-    project = None if call.context.is_admin else call.context.project
-    if conn is not None:
-        return db.get(conn, server_id, project_id=project)
-    with call.services.database.read() as reading:
-        return db.get(reading, server_id, project_id=project)
+    if conn is None:
+        with call.services.database.read() as reading:
+            return find(call, server_id, reading)
+    server = db.get(conn, server_id, project_id=call.context.project_scope)
+    call.require_owner(server.project_id, server.user_id)
+    return server
 
 
-@router.post("/servers", status_code=202, response_model=dict[str, Any])
+def refuse_locked(call: Call, server: Server) -> None:
+    """Raise ``Conflict`` if the server is locked. Locks do not apply to administrators."""
+    if server.locked and not call.allowed("context_is_admin"):
+        raise Conflict(f"Instance {server.uuid} is locked: unlock it first.")
+
+
+@router.post(
+    "/servers", status_code=202, response_model=dict[str, Any], dependencies=[needs("os_compute_api:servers:create")]
+)
 def create(body: CreateServer, call: ComputeCall) -> Response:
     planned = server_create.plan(call, body)
     made = server_create.create(call, planned)
@@ -86,12 +96,12 @@ def _schedule(call: Call, uuids: list[str]) -> None:
         raise
 
 
-@router.get("/servers")
+@router.get("/servers", dependencies=[needs("os_compute_api:servers:index")])
 def index(request: Request, call: ComputeCall) -> dict[str, Any]:
     return _list(request, call, "/servers", lambda conn, rows: [server_views.brief(call, row) for row in rows])
 
 
-@router.get("/servers/detail")
+@router.get("/servers/detail", dependencies=[needs("os_compute_api:servers:detail")])
 def detail(request: Request, call: ComputeCall) -> dict[str, Any]:
     def views(conn: Connection, rows: Sequence[Server]) -> list[dict[str, Any]]:
         around = server_views.surroundings(call, conn, rows)
@@ -118,7 +128,7 @@ def _list(
     return answer
 
 
-@router.get("/servers/{server_id}", response_model=dict[str, Any])
+@router.get("/servers/{server_id}", response_model=dict[str, Any], dependencies=[needs("os_compute_api:servers:show")])
 def show(server_id: str, call: ComputeCall) -> Response:
     """Asked more often than all others together, by those who wait: so the answer isn't looked at again on its way."""
     return JSONResponse({"server": _shown(call, server_id, server_views.detailed)})
@@ -130,7 +140,7 @@ def _shown(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> d
         return view(call, server, server_views.surroundings(call, conn, [server]))
 
 
-@router.put("/servers/{server_id}")
+@router.put("/servers/{server_id}", dependencies=[needs("os_compute_api:servers:update")])
 def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, Any]:
     change = body.server
     given = change.model_fields_set
@@ -156,14 +166,13 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
     return {"server": _shown(call, server_id, server_views.updated)}
 
 
-@router.delete("/servers/{server_id}", status_code=204)
+@router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])
 def delete(server_id: str, call: ComputeCall) -> Response:
     """Deleting a server that is being deleted already starts it again: the earlier attempt may have been lost."""
 
     def mark(conn: Connection) -> Server:
         server = find(call, server_id, conn)
-        if server.locked and not call.context.is_admin:
-            raise Conflict(f"Instance {server_id} is locked: unlock it first.")
+        refuse_locked(call, server)
         db.set_task_state(conn, server.uuid, None, TaskState.DELETING)
         actions.start(
             conn,

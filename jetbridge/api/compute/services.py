@@ -14,6 +14,7 @@ from jetbridge.api.compute.hypervisors import state_of
 from jetbridge.api.compute.server_views import ZONE, microseconds
 from jetbridge.api.fields import Body, HostName, Line
 from jetbridge.api.paging import Listing, refuse_unknown
+from jetbridge.api.policy import needs
 from jetbridge.db import hosts
 from jetbridge.db import services as db
 from jetbridge.db.clock import utcnow
@@ -24,7 +25,6 @@ from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["hosts"])
 
-RULE = "os_compute_api:os-services"
 BY_UUID = [at_version("service-by-uuid")]
 BY_HOST = [at_version("service-by-host")]
 
@@ -50,26 +50,25 @@ class ServiceChange(Body):
     forced_down: bool | None = None
 
 
-@router.get("/os-services")
+@router.get("/os-services", dependencies=[needs("os_compute_api:os-services:list")])
 def index(listing: Annotated[ServiceListing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     refuse_unknown(call, request.query_params, {"host", "binary"})
     with call.services.database.read() as conn:
         rows = db.listing(conn, host=listing.host, binary=listing.binary)
     return {"services": [_view(call, service) for service in rows]}
 
 
-@router.put("/os-services/enable", dependencies=BY_HOST)
+@router.put("/os-services/enable", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def enable(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     return _switch(call, body, disabled=False)
 
 
-@router.put("/os-services/disable", dependencies=BY_HOST)
+@router.put("/os-services/disable", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def disable(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     return _switch(call, body, disabled=True)
 
 
-@router.put("/os-services/disable-log-reason", dependencies=BY_HOST)
+@router.put("/os-services/disable-log-reason", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def disable_log_reason(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     if body.disabled_reason is None:
         raise Invalid("Missing disabled reason field: give disabled_reason.")
@@ -79,7 +78,6 @@ def disable_log_reason(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]
 
 
 def _switch(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[str, Any]:
-    call.require(RULE)
 
     def write(conn: Connection) -> Service:
         service = db.find(conn, body.host, body.binary)
@@ -90,9 +88,11 @@ def _switch(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[str, Any
     return {"service": {"host": body.host, "binary": body.binary, "status": _status(service)}}
 
 
-@router.put("/os-services/force-down", dependencies=[at_version("service-force-down")])
+@router.put(
+    "/os-services/force-down",
+    dependencies=[needs("os_compute_api:os-services:update"), at_version("service-force-down")],
+)
 def force_down(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     forced = body.forced_down
     if forced is None:
         raise Invalid("Missing forced_down field: give forced_down true or false.")
@@ -104,9 +104,8 @@ def force_down(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     return {"service": {"host": body.host, "binary": body.binary, "forced_down": forced}}
 
 
-@router.put("/os-services/{service_id}", dependencies=BY_UUID)
+@router.put("/os-services/{service_id}", dependencies=[needs("os_compute_api:os-services:update"), *BY_UUID])
 def update(service_id: str, body: ServiceChange, call: ComputeCall) -> dict[str, Any]:
-    call.require(RULE)
     if not body.model_fields_set & {"status", "forced_down"}:
         raise Invalid("No updates were requested. Fields 'status' or 'forced_down' should be specified.")
     if body.disabled_reason is not None and body.status != "disabled":
@@ -127,9 +126,8 @@ def update(service_id: str, body: ServiceChange, call: ComputeCall) -> dict[str,
     return {"service": _view(call, service)}
 
 
-@router.delete("/os-services/{service_id}", status_code=204)
+@router.delete("/os-services/{service_id}", status_code=204, dependencies=[needs("os_compute_api:os-services:delete")])
 def delete(service_id: str, call: ComputeCall) -> Response:
-    call.require(RULE)
 
     def write(conn: Connection) -> Service:
         service = db.get(conn, _key(call, service_id))

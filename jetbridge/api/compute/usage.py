@@ -14,6 +14,7 @@ from pydantic import BaseModel, ConfigDict
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import microseconds
 from jetbridge.api.paging import MAX_LIMIT, Limit
+from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import servers
 from jetbridge.db.clock import utcnow
@@ -107,9 +108,8 @@ def _of_server(server: Server, hours: float) -> dict[str, Any]:
     }
 
 
-@router.get("/os-simple-tenant-usage")
+@router.get("/os-simple-tenant-usage", dependencies=[needs("os_compute_api:os-simple-tenant-usage:list")])
 def usages(call: ComputeCall, asked: Annotated[Asked, Query()], detailed: str = "0") -> dict[str, Any]:
-    call.require("os_compute_api:os-simple-tenant-usage:list")
     period = asked.period()
     by_project = sorted(_servers(call, asked, period, None), key=lambda server: server.project_id)
     return {
@@ -122,8 +122,7 @@ def usages(call: ComputeCall, asked: Annotated[Asked, Query()], detailed: str = 
 
 @router.get("/os-simple-tenant-usage/{project_id}")
 def usage(project_id: str, call: ComputeCall, asked: Annotated[Asked, Query()]) -> dict[str, Any]:
-    if project_id != call.context.project:
-        call.require("os_compute_api:os-simple-tenant-usage:list")
+    call.require("os_compute_api:os-simple-tenant-usage:show", project_id)
     period = asked.period()
     found = _servers(call, asked, period, project_id)
     return {"tenant_usage": _usage(project_id, found, period, detailed=True) if found else {}}

@@ -14,6 +14,7 @@ from starlette.concurrency import run_in_threadpool
 
 from jetbridge.api.call import ContextOf
 from jetbridge.api.image import views
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound
 from jetbridge.image import fields
@@ -134,7 +135,7 @@ def _add_documents(routes: APIRouter) -> None:
 
 
 def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], str]) -> None:
-    @routes.get("/v2/images")
+    @routes.get("/v2/images", dependencies=[needs("get_images")])
     def index(request: Request, context: ContextOf, query: Annotated[ImageQuery, Depends(image_query)]) -> Any:
         listing = select(images.list(), context, query)
         others = [(name, value) for name, value in request.query_params.multi_items() if name != "marker"]
@@ -147,7 +148,7 @@ def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], 
             answer["next"] = f"/v2/images?{urlencode([*others, ('marker', listing.images[-1].id)])}"
         return answer
 
-    @routes.post("/v2/images", status_code=201)
+    @routes.post("/v2/images", status_code=201, dependencies=[needs("add_image")])
     def create(
         request: Request, response: Response, context: ContextOf, body: Annotated[dict[str, Any], Body()]
     ) -> Any:
@@ -155,13 +156,13 @@ def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], 
         response.headers["Location"] = f"{str(request.base_url).rstrip('/')}/image/v2/images/{image.id}"
         return views.image_view(image)
 
-    @routes.get("/v2/images/{image_id}")
+    @routes.get("/v2/images/{image_id}", dependencies=[needs("get_image")])
     def show(image_id: str, context: ContextOf) -> Any:
         image = images.get(image_id)
         require_use(context, image)
         return views.image_view(image)
 
-    @routes.patch("/v2/images/{image_id}")
+    @routes.patch("/v2/images/{image_id}", dependencies=[needs("modify_image")])
     def update(image_id: str, context: ContextOf, operations: Annotated[Any, Depends(patch_operations)]) -> Any:
         def change(image: Image) -> Image:
             require_change(context, image)
@@ -169,14 +170,14 @@ def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], 
 
         return views.image_view(images.update(image_id, change))
 
-    @routes.delete("/v2/images/{image_id}", status_code=204)
+    @routes.delete("/v2/images/{image_id}", status_code=204, dependencies=[needs("delete_image")])
     def delete(image_id: str, context: ContextOf) -> None:
         require_change(context, images.get(image_id))
         images.delete(image_id)
 
 
 def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
-    @routes.put("/v2/images/{image_id}/file", status_code=204)
+    @routes.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image")])
     async def upload(image_id: str, request: Request, context: ContextOf) -> None:
         given = request.headers.get("content-type", "").partition(";")[0].strip().lower()
         if given != "application/octet-stream":
@@ -192,7 +193,7 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
         finally:
             await run_in_threadpool(taking.close)
 
-    @routes.get("/v2/images/{image_id}/file")
+    @routes.get("/v2/images/{image_id}/file", dependencies=[needs("download_image")])
     def download(image_id: str, context: ContextOf) -> Response:
         image = images.get(image_id)
         require_use(context, image)
@@ -222,12 +223,12 @@ def _add_tags_and_members(routes: APIRouter, images: ImageDirectory) -> None:
 
         images.update(image_id, apply)
 
-    @routes.put("/v2/images/{image_id}/tags/{tag}", status_code=204)
+    @routes.put("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
     def add_tag(image_id: str, tag: str, context: ContextOf) -> None:
         fields.tag(tag)
         change_tags(image_id, context, lambda image: tuple(dict.fromkeys((*image.tags, tag))))
 
-    @routes.delete("/v2/images/{image_id}/tags/{tag}", status_code=204)
+    @routes.delete("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
     def remove_tag(image_id: str, tag: str, context: ContextOf) -> None:
         def without(image: Image) -> tuple[str, ...]:
             if tag not in image.tags:

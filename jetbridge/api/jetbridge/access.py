@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from jetbridge.api import policy
 from jetbridge.api.services import ApiServices
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
@@ -14,13 +15,13 @@ PREFIX = "/jetbridge/v1"
 
 def require_admin(context: RequestContext, what: str) -> None:
     """Raises ``Forbidden``."""
-    if not context.is_admin:
+    if not policy.allowed(context, "context_is_admin"):
         raise Forbidden(reason=f"{what} needs the role admin")
 
 
 def find_server(services: ApiServices, context: RequestContext, key: str, *, deleted_too: bool = False) -> Server:
     """A server the caller may see, by id or by exact name. Raises ``ServerNotFound``, and ``Conflict`` for an ambiguous name."""
-    project = None if context.is_admin else context.project
+    project = context.project_scope
     with services.database.read() as conn:
         try:
             return rows.get(conn, key, project_id=project, deleted_too=deleted_too)

@@ -9,8 +9,9 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Body
 
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge.access import PREFIX, find_server, require_admin
+from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import device_view, host_view, pool_view
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import cleanings, compute_nodes, pci_devices, pools, providers
 from jetbridge.db import services as service_rows
@@ -43,9 +44,8 @@ def router(services: ApiServices) -> APIRouter:
 
 
 def _add_hosts(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/hosts")
+    @routes.get("/hosts", dependencies=[needs("jetbridge:hosts:list")])
     def hosts(context: ContextOf) -> Any:
-        require_admin(context, "listing hosts")
         with services.database.read() as conn:
             nodes = _by_name(compute_nodes.listing(conn))
             usage = compute_nodes.usage(conn)
@@ -81,11 +81,10 @@ def _count_by_host(listed: list[pci_devices.ListedDevice]) -> Mapping[str, Mappi
 
 
 def _add_devices(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/devices")
+    @routes.get("/devices", dependencies=[needs("jetbridge:devices:list")])
     def devices(
         context: ContextOf, host: str | None = None, status: str | None = None, server: str | None = None
     ) -> Any:
-        require_admin(context, "listing devices")
         if status is not None and status not in {*Status, *Condition}:
             raise Invalid(reason=f"status={status!r}: use {', '.join([*Status, *Condition])}")
         owner = None if server is None else find_server(services, context, server).uuid
@@ -106,9 +105,8 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
             ]
         }
 
-    @routes.post("/hosts/{host}/devices/{address}/clean")
+    @routes.post("/hosts/{host}/devices/{address}/clean", dependencies=[needs("jetbridge:devices:clean")])
     def clean(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
-        require_admin(context, "cleaning a device")
         by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
         if not isinstance(by_hand, bool):
             raise Invalid(reason=f"by_hand={by_hand!r}: write true or false")
@@ -117,9 +115,8 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
             compute_nodes.of_host(conn, host)
         return services.bus.call(context, "compute", "clean_device", wanted, source="api", server=host)
 
-    @routes.get("/pools")
+    @routes.get("/pools", dependencies=[needs("jetbridge:devices:list")])
     def list_pools(context: ContextOf, host: str | None = None) -> Any:
-        require_admin(context, "listing pools")
         with services.database.read() as conn:
             nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
             found = pools.by_node(conn, [node.id for node in nodes])
@@ -136,17 +133,15 @@ def _address(text: str) -> str:
 
 
 def _add_actions(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/scan")
+    @routes.get("/scan", dependencies=[needs("jetbridge:hosts:scan")])
     def scan(context: ContextOf, host: str) -> Any:
-        require_admin(context, "scanning a host")
         with services.database.read() as conn:
             compute_nodes.of_host(conn, host)
         answer = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
         return {"host": host, **answer}
 
-    @routes.get("/audit")
+    @routes.get("/audit", dependencies=[needs("jetbridge:audit")])
     def audit(context: ContextOf, host: str | None = None) -> Any:
-        require_admin(context, "auditing hosts")
         with services.database.read() as conn:
             nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
         findings: list[Any] = []
@@ -162,9 +157,8 @@ def _add_actions(routes: APIRouter, services: ApiServices) -> None:
             findings += [{"host": node.host, **finding} for finding in answer["findings"]]
         return {"hosts": len(nodes), "findings": findings, "unseen": unseen}
 
-    @routes.post("/fleet/reload")
+    @routes.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
     def reload(context: ContextOf) -> Any:
-        require_admin(context, "reloading the fleet file")
         return reload_fleet(context, services)
 
 

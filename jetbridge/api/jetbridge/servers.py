@@ -6,10 +6,12 @@ from typing import Any
 
 from fastapi import APIRouter
 
+from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.compute.extra_specs import ineffective
-from jetbridge.api.jetbridge.access import PREFIX, find_server, require_admin
+from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import faults, pci_devices, server_arqs, spans, verdicts, vgpus
 from jetbridge.db import servers as rows
@@ -19,6 +21,8 @@ from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.span import Span
+
+SHOW_HOST = "jetbridge:servers:show:host"
 
 
 def router(services: ApiServices) -> APIRouter:
@@ -38,27 +42,26 @@ def router(services: ApiServices) -> APIRouter:
                 slices.get(server.uuid, ()),
                 arqs.get(server.uuid, ()),
                 reasons[server.uuid].message if server.vm_state == "error" and server.uuid in reasons else None,
-                admin=context.is_admin,
+                admin=policy.allowed(context, SHOW_HOST),
             )
             for server in found
         ]
 
-    @routes.get("")
+    @routes.get("", dependencies=[needs("jetbridge:servers:list")])
     def index(context: ContextOf, host: str | None = None) -> Any:
-        project = None if context.is_admin else context.project
+        project = context.project_scope
         if host is not None:
-            require_admin(context, "listing the servers of a host")
+            policy.require(context, SHOW_HOST)
         with services.database.read() as conn:
             found = rows.find(conn, ServerFilter(project_id=project, host=host, deleted=False))
         return {"servers": views(context, list(found))}
 
-    @routes.get("/{key}")
+    @routes.get("/{key}", dependencies=[needs("jetbridge:servers:show")])
     def show(key: str, context: ContextOf) -> Any:
         return {"server": views(context, [find_server(services, context, key)])[0]}
 
-    @routes.get("/{key}/xml")
+    @routes.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])
     def xml(key: str, context: ContextOf) -> Any:
-        require_admin(context, "reading a domain's XML")
         server = find_server(services, context, key)
         if server.host is None:
             raise Conflict(
@@ -68,7 +71,7 @@ def router(services: ApiServices) -> APIRouter:
         answer = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)
         return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": answer["xml"]}
 
-    @routes.get("/{key}/verdicts")
+    @routes.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")])
     def explanations(key: str, context: ContextOf) -> Any:
         server = find_server(services, context, key, deleted_too=True)
         with services.database.read() as conn:
@@ -78,17 +81,16 @@ def router(services: ApiServices) -> APIRouter:
             "server": server.uuid,
             "name": server.display_name,
             "vm_state": server.vm_state.value,
-            "host": server.host if context.is_admin else None,
+            "host": server.host if policy.allowed(context, SHOW_HOST) else None,
             "fault": fault.message if fault else None,
-            "details": fault.details if fault and context.is_admin else None,
+            "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
             "warnings": [f"flavor {server.flavor.name}: {text}" for text in ineffective(server.flavor.extra_specs)],
-            "verdicts": [verdict_view(each, admin=context.is_admin) for each in stored],
+            "verdicts": [verdict_view(each, admin=policy.allowed(context, SHOW_HOST)) for each in stored],
         }
 
-    @routes.get("/{key}/journey")
+    @routes.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])
     def journey(key: str, context: ContextOf) -> Any:
         """The requests that had to do with the server, the first one first, each with its spans."""
-        require_admin(context, "reading which services a request crossed")
         server = find_server(services, context, key, deleted_too=True)
         services.settle_spans()
         with services.database.read() as conn:

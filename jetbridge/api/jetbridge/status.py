@@ -9,7 +9,8 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge.access import PREFIX, require_admin
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, pci_devices, providers, servers
 from jetbridge.db import services as service_rows
@@ -28,9 +29,8 @@ def router(services: ApiServices) -> APIRouter:
     def version() -> Any:
         return {"name": "jetbridge", "version": __version__, "api": "v1", "resources": list(RESOURCES)}
 
-    @routes.get("/status")
+    @routes.get("/status", dependencies=[needs("jetbridge:status")])
     def status(context: ContextOf) -> Any:
-        require_admin(context, "reading the status")
         with services.database.read() as conn:
             nodes = compute_nodes.listing(conn)
             brains = [row for row in service_rows.listing(conn) if row.binary != service_rows.COMPUTE]

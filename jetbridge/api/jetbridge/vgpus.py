@@ -8,7 +8,8 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge.access import PREFIX, require_admin
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, vgpu_cards, vgpus
 from jetbridge.db import services as service_rows
@@ -22,9 +23,8 @@ from jetbridge.mdev.values import Instance, Kind
 def router(services: ApiServices) -> APIRouter:
     routes = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/vgpus/types")
+    @routes.get("/vgpus/types", dependencies=[needs("jetbridge:devices:list")])
     def types(context: ContextOf, host: str | None = None) -> Any:
-        require_admin(context, "listing vGPU types")
         with services.database.read() as conn:
             if host is not None:
                 compute_nodes.of_host(conn, host)
@@ -46,9 +46,8 @@ def router(services: ApiServices) -> APIRouter:
             ]
         }
 
-    @routes.get("/vgpus")
+    @routes.get("/vgpus", dependencies=[needs("jetbridge:devices:list")])
     def listing(context: ContextOf, host: str | None = None) -> Any:
-        require_admin(context, "listing vGPUs")
         with services.database.read() as conn:
             if host is not None:
                 compute_nodes.of_host(conn, host)

@@ -19,7 +19,7 @@ import time
 import uuid
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import bcrypt
@@ -32,6 +32,7 @@ from jetbridge.api.faults import fault
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.policy.engine import Policy, default_policy, policy_source
 from jetbridge.textfile import NotText, read_text
 
 logger = logging.getLogger(__name__)
@@ -151,6 +152,7 @@ class Authenticator:
 
     users: Mapping[str, PasswordEntry] | None = None
     clock: Callable[[], float] = time.time
+    policy: Callable[[], Policy] = default_policy
     _key: bytes = field(default_factory=lambda: secrets.token_bytes(32))
     _known: OrderedDict[bytes, str] = field(default_factory=OrderedDict)
     _revoked: dict[str, float] = field(default_factory=dict)
@@ -161,16 +163,17 @@ class Authenticator:
     @classmethod
     def from_settings(cls, settings: Settings) -> Authenticator:
         """Raises ``InvalidConfiguration``."""
+        policy = policy_source(settings.policy_file)
         match settings.auth_strategy:
             case "none":
-                return cls(_decoy=b"")  # no password is ever checked
+                return cls(policy=policy, _decoy=b"")  # no password is ever checked
             case "http_basic":
                 if settings.http_basic_auth_user_file is None:
                     raise InvalidConfiguration(
                         reason="[api]auth_strategy=http_basic needs [api]http_basic_auth_user_file: the path of a"
                         " file with lines user:bcrypt:project:roles"
                     )
-                return cls(read_password_file(settings.http_basic_auth_user_file))
+                return cls(read_password_file(settings.http_basic_auth_user_file), policy=policy)
             case other:
                 raise InvalidConfiguration(reason=f"[api]auth_strategy={other}: use none or http_basic")
 
@@ -301,7 +304,8 @@ class AuthenticationMiddleware:
             principal = NOBODY
         state = scope.setdefault("state", {})
         request_id = state.setdefault("request_id", f"req-{uuid.uuid4()}")
-        state.update(principal=principal, context=principal.context(request_id), authenticator=self.authenticator)
+        context = replace(principal.context(request_id), policy=self.authenticator.policy())
+        state.update(principal=principal, context=context, authenticator=self.authenticator)
         await self.app(scope, receive, send)
 
     async def _principal(self, headers: Headers) -> Principal:

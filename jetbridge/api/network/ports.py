@@ -15,6 +15,7 @@ from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
 from jetbridge.api.network.views import filtered, port_view
+from jetbridge.api.policy import needs
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Port
@@ -86,16 +87,16 @@ class UpdatePort(Body):
 
 
 def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], str]) -> None:
-    @routes.get("/v2.0/ports")
+    @routes.get("/v2.0/ports", dependencies=[needs("get_port")])
     def index(request: Request, context: ContextOf) -> Any:
-        found = embedded.ports(project_id=None if context.is_admin else context.project)
+        found = embedded.ports(project_id=context.project_scope)
         return {"ports": filtered([port_view(port, context) for port in found], request)}
 
-    @routes.get("/v2.0/ports/{port_id}")
+    @routes.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])
     def show(port_id: str, context: ContextOf) -> Any:
         return {"port": port_view(seen_port(embedded, context, port_id), context)}
 
-    @routes.post("/v2.0/ports")
+    @routes.post("/v2.0/ports", dependencies=[needs("create_port")])
     def create(body: NewPort, context: ContextOf) -> Any:
         given = body.port
         _check_rights(context, given)
@@ -108,7 +109,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         )
         return JSONResponse({"port": port_view(made, context)}, status_code=201)
 
-    @routes.put("/v2.0/ports/{port_id}")
+    @routes.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
     def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:
         given = body.port
         _check_rights(context, given)
@@ -119,7 +120,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
             changes["profile"] |= {name: value for name, value in port.profile.items() if name in UNBOUND_KEYS}
         return {"port": port_view(embedded.update_port(port.id, **changes), context)}
 
-    @routes.delete("/v2.0/ports/{port_id}")
+    @routes.delete("/v2.0/ports/{port_id}", dependencies=[needs("delete_port")])
     def delete(port_id: str, context: ContextOf) -> Response:
         embedded.delete_port(seen_port(embedded, context, port_id).id)
         return Response(status_code=204)

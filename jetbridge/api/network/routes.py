@@ -14,6 +14,7 @@ from jetbridge.api.compute.limits import UNLIMITED
 from jetbridge.api.fields import Body, Description, Name, Whole
 from jetbridge.api.network import ports
 from jetbridge.api.network.views import filtered, network_view
+from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db.provider_networks import Changes
 from jetbridge.errors import Invalid, NotFound, NotSupported
@@ -120,24 +121,22 @@ def _add_documents(routes: APIRouter) -> None:
 
 
 def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
-    @routes.get("/v2.0/networks")
+    @routes.get("/v2.0/networks", dependencies=[needs("get_network")])
     def index(request: Request, context: ContextOf) -> Any:
         views = [network_view(network, context) for network in seen_networks(embedded, context)]
         return {"networks": filtered(views, request)}
 
-    @routes.get("/v2.0/networks/{key}")
+    @routes.get("/v2.0/networks/{key}", dependencies=[needs("get_network")])
     def show(key: str, context: ContextOf) -> Any:
         return {"network": network_view(seen_network(embedded, context, key), context)}
 
-    @routes.post("/v2.0/networks")
+    @routes.post("/v2.0/networks", dependencies=[needs("create_network")])
     def create(body: NewNetwork, context: ContextOf) -> Any:
-        policy.require(context, "create_network")
         made = embedded.create_network(_network(body.network, context.project))
         return JSONResponse({"network": network_view(made, context)}, status_code=201)
 
-    @routes.put("/v2.0/networks/{key}")
+    @routes.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
     def update(key: str, body: UpdateNetwork, context: ContextOf) -> Any:
-        policy.require(context, "update_network")
         change = body.network
         network = seen_network(embedded, context, key)
         if change.name not in (None, network.name):
@@ -149,9 +148,8 @@ def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
             changes["shared"] = change.shared
         return {"network": network_view(embedded.update_network(network.id, changes), context)}
 
-    @routes.delete("/v2.0/networks/{key}")
+    @routes.delete("/v2.0/networks/{key}", dependencies=[needs("delete_network")])
     def delete(key: str, context: ContextOf) -> Response:
-        policy.require(context, "delete_network")
         embedded.delete_network(seen_network(embedded, context, key).id)
         return Response(status_code=204)
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from fastapi import Request
 
+from jetbridge.api import policy
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
 from jetbridge.pci.port import VnicType
@@ -40,7 +41,7 @@ def network_view(network: Network, context: RequestContext) -> dict[str, Any]:
         "project_id": network.project_id,
         "tenant_id": network.project_id,
         "revision_number": 1,
-        **(provider if context.is_admin else {}),
+        **(provider if policy.allowed(context, "get_network:provider:network_type") else {}),
     }
 
 
@@ -73,7 +74,7 @@ def port_view(port: Port, context: RequestContext) -> dict[str, Any]:
         "tenant_id": port.project_id,
         "tags": [],
         "revision_number": 1,
-        **(binding if context.is_admin else {}),
+        **(binding if policy.allowed(context, "get_port:binding:host_id") else {}),
     }
 
 

@@ -1,0 +1,1 @@
+"""Authorisation: the policy rules and their evaluation by oslo.policy."""

@@ -1,0 +1,121 @@
+"""The default policy. A rule has the name that Nova, Glance, Neutron, Cyborg or Keystone gives it, where one exists."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+ANYONE = "@"
+READER = "rule:project_reader_or_admin"
+MEMBER = "rule:project_member_or_admin"
+ADMIN = "rule:context_is_admin"
+SERVICE = "rule:service_or_admin"
+SELF = f"{ADMIN} or user_id:%(user_id)s"
+
+BASE: Mapping[str, str] = {
+    "context_is_admin": "role:admin",
+    "admin_api": ADMIN,
+    "admin_or_owner": f"{ADMIN} or project_id:%(project_id)s",
+    "project_reader_api": "project_id:%(project_id)s",
+    "project_member_api": "(role:member or role:service) and project_id:%(project_id)s",
+    "project_manager_api": "role:manager and project_id:%(project_id)s",
+    "service_api": "role:service",
+    "project_reader_or_admin": f"rule:project_reader_api or {ADMIN}",
+    "project_member_or_admin": f"rule:project_member_api or {ADMIN}",
+    "project_manager_or_admin": f"rule:project_manager_api or {ADMIN}",
+    "service_or_admin": f"rule:service_api or {ADMIN}",
+}
+"""Rules that other rules and policy files refer to."""
+
+
+def _each(prefix: str, check: str, *names: str) -> dict[str, str]:
+    return {f"{prefix}{name}": check for name in names}
+
+
+def _nova(resource: str, check: str, *actions: str) -> dict[str, str]:
+    name = f"os_compute_api:{resource}"
+    return _each(f"{name}:", check, *actions) if actions else {name: check}
+
+
+COMPUTE: Mapping[str, str] = {
+    **_nova("servers", READER, "index", "detail", "show"),
+    **_nova("servers", MEMBER, "create", "update", "delete", "start", "stop", "reboot"),
+    **_nova("servers", MEMBER, "create:attach_network", "create:zero_disk_flavor"),
+    **_nova("servers", ADMIN, "index:get_all_tenants", "detail:get_all_tenants", "allow_all_filters"),
+    **_nova("servers", ADMIN, "create:forced_host", "show:host_status", "show:fault_details"),
+    "compute:servers:create:requested_destination": ADMIN,
+    **_nova("ips", READER, "index", "show"),
+    **_nova("server-metadata", READER, "index", "show"),
+    **_nova("server-metadata", MEMBER, "create", "update", "update_all", "delete"),
+    **_nova("os-server-tags", READER, "index", "show"),
+    **_nova("os-server-tags", MEMBER, "update", "update_all", "delete", "delete_all"),
+    **_nova("os-attach-interfaces", READER, "list", "show"),
+    **_nova("os-attach-interfaces", MEMBER, "create", "delete"),
+    **_nova("os-console-output", MEMBER),
+    **_nova("os-extended-server-attributes", ADMIN),
+    **_nova("os-lock-server", MEMBER, "lock", "unlock"),
+    **_nova("os-lock-server", ADMIN, "unlock:unlock_override"),
+    **_nova("os-instance-actions", READER, "list", "show"),
+    **_nova("os-instance-actions", ADMIN, "events", "events:details"),
+    **_nova("os-security-groups", READER, "list"),
+    **_nova("os-volumes-attachments", READER, "index"),
+    **_nova("os-server-external-events", SERVICE, "create"),
+    **_nova("os-flavor-manage", ADMIN, "create", "update", "delete"),
+    **_nova("os-flavor-extra-specs", READER, "index", "show"),
+    **_nova("os-flavor-extra-specs", ADMIN, "create", "update", "delete"),
+    **_nova("os-flavor-access", ADMIN),
+    **_nova("os-flavor-access", ADMIN, "add_tenant_access", "remove_tenant_access"),
+    **_nova("os-hypervisors", ADMIN, "list", "list-detail", "statistics", "show", "uptime", "search", "servers"),
+    **_nova("os-services", ADMIN, "list", "update", "delete"),
+    **_nova("os-keypairs", SELF, "index", "show"),
+    **_nova("os-keypairs", f"{MEMBER} and ({SELF})", "create", "delete"),
+    **_nova("os-simple-tenant-usage", READER, "show"),
+    **_nova("os-simple-tenant-usage", ADMIN, "list"),
+    **_nova("extensions", ANYONE),
+    **_nova("os-migrations", "rule:project_manager_or_admin", "index"),
+    **_nova("os-availability-zone", ANYONE, "list"),
+    **_nova("os-availability-zone", ADMIN, "detail"),
+    **_nova("os-aggregates", ADMIN, "index", "show"),
+    **_nova("os-server-groups", READER, "index", "show"),
+    **_nova("limits", ANYONE),
+    **_nova("limits", ADMIN, "other_project"),
+    **_nova("os-quota-sets", ANYONE, "defaults"),
+    **_nova("os-quota-sets", READER, "show", "detail"),
+    **_nova("os-quota-sets", ADMIN, "update"),
+}
+
+IMAGE: Mapping[str, str] = {
+    **_each("", READER, "get_images", "get_image", "download_image"),
+    **_each("", MEMBER, "add_image", "modify_image", "delete_image", "upload_image", "communitize_image"),
+    **_each("", ADMIN, "publicize_image", "modify_image:owner"),
+}
+
+NETWORK: Mapping[str, str] = {
+    **_each("", READER, "get_network", "get_port"),
+    **_each("", MEMBER, "create_port", "update_port", "delete_port"),
+    **_each("", ADMIN, "create_network", "update_network", "delete_network", "get_network:provider:network_type"),
+    **_each("", ADMIN, "create_port:tenant_id", "create_port:binding:profile", "get_port:binding:host_id"),
+}
+
+ACCELERATOR: Mapping[str, str] = {
+    **_each("cyborg:device_profile:", ADMIN, "create", "delete"),
+    **_each("cyborg:device:", SERVICE, "get_all", "get_one"),
+    **_each("cyborg:device:", ADMIN, "enable", "disable"),
+    **_each("cyborg:deployable:", SERVICE, "get_all", "get_one"),
+    "cyborg:arq:all_projects": SERVICE,
+    "cyborg:arq:update": "rule:service_api",
+}
+
+IDENTITY: Mapping[str, str] = {
+    **_each("identity:", SELF, "validate_token", "revoke_token"),
+    "identity:list_users": ADMIN,
+}
+
+JETBRIDGE: Mapping[str, str] = {
+    **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
+    **_each("jetbridge:hosts:", ADMIN, "list", "scan"),
+    **_each("jetbridge:devices:", ADMIN, "list", "clean"),
+    **_each("jetbridge:servers:", READER, "list", "show", "explain"),
+    **_each("jetbridge:servers:", ADMIN, "show:host", "xml", "journey"),
+}
+
+RULES: Mapping[str, str] = {**BASE, **COMPUTE, **IMAGE, **NETWORK, **ACCELERATOR, **IDENTITY, **JETBRIDGE}
