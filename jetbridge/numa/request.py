@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import zip_longest
 
 from jetbridge.errors import ImageNumaForbidden, InvalidNumaRequest
-from jetbridge.numa.cpulist import parse_cpu_list
+from jetbridge.numa.cpulist import format_cpu_list, parse_cpu_list
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, ThreadPolicy
 
 PAGE_WORDS = ("small", "large", "any")
@@ -86,7 +87,7 @@ def guest_topology(
     """
     if vcpus > MAX_VCPUS:
         raise InvalidNumaRequest(field="vcpus", value=vcpus, reason=f"a guest has {MAX_VCPUS} at most")
-    settings = _Settings(extra_specs, image_properties)
+    settings = _with_pcpu_policy(_Settings(extra_specs, image_properties), vcpus)
     cpu_policy = _cpu_policy(settings["cpu_policy"])
     pins = cpu_policy in (CpuPolicy.DEDICATED, CpuPolicy.MIXED)
     thread_policy = _thread_policy(settings["cpu_thread_policy"], pins)
@@ -117,6 +118,30 @@ def guest_topology(
         emulator_isolate=isolate,
         emulator_share=share,
     )
+
+
+def _with_pcpu_policy(settings: _Settings, vcpus: int) -> _Settings:
+    """Translate ``resources:PCPU`` and ``resources:VCPU`` into the equivalent CPU policy and mask."""
+    specs = settings.extra_specs
+    dedicated, shared = (str(specs.get(f"resources:{name}", "0")) for name in ("PCPU", "VCPU"))
+    if dedicated == "0":
+        return settings
+
+    def refusal(reason: str) -> InvalidNumaRequest:
+        return InvalidNumaRequest(field="resources:PCPU", value=dedicated, reason=reason)
+
+    if not (_NUMBER.fullmatch(dedicated) and _NUMBER.fullmatch(shared)) or int(dedicated) + int(shared) != vcpus:
+        raise refusal(f"resources:PCPU and resources:VCPU must add up to the flavor's {vcpus} vCPUs")
+    implied = {"hw:cpu_policy": "mixed" if int(shared) else "dedicated"}
+    if int(shared):
+        # As in Nova, the NUMA nodes take turns to give their first vCPUs to the shared set.
+        nodes = _cpus_per_cell(settings, _node_count(settings["numa_nodes"], vcpus) or 1, vcpus)
+        in_turn = [cpu for turn in zip_longest(*map(sorted, nodes)) for cpu in turn if cpu is not None]
+        implied["hw:cpu_dedicated_mask"] = format_cpu_list(frozenset(in_turn[int(shared) :]))
+    for key, value in implied.items():
+        if specs.get(key, value) != value:
+            raise refusal(f"it implies {key}={value}, but the flavor has {specs[key]}. Remove one of the keys")
+    return _Settings({**specs, **implied}, settings.image_properties)
 
 
 def _clean(value: str | None) -> str | None:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from jetbridge.errors import Invalid, NotSupported
 from jetbridge.model.request_group import RequestGroup
+from jetbridge.placement.names import is_trait
 
 SOCKET_POLICY = "COMPUTE_SOCKET_PCI_NUMA_AFFINITY"
 ACCELERATORS = "COMPUTE_ACCELERATORS"
@@ -15,12 +17,27 @@ OF_EVERY_HOST = frozenset({"COMPUTE_NODE", SOCKET_POLICY, ACCELERATORS})
 """What our agents can do on whatever hardware. Other compute services in the same Placement may not."""
 
 
+def image_traits(image_properties: Mapping[str, str]) -> frozenset[str]:
+    """Return the traits of ``trait:NAME=required`` properties. Raises ``Invalid`` for other names and values."""
+    traits = {key.removeprefix("trait:"): value for key, value in image_properties.items() if key.startswith("trait:")}
+    for name, value in traits.items():
+        if not is_trait(name):
+            raise Invalid(f"The image property {'trait:' + name!r} names no trait. Use a standard one, or CUSTOM_NAME.")
+        if value != "required":
+            raise NotSupported(f"The image property trait:{name}={value!r} is not supported: use required.")
+    return frozenset(traits)
+
+
 def with_host_traits(groups: Iterable[RequestGroup], traits: frozenset[str]) -> tuple[RequestGroup, ...]:
     """``groups`` with the traits required in the unsuffixed one, which comes first and speaks of the host."""
     if not traits:
         return tuple(groups)
     groups = list(groups)
     own = next((group for group in groups if not group.suffixed), RequestGroup(""))
+    if both := traits & own.forbidden:
+        raise Invalid(
+            f"The flavor has trait:{min(both)}=forbidden, but the server needs that trait. Use another flavor."
+        )
     return (
         replace(own, required=own.required | traits),
         *(group for group in groups if group.suffixed),

@@ -30,6 +30,7 @@ from jetbridge.db import actions, compute_nodes, keypairs, request_specs, server
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, Invalid, NotFound
+from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.request_group import RequestGroup
@@ -43,7 +44,13 @@ from jetbridge.pci.flavor import flavor_policy, requests_from_flavor
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.placement.groups import flavor_groups, pci_groups
-from jetbridge.placement.host_traits import ACCELERATORS, REMOTE_MANAGED_PORTS, SOCKET_POLICY, with_host_traits
+from jetbridge.placement.host_traits import (
+    ACCELERATORS,
+    REMOTE_MANAGED_PORTS,
+    SOCKET_POLICY,
+    image_traits,
+    with_host_traits,
+)
 
 
 @dataclass(frozen=True)
@@ -107,12 +114,13 @@ def plan(call: Call, body: CreateServer) -> Plan:
 
 def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[Chosen]) -> frozenset[str]:
     """Of the host that the server needs. An alias' or a port's own policy is left to the fit of the devices."""
+    guest_settings(flavor, image_properties)
     needed = {
         SOCKET_POLICY: flavor_policy(flavor.extra_specs, image_properties) is NumaPolicy.SOCKET,
         ACCELERATORS: PROFILE in flavor.extra_specs,
         REMOTE_MANAGED_PORTS: any(nic.vnic_type is VnicType.REMOTE_MANAGED for nic in nics),
     }
-    return frozenset(trait for trait, is_needed in needed.items() if is_needed)
+    return frozenset(trait for trait, is_needed in needed.items() if is_needed) | image_traits(image_properties)
 
 
 def create(call: Call, planned: Plan) -> tuple[Server, ...]:

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import copy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from lxml import etree
 
 from jetbridge.errors import GuestXmlInvalid
+from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.extra_specs.table import NIC_LIMITS
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.connection import NetworkInfo
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.address import read_address
-from jetbridge.virt.guest.spec import PCI_HOSTDEV, Interface, PciHostdev
+from jetbridge.virt.guest.spec import PCI_HOSTDEV, Bandwidth, Interface, PciHostdev
 
 
 @dataclass(frozen=True)
@@ -39,8 +41,29 @@ class GuestNic:
         return self.vnic_type is VnicType.VIRTIO_FORWARDER
 
 
+_MAX_TAP_QUEUES = 256
+
+
+def tuned_element(nic: GuestNic, settings: GuestSettings, vcpus: int) -> Interface | PciHostdev:
+    """Return the NIC's element with the model, queues and bandwidth limits of the settings."""
+    element = element_of(nic, settings.text("hw_vif_model", "virtio"))
+    if isinstance(element, PciHostdev) or element.kind == "hostdev":
+        return element
+    if element.model == "virtio":
+        queues = min(vcpus, _MAX_TAP_QUEUES) if settings.flag("hw:vif_multiqueue_enabled") else None
+        element = replace(element, queues=queues, packed_ring=settings.flag("hw:virtio_packed_ring"))
+    if element.kind in ("vdpa", "vhostuser"):
+        return element  # their traffic bypasses the kernel, which enforces the limits
+    return replace(element, inbound=_bandwidth(settings, "inbound"), outbound=_bandwidth(settings, "outbound"))
+
+
+def _bandwidth(settings: GuestSettings, direction: str) -> Bandwidth | None:
+    limits = {limit: settings.number(f"quota:vif_{direction}_{limit}") for limit in NIC_LIMITS}
+    return Bandwidth(**limits) if limits["average"] else None
+
+
 def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
-    """``model`` is that of NICs which QEMU plays. Raises ``PciDeviceWrongAddressFormat``."""
+    """``model`` applies to emulated NICs. Raises ``PciDeviceWrongAddressFormat``."""
     match nic.vnic_type:
         case VnicType.NORMAL:
             assert nic.network is not None
@@ -56,9 +79,11 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
         case VnicType.MACVTAP:
             return Interface("direct", mac=nic.mac, dev=nic.path, mode="passthrough", vlan=nic.vlan, model=model)
         case VnicType.VDPA:
-            return Interface("vdpa", mac=nic.mac, dev=nic.path, model=model)
+            return Interface("vdpa", mac=nic.mac, dev=nic.path, model="virtio")
         case VnicType.VIRTIO_FORWARDER:
-            return Interface("vhostuser", mac=nic.mac, socket_kind="unix", socket=nic.path, mode="client", model=model)
+            return Interface(
+                "vhostuser", mac=nic.mac, socket_kind="unix", socket=nic.path, mode="client", model="virtio"
+            )
     assert nic.address is not None
     address = read_address(nic.address)
     if nic.vnic_type in (VnicType.DIRECT_PHYSICAL, VnicType.ACCELERATOR_DIRECT_PHYSICAL):
@@ -71,7 +96,10 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
 
 def nic_xml(nic: GuestNic, model: str = "virtio") -> str:
     """The element alone, to attach."""
-    element = element_of(nic, model)
+    return element_xml(element_of(nic, model))
+
+
+def element_xml(element: Interface | PciHostdev) -> str:
     name = PCI_HOSTDEV if isinstance(element, PciHostdev) else "interface"
     return mapping.to_text(mapping.build(name, element))
 

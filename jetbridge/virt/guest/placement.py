@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from jetbridge.numa.topology import GuestCell, GuestTopology
-from jetbridge.virt.guest.spec import CellMemory, CpuCell, CpuTopology, HugePages, VcpuPin
+from jetbridge.virt.guest.spec import CellMemory, CpuCell, HugePages, VcpuPin
 
 
 @dataclass(frozen=True)
@@ -80,29 +80,3 @@ def _hugepages(topology: GuestTopology, small_page_kb: int) -> tuple[HugePages, 
         if cell.page_size_kb is not None and cell.page_size_kb != small_page_kb:
             sizes.setdefault(cell.page_size_kb, set()).add(cell.id)
     return tuple(HugePages(size_kib=size, cells=frozenset(cells)) for size, cells in sorted(sizes.items()))
-
-
-def cpu_topology(vcpus: int, wishes: Mapping[str, str], cells: int = 1) -> tuple[CpuTopology, str | None]:
-    """Sockets, cores and threads whose product is ``vcpus``, and a warning when ``wishes`` can't be met.
-
-    ``wishes`` may hold sockets, cores, threads as text; what is missing is filled in. Without any, every CPU is a socket
-    (guests with several cells: every cell is one, as operating systems expect no socket to span two).
-    """
-    try:
-        wanted = {name: int(text) for name, text in wishes.items()}
-    except ValueError:
-        wanted = {"sockets": 0}
-    threads = wanted.get("threads", 1)
-    if not wanted and cells > 1 and vcpus % cells == 0:
-        return CpuTopology(cells, vcpus // cells, 1), None
-    if all(number > 0 for number in wanted.values()):
-        if "sockets" in wanted:
-            sockets = wanted["sockets"]
-            cores = wanted.get("cores", max(1, vcpus // (sockets * threads)))
-        else:
-            cores = wanted.get("cores", 1)
-            sockets = max(1, vcpus // (cores * threads))
-        if sockets * cores * threads == vcpus:
-            return CpuTopology(sockets, cores, threads), None
-    asked = ", ".join(f"{name}={text}" for name, text in wishes.items())
-    return CpuTopology(vcpus, 1, 1), f"CPU topology {asked} does not give {vcpus} CPUs: every CPU is a socket instead"

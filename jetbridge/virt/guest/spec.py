@@ -83,6 +83,25 @@ class Cpu:
     mode: str | None = value("@mode", default=None)
     topology: CpuTopology | None = child("topology", CpuTopology)
     cells: tuple[CpuCell, ...] = children("numa/cell", CpuCell)
+    address_mode: str | None = value("maxphysaddr/@mode", default=None)
+    address_bits: int | None = value("maxphysaddr/@bits", INTEGER, default=None)
+
+
+@dataclass(frozen=True)
+class HyperV:
+    """Enlightenments for Windows guests."""
+
+    relaxed: bool = value("relaxed/@state", ON_OFF, default=True)
+    vapic: bool = value("vapic/@state", ON_OFF, default=True)
+    vpindex: bool = value("vpindex/@state", ON_OFF, default=True)
+    runtime: bool = value("runtime/@state", ON_OFF, default=True)
+    synic: bool = value("synic/@state", ON_OFF, default=True)
+    reset: bool = value("reset/@state", ON_OFF, default=True)
+    frequencies: bool = value("frequencies/@state", ON_OFF, default=True)
+    tlbflush: bool = value("tlbflush/@state", ON_OFF, default=True)
+    ipi: bool = value("ipi/@state", ON_OFF, default=True)
+    spinlock_retries: int = value("spinlocks[@state='on']/@retries", INTEGER, default=8191)
+    vendor_id: str | None = value("vendor_id[@state='on']/@value", default=None)
 
 
 @dataclass(frozen=True)
@@ -90,6 +109,16 @@ class Timer:
     name: str = value("@name")
     tick_policy: str | None = value("@tickpolicy", default=None)
     present: bool | None = value("@present", YES_NO, default=None)
+
+
+@dataclass(frozen=True)
+class DiskLimits:
+    read_bytes_sec: int | None = value("read_bytes_sec", INTEGER, default=None)
+    write_bytes_sec: int | None = value("write_bytes_sec", INTEGER, default=None)
+    total_bytes_sec: int | None = value("total_bytes_sec", INTEGER, default=None)
+    read_iops_sec: int | None = value("read_iops_sec", INTEGER, default=None)
+    write_iops_sec: int | None = value("write_iops_sec", INTEGER, default=None)
+    total_iops_sec: int | None = value("total_iops_sec", INTEGER, default=None)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -102,6 +131,8 @@ class Disk:
     target: str = value("target/@dev")
     bus: str = value("target/@bus")
     read_only: bool = present("readonly")
+    limits: DiskLimits | None = child("iotune", DiskLimits)
+    boot_order: int | None = value("boot/@order", INTEGER, default=None)
 
 
 @dataclass(frozen=True)
@@ -125,6 +156,13 @@ class HostAddress:
 
 
 @dataclass(frozen=True)
+class Bandwidth:
+    average: int | None = value("@average", INTEGER, default=None)
+    peak: int | None = value("@peak", INTEGER, default=None)
+    burst: int | None = value("@burst", INTEGER, default=None)
+
+
+@dataclass(frozen=True)
 class Interface:
     """``kind`` network or bridge: the name goes to the attribute of the same name. hostdev: the function at ``address`` itself;
     direct: the host interface ``dev``; vdpa: the character device ``dev``; vhostuser: the ``socket``."""
@@ -143,6 +181,10 @@ class Interface:
     port_id: str | None = value("virtualport/parameters/@interfaceid", default=None)
     vlan: int | None = value("vlan/tag/@id", INTEGER, default=None)
     model: str | None = value("model/@type", default=None)
+    queues: int | None = value("driver/@queues", INTEGER, default=None)
+    packed_ring: bool | None = value("driver/@packed", ON_OFF, default=None)
+    inbound: Bandwidth | None = child("bandwidth/inbound", Bandwidth)
+    outbound: Bandwidth | None = child("bandwidth/outbound", Bandwidth)
 
 
 @dataclass(frozen=True)
@@ -151,6 +193,7 @@ class Serial:
     log: str | None = value("log/@file", default=None)
     append: bool | None = value("log/@append", ON_OFF, default=None)
     port: int = value("target/@port", INTEGER, default=0)
+    bus: str | None = value("target/@type", default=None)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -190,6 +233,28 @@ class Graphics:
 @dataclass(frozen=True)
 class Video:
     model: str = value("model/@type")
+    memory_kib: int | None = value("model/@vram", INTEGER, default=None)
+
+
+@dataclass(frozen=True)
+class Input:
+    kind: str = value("@type")
+    bus: str = value("@bus")
+
+
+@dataclass(frozen=True)
+class Tpm:
+    model: str = value("@model")
+    version: str = value("backend[@type='emulator']/@version")
+
+
+@dataclass(frozen=True)
+class Iommu:
+    model: str = value("@model")
+    interrupt_remapping: bool | None = value("driver/@intremap", ON_OFF, default=None)
+    caching_mode: bool | None = value("driver/@caching_mode", ON_OFF, default=None)
+    extended_interrupts: bool | None = value("driver/@eim", ON_OFF, default=None)
+    address_bits: int | None = value("driver/@aw_bits", INTEGER, default=None)
 
 
 @dataclass(frozen=True)
@@ -197,6 +262,8 @@ class Rng:
     model: str = value("@model", default="virtio")
     backend: str = value("backend/@model", default="random")
     source: str = value("backend", default="/dev/urandom")
+    rate_bytes: int | None = value("rate/@bytes", INTEGER, default=None)
+    rate_period: int | None = value("rate/@period", INTEGER, default=None)
 
 
 @dataclass(frozen=True)
@@ -216,16 +283,26 @@ class GuestSpec:
     identity: Identity | None = child("metadata/jetbridge:server", Identity)
     memory_kib: int = value("memory[@unit='KiB']", INTEGER)
     hugepages: tuple[HugePages, ...] = children("memoryBacking/hugepages/page", HugePages)
+    memory_unmerged: bool = present("memoryBacking/nosharepages")
+    memory_locked: bool = present("memoryBacking/locked")
     memory_source: str | None = value("memoryBacking/source/@type", default=None)
     memory_access: str | None = value("memoryBacking/access/@mode", default=None)
     vcpus: int = value("vcpu[@placement='static']", INTEGER)
     host_cpus: frozenset[int] | None = value("vcpu[@placement='static']/@cpuset", CPU_SET, default=None)
     vcpu_pins: tuple[VcpuPin, ...] = children("cputune/vcpupin", VcpuPin)
     emulator_cpus: frozenset[int] | None = value("cputune/emulatorpin/@cpuset", CPU_SET, default=None)
+    cpu_shares: int | None = value("cputune/shares", INTEGER, default=None)
+    cpu_period: int | None = value("cputune/period", INTEGER, default=None)
+    cpu_quota: int | None = value("cputune/quota", INTEGER, default=None)
+    realtime_cpus: frozenset[int] | None = value(
+        "cputune/vcpusched[@scheduler='fifo'][@priority='1']/@vcpus", CPU_SET, default=None
+    )
     memory_nodes: frozenset[int] | None = value("numatune/memory[@mode='strict']/@nodeset", CPU_SET, default=None)
     cell_memory: tuple[CellMemory, ...] = children("numatune/memnode", CellMemory)
     firmware: str | None = value("os/@firmware", default=None)  # efi; None: BIOS
     secure_boot: bool | None = value("os/firmware/feature[@name='secure-boot']/@enabled", YES_NO, default=None)
+    enrolled_keys: bool | None = value("os/firmware/feature[@name='enrolled-keys']/@enabled", YES_NO, default=None)
+    nvram: str | None = value("os/nvram", default=None)
     os_type: str = value("os/type", default="hvm")
     arch: str = value("os/type/@arch", default="x86_64")
     machine: str = value("os/type/@machine", default="q35")
@@ -233,9 +310,13 @@ class GuestSpec:
     initrd: str | None = value("os/initrd", default=None)
     cmdline: str | None = value("os/cmdline", default=None)
     boot_device: str | None = value("os/boot/@dev", default=None)
+    boot_menu: bool | None = value("os/bootmenu/@enable", YES_NO, default=None)
     acpi: bool = present("features/acpi")
     apic: bool = present("features/apic")
     kvm_hidden: bool | None = value("features/kvm/hidden/@state", ON_OFF, default=None)
+    hyperv: HyperV | None = child("features/hyperv", HyperV)
+    pmu: bool | None = value("features/pmu/@state", ON_OFF, default=None)
+    ioapic: str | None = value("features/ioapic/@driver", default=None)
     cpu: Cpu | None = child("cpu", Cpu)
     clock: str = value("clock/@offset", default="utc")
     timers: tuple[Timer, ...] = children("clock/timer", Timer)
@@ -246,6 +327,13 @@ class GuestSpec:
     controllers: tuple[Controller, ...] = children("devices/controller", Controller)
     interfaces: tuple[Interface, ...] = children("devices/interface", Interface)
     serials: tuple[Serial, ...] = children("devices/serial", Serial)
+    agent_channel: bool = present(
+        "devices/channel[@type='unix']/target[@type='virtio'][@name='org.qemu.guest_agent.0']"
+    )
+    inputs: tuple[Input, ...] = children("devices/input", Input)
+    tpm: Tpm | None = child("devices/tpm", Tpm)
+    watchdog_action: str | None = value("devices/watchdog[@model='i6300esb']/@action", default=None)
+    iommu: Iommu | None = child("devices/iommu", Iommu)
     graphics: Graphics | None = child("devices/graphics", Graphics)
     video: Video | None = child("devices/video", Video)
     hostdevs: tuple[PciHostdev, ...] = children(f"devices/{PCI_HOSTDEV}", PciHostdev)

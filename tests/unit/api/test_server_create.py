@@ -244,7 +244,7 @@ def test_hints_that_nothing_honours_are_refused(cloud: Cloud, hint: str) -> None
 
 
 def test_what_a_flavor_asks_of_placement_is_kept_with_the_server(cloud: Cloud) -> None:
-    cloud.flavor(specs={"resources1:VGPU": "1", "trait1:CUSTOM_FAST": "required", "resources:MEMORY_MB": "512"})
+    cloud.flavor(specs={"resources1:VGPU": "1", "trait1:CUSTOM_FAST": "required", "resources:PCPU": "0"})
     server_id = cloud.boot().json()["server"]["id"]
     with cloud.database.read() as conn:
         (group,) = request_specs.get(conn, server_id).groups

@@ -15,8 +15,9 @@ from jetbridge.errors import (
     PciDeviceUnsupportedHypervisor,
     PciDeviceWrongAddressFormat,
 )
+from jetbridge.extra_specs.cpus import cpu_topology
+from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.virt.guest import GuestFiles, GuestOptions, build_domain, parse_domain
-from jetbridge.virt.guest.placement import cpu_topology
 from tests.unit.virt.guests import FILES, SERVER, device, request, translate
 
 
@@ -141,17 +142,21 @@ def test_any_server_name_makes_a_document(name: str) -> None:
     ],
 )
 def test_cpu_topology(vcpus: int, wishes: dict[str, str], cells: int, expected: tuple[int, int, int]) -> None:
-    shape, warning = cpu_topology(vcpus, wishes, cells)
-    assert (shape.sockets, shape.cores, shape.threads) == expected
-    assert warning is None
+    assert topology_of(vcpus, wishes, cells) == expected
 
 
-@pytest.mark.parametrize("wishes", [{"sockets": "3"}, {"cores": "0"}, {"threads": "x"}, {"sockets": "16"}])
-def test_cpu_topology_that_does_not_add_up_is_replaced_with_a_warning(wishes: dict[str, str]) -> None:
-    shape, warning = cpu_topology(8, wishes)
-    assert (shape.sockets, shape.cores, shape.threads) == (8, 1, 1)
-    assert warning is not None
-    assert next(iter(wishes.values())) in warning
+def topology_of(vcpus, wishes, cells=1):
+    flavor = replace(SERVER.flavor, vcpus=vcpus, extra_specs={f"hw:cpu_{part}": n for part, n in wishes.items()})
+    return cpu_topology(stored_settings(flavor, {}), vcpus, cells)
+
+
+@pytest.mark.parametrize(("part", "count"), [("sockets", "3"), ("cores", "0"), ("threads", "x"), ("sockets", "16")])
+def test_impossible_cpu_topology_is_refused_but_an_existing_server_only_gets_a_warning(part, count):
+    flavor = replace(SERVER.flavor, vcpus=8, extra_specs={f"hw:cpu_{part}": count})
+    with pytest.raises(NotSupported, match=f"hw:cpu_{part}='{count}'"):
+        translate(server=replace(SERVER, flavor=flavor))
+    assert topology_of(8, {part: count}) == (8, 1, 1)
+    assert count in stored_settings(flavor, {}).warnings[0]
 
 
 @given(
@@ -160,5 +165,5 @@ def test_cpu_topology_that_does_not_add_up_is_replaced_with_a_warning(wishes: di
     st.integers(1, 8),
 )
 def test_cpu_topology_always_multiplies_to_the_cpus(vcpus: int, wishes: dict[str, str], cells: int) -> None:
-    shape, _ = cpu_topology(vcpus, wishes, cells)
-    assert shape.sockets * shape.cores * shape.threads == vcpus
+    sockets, cores, threads = topology_of(vcpus, wishes, cells)
+    assert sockets * cores * threads == vcpus

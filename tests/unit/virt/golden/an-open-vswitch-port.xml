@@ -46,7 +46,7 @@
       <model type="virtio"/>
     </interface>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <memballoon model="virtio">

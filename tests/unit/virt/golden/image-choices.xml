@@ -22,6 +22,19 @@
     <kvm>
       <hidden state="on"/>
     </kvm>
+    <hyperv>
+      <relaxed state="on"/>
+      <vapic state="on"/>
+      <vpindex state="on"/>
+      <runtime state="on"/>
+      <synic state="on"/>
+      <reset state="on"/>
+      <frequencies state="on"/>
+      <tlbflush state="on"/>
+      <ipi state="on"/>
+      <spinlocks state="on" retries="8191"/>
+      <vendor_id state="on" value="1234567890ab"/>
+    </hyperv>
   </features>
   <cpu mode="host-passthrough">
     <topology sockets="2" cores="2" threads="1"/>
@@ -30,6 +43,7 @@
     <timer name="pit" tickpolicy="delay"/>
     <timer name="rtc" tickpolicy="catchup"/>
     <timer name="hpet" present="no"/>
+    <timer name="hypervclock" present="yes"/>
   </clock>
   <on_poweroff>destroy</on_poweroff>
   <on_reboot>restart</on_reboot>
@@ -53,7 +67,7 @@
       <model type="e1000e"/>
     </interface>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <memballoon model="virtio">

@@ -40,9 +40,10 @@
     <disk type="file" device="cdrom">
       <driver name="qemu" type="raw"/>
       <source file="/var/lib/jetbridge/instances/instance-0000002a/config-drive.iso"/>
-      <target dev="sda" bus="sata"/>
+      <target dev="sda" bus="scsi"/>
       <readonly/>
     </disk>
+    <controller type="scsi" index="0" model="virtio-scsi"/>
     <interface type="network">
       <mac address="fa:16:3e:00:00:01"/>
       <source network="default"/>
@@ -54,7 +55,7 @@
       <model type="virtio"/>
     </interface>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <hostdev mode="subsystem" type="pci" managed="yes">

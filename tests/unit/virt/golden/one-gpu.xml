@@ -38,7 +38,7 @@
       <target dev="vda" bus="virtio"/>
     </disk>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <hostdev mode="subsystem" type="pci" managed="yes">

@@ -84,7 +84,7 @@
       </vlan>
     </interface>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <hostdev mode="subsystem" type="pci" managed="yes">

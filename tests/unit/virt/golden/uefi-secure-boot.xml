@@ -15,6 +15,7 @@
   <os firmware="efi">
     <firmware>
       <feature name="secure-boot" enabled="yes"/>
+      <feature name="enrolled-keys" enabled="yes"/>
     </firmware>
     <type arch="x86_64" machine="q35">hvm</type>
     <boot dev="hd"/>
@@ -41,7 +42,7 @@
       <target dev="vda" bus="virtio"/>
     </disk>
     <serial type="pty">
-      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="off"/>
+      <log file="/var/lib/jetbridge/instances/instance-0000002a/console.log" append="on"/>
       <target port="0"/>
     </serial>
     <memballoon model="virtio">

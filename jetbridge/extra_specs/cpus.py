@@ -1,0 +1,48 @@
+"""Derives the guest's CPU topology and real-time vCPUs from its settings."""
+
+from __future__ import annotations
+
+from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.extra_specs.table import CPU_PARTS
+from jetbridge.numa.cpulist import parse_cpu_list
+
+_COUNTS = tuple(f"hw:cpu_{part}" for part in CPU_PARTS)
+_LIMITS = tuple(f"hw:cpu_max_{part}" for part in CPU_PARTS)
+
+
+def cpu_topology(settings: GuestSettings, vcpus: int, numa_nodes: int = 1) -> tuple[int, int, int]:
+    """Return sockets, cores and threads. Raises ``NotSupported`` if no topology has ``vcpus`` CPUs.
+
+    Prefers few threads, then one socket per NUMA node if there are several, then many sockets.
+    """
+    counts = [name for name in _COUNTS if name in settings.entries]
+    # An image's topology replaces the flavor's as a whole.
+    counts = [name for name in counts if settings.entries[name].from_image] or counts
+    limits = [name for name in _LIMITS if name in settings.entries]
+    divisors = [number for number in range(1, vcpus + 1) if vcpus % number == 0]
+    shapes = [(s, c, vcpus // (s * c)) for s in divisors for c in divisors if vcpus % (s * c) == 0]
+    for name in (*limits, *counts):
+        number = settings.number(name) or 0
+        if name in limits:
+            shapes = [shape for shape in shapes if shape[_LIMITS.index(name)] <= number]
+        else:
+            shapes = [shape for shape in shapes if shape[_COUNTS.index(name)] == number]
+        if not shapes:
+            others = "".join(f" and the {settings.entries[other]}" for other in (*limits, *counts) if other != name)
+            raise settings.refusal(name, f"no topology fits it, {vcpus} vCPUs{others}. Change one of them")
+    return max(shapes, key=lambda shape: (-shape[2], shape[0] == numa_nodes > 1, shape[0]))
+
+
+def realtime_cpus(settings: GuestSettings, vcpus: int) -> frozenset[int]:
+    """Return the vCPUs with real-time priority. Raises ``NotSupported`` for an unusable mask."""
+    if not settings.flag("hw:cpu_realtime"):
+        return frozenset()
+    everything = f"0-{vcpus - 1}"
+    mask = settings.text("hw:cpu_realtime_mask", everything)
+    try:
+        cpus = parse_cpu_list(f"{everything},{mask}" if mask.startswith("^") else mask)
+    except ValueError as error:
+        raise settings.refusal("hw:cpu_realtime_mask", str(error)) from None
+    if not cpus or max(cpus) >= vcpus:
+        raise settings.refusal("hw:cpu_realtime_mask", f"select at least one of the vCPUs {everything}, and no other")
+    return cpus

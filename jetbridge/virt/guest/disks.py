@@ -1,0 +1,70 @@
+"""The guest's disks, CD-ROM drives and their controllers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from pathlib import Path
+from string import ascii_lowercase
+
+from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.extra_specs.table import DISK_LIMITS
+from jetbridge.virt.guest.spec import Controller, Disk, DiskLimits
+
+_PREFIXES = {"virtio": "vd", "ide": "hd"}
+_IDE_DRIVES = 4
+
+
+@dataclass(frozen=True)
+class GuestFiles:
+    """Host paths of the guest's files. ``iso`` is an installation or live image."""
+
+    console_log: Path | None = None
+    root_disk: Path | None = None
+    root_format: str = "qcow2"
+    config_drive: Path | None = None
+    kernel: Path | None = None
+    ramdisk: Path | None = None
+    ephemeral_disk: Path | None = None
+    swap_disk: Path | None = None
+    iso: Path | None = None
+    nvram: Path | None = None
+
+
+def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, ...]:
+    """Return the drives in Nova's order: root, ephemeral, swap, then CD-ROMs."""
+    drives: list[Disk] = []
+
+    def next_target(bus: str) -> str:
+        prefix = _PREFIXES.get(bus, "sd")
+        index = sum(drive.target.startswith(prefix) for drive in drives)
+        if bus == "ide" and index == _IDE_DRIVES:
+            raise settings.refusal("hw_disk_bus", f"IDE holds only {_IDE_DRIVES} drives. Set hw_cdrom_bus=sata")
+        return prefix + ascii_lowercase[index]
+
+    bus = settings.text("hw_disk_bus", "virtio")
+    numbers = {name: settings.number(f"quota:disk_{name}") for name in DISK_LIMITS}
+    limits = DiskLimits(**numbers) if any(numbers.values()) else None
+    for path, kind in (
+        (files.root_disk, files.root_format),
+        (files.ephemeral_disk, "qcow2"),
+        (files.swap_disk, "qcow2"),
+    ):
+        if path is not None:
+            drives.append(Disk(format=kind, path=str(path), target=next_target(bus), bus=bus, limits=limits))
+
+    # Cloud kernels have no SATA driver. Installers, Windows and images that avoid virtio may have no other.
+    onboard = "scsi" if arch != "x86_64" else "ide" if settings.i440fx else "sata"
+    lacks_virtio = settings.windows or bus in ("sata", "ide")
+    for path, default in ((files.iso, onboard), (files.config_drive, onboard if lacks_virtio else "scsi")):
+        if path is not None:
+            bus = settings.text("hw_cdrom_bus", default)
+            drives.append(Disk(device="cdrom", path=str(path), target=next_target(bus), bus=bus, read_only=True))
+    # An ISO image boots until it has installed a system on the root disk.
+    order = {str(files.root_disk): 1, str(files.iso): 2} if files.iso else {}
+    return tuple(replace(drive, boot_order=order.get(drive.path or "")) for drive in drives)
+
+
+def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple[Controller, ...]:
+    if settings.text("hw_scsi_model") or any(drive.bus == "scsi" for drive in drives):
+        return (Controller("scsi", 0, settings.text("hw_scsi_model", "virtio-scsi")),)
+    return ()

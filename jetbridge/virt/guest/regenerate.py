@@ -1,0 +1,75 @@
+"""Carries the guest-visible layout of a domain's previous definition over to regenerated XML.
+
+Guests name their NICs and bind driver settings and licences by PCI address, so a hard reboot must not move a device.
+"""
+
+from __future__ import annotations
+
+from copy import deepcopy
+
+from jetbridge.virt.guest import mapping
+from jetbridge.virt.xml import Element
+
+_PCI_CONTROLLERS = "controller[@type='pci']"
+_ROOT_PORTS = "controller[@model='pcie-root-port']"
+_PCI_ADDRESS = "address[@type='pci']"
+
+
+def keep_layout(regenerated: str, previous: str) -> str:
+    """Return ``regenerated`` with the machine version, firmware, PCI buses and device addresses of ``previous``."""
+    new, old = mapping.read(regenerated), mapping.read(previous)
+    _keep_machine(new.findall("os")[0], old.findall("os")[0])
+    devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
+    _keep_addresses(devices, old_devices)
+    _keep_controllers(devices, old_devices)
+    return mapping.to_text(new)
+
+
+def _keep_machine(new: Element, old: Element) -> None:
+    # The NVRAM file fits only the firmware that created it.
+    for tag in ("type", "firmware", "loader", "nvram"):
+        _replace(new, tag, old.findall(tag))
+    if "firmware" in new.attrib:
+        del new.attrib["firmware"]
+    if firmware := old.get("firmware"):
+        new.set("firmware", firmware)
+
+
+def _keep_addresses(new: Element, old: Element) -> None:
+    unmatched, remaining = list(new), list(old)
+    for device in unmatched:
+        _replace(device, _PCI_ADDRESS, [])
+    # A card whose host address changed takes the guest address of the one that it replaces.
+    for describe in (_identity, _hostdev_kind):
+        for device in tuple(unmatched):
+            identity = describe(device)
+            match = next((each for each in remaining if identity and describe(each) == identity), None)
+            if match is not None:
+                _replace(device, _PCI_ADDRESS, match.findall(_PCI_ADDRESS))
+                unmatched.remove(device)
+                remaining.remove(match)
+
+
+def _keep_controllers(new: Element, old: Element) -> None:
+    missing_ports = len(new.findall(_ROOT_PORTS)) - len(old.findall(_ROOT_PORTS))
+    _replace(new, _PCI_CONTROLLERS, [])
+    declared = {controller.get("type") for controller in new.findall("controller")}
+    new.extend([deepcopy(each) for each in old.findall("controller") if each.get("type") not in declared])
+    new.extend([mapping.read("<controller type='pci' model='pcie-root-port'/>") for _ in range(missing_ports)])
+
+
+def _identity(device: Element) -> tuple[object, ...]:
+    path = {"disk": "target", "interface": "mac", "hostdev": "source/address"}.get(device.tag)
+    if path is None:
+        return device.tag, device.get("type"), device.get("bus")
+    return device.tag, [dict(element.items()) for element in device.findall(path)]
+
+
+def _hostdev_kind(device: Element) -> tuple[object, ...]:
+    return (device.get("type"),) if device.tag == "hostdev" else ()
+
+
+def _replace(parent: Element, path: str, elements: list[Element]) -> None:
+    for element in parent.findall(path):
+        parent.remove(element)
+    parent.extend([deepcopy(element) for element in elements])
