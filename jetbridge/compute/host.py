@@ -18,6 +18,10 @@ from jetbridge.compute.own_doings import OwnDoings
 from jetbridge.compute.specs import SpecReader
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
+from jetbridge.image.cache import ImageCache
+from jetbridge.image.client import GROUP as GLANCE
+from jetbridge.image.client import ImageClient
+from jetbridge.image.files import FolderImages, ImageFiles
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.seams import Crossing, Seams
 from jetbridge.model.context import RequestContext
@@ -26,8 +30,10 @@ from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus
+from jetbridge.sessions import is_configured
 from jetbridge.steps.runtime import Observer, nobody
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
+from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.hostfacts import SysfsFacts
 
 
@@ -71,6 +77,13 @@ class AgentHost:
     @cached_property
     def ports(self) -> Ports:
         return self.neutron or EmbeddedPorts(self.database)
+
+    @cached_property
+    def image_files(self) -> ImageFiles:
+        if not is_configured(self.settings, GLANCE):
+            return FolderImages(self.images)
+        folder = self.connection.folders.root / IMAGE_CACHE
+        return ImageCache(ImageClient(self.settings), folder, self.settings.image_cache_keep_seconds)
 
     @cached_property
     def bindings(self) -> ServerBindings:

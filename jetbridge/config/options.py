@@ -18,6 +18,7 @@ from jetbridge.config import (
     neutron_options,
     placement_options,
     rabbit_options,
+    storage_options,
 )
 from jetbridge.config.setting import CpuSet, Setting
 
@@ -324,8 +325,8 @@ def _services() -> list[Setting]:
             "image_dir",
             cfg.StrOpt(
                 "image_dir",
-                help="Folder of the images' data. Without it: `images` in the state folder. With services on several machines: a folder that "
-                "the API and all compute hosts share.",
+                help="Folder of the images' data. Without it: `images` in the state folder. With services on several machines, "
+                "either share this folder or set [glance]endpoint_override.",
             ),
             "the path of a folder",
         ),
@@ -386,13 +387,14 @@ SETTINGS: tuple[Setting, ...] = (
     *accelerator_options.SETTINGS,
     *placement_options.SETTINGS,
     *neutron_options.SETTINGS,
+    *storage_options.SETTINGS,
     *auth_options.SETTINGS,
 )
 
 SECTIONS_WITHOUT_OPTIONS_YET: tuple[str, ...] = ()
 """Sections for parts that this version doesn't have: read, and what they say has no effect."""
 
-SECTIONS_OF_FILES_ALONE = ("database", "cyborg", "placement", "neutron", rabbit_options.SECTION)
+SECTIONS_OF_FILES_ALONE = ("database", "cyborg", "placement", "neutron", "glance", rabbit_options.SECTION)
 """Not for fleet files, and never suggested to be taken over from another system's file."""
 
 OF_HOSTS = frozenset({("neutron", "physnets")})

@@ -123,3 +123,22 @@ class Settings:
     ignored_filters: tuple[str, ...] = ()  # [jetbridge]
     # [oslo_policy]
     policy_file: str | None = None
+    # [glance] and [image_cache]
+    glance_endpoint_override: str | None = None
+    glance_auth_type: str = "none"  # none, http_basic, password
+    glance_auth_url: str | None = None
+    glance_username: str | None = None
+    glance_password: str | None = field(default=None, repr=False)
+    glance_project_name: str | None = None
+    glance_user_domain_name: str = "Default"
+    glance_project_domain_name: str = "Default"
+    glance_region_name: str | None = None
+    glance_valid_interfaces: tuple[str, ...] = ("internal", "public")
+    glance_cafile: str | None = None
+    glance_insecure: bool = False
+    glance_timeout: int = 600
+    image_cache_keep_seconds: int = 86400
+    # [libvirt]: copying disks between hosts
+    migration_inbound_addr: str = "%s"
+    migration_ssh_command: str = "ssh"
+    migration_rsync_root: str = "/"

@@ -32,6 +32,12 @@ HYPERVISOR_CALLS: tuple[str, ...] = (
     "create_config_drive",
     "delete_guest_files",
     "console_log",
+    "pause_domain",
+    "resume_domain",
+    "fetch_disk",
+    "grow_disk",
+    "flatten_disk",
+    "snapshot_disk",
 )
 """The calls of a hypervisor connection that ``simulate`` can delay or fail."""
 

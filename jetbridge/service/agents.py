@@ -17,6 +17,7 @@ from pathlib import Path
 
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.compute.agent import ComputeAgent
+from jetbridge.compute.disks import prune_image_cache
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.reported_host import FleetProviders
@@ -179,6 +180,7 @@ class Agents:
 
     def _periodic(self, agent: ComputeAgent) -> None:
         agent.periodic(self._kit.gone_owners)
+        prune_image_cache(agent.host)
 
     def settle_reports(self, seconds: float) -> bool:
         """Wait until all hosts are in Placement, or can't be now. False: it takes longer than that."""

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, Protocol
 
+from jetbridge.virt.disks import Disks
 from jetbridge.virt.folders import GuestFolders
 
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
@@ -99,6 +100,10 @@ class HypervisorConnection(Protocol):
 
     def reboot_domain(self, name: str) -> None: ...
 
+    def pause_domain(self, name: str) -> None: ...
+
+    def resume_domain(self, name: str) -> None: ...
+
     def undefine_domain(self, name: str, *, nvram: bool = False) -> None:
         """A domain that does not exist: no error. ``nvram``: only for UEFI guests."""
         ...
@@ -140,6 +145,9 @@ class HypervisorConnection(Protocol):
     # --- files that belong to a guest ---
     @property
     def folders(self) -> GuestFolders: ...
+
+    @property
+    def disks(self) -> Disks: ...
 
     def create_root_disk(self, disk: DiskRequest) -> Path: ...
 

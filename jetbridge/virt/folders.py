@@ -12,6 +12,7 @@ from pathlib import Path
 from jetbridge.errors import HypervisorError
 
 OWNER_FILE = "owner"
+IMAGE_CACHE = "_base"
 
 
 @dataclass(frozen=True)
@@ -45,7 +46,11 @@ class GuestFolders:
     def owners(self) -> dict[str, str | None]:
         """Return the owner of every folder, by folder name."""
         with self._errors("listing", self.root), suppress(FileNotFoundError):
-            return {path.name: self.owner(path.name) for path in sorted(self.root.iterdir()) if path.is_dir()}
+            return {
+                path.name: self.owner(path.name)
+                for path in sorted(self.root.iterdir())
+                if path.is_dir() and path.name != IMAGE_CACHE
+            }
         return {}
 
     def create(self, name: str, server_uuid: str) -> bool:

@@ -20,6 +20,7 @@ from jetbridge.virt.connection import (
     NetworkInfo,
 )
 from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.session import DEADLINES, Session
@@ -53,6 +54,7 @@ class LibvirtConnection:
         self.folders = GuestFolders(self._state_dir.absolute() / "instances", host)
         self._files = files if files is not None else LocalHostFiles(host=host)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
+        self.disks = QcowDisks(host, self.folders.root, _ROOT_DISK, self._session)
         self._libvirt = self._session.libvirt
 
     @property
@@ -174,6 +176,12 @@ class LibvirtConnection:
 
     def reboot_domain(self, name: str) -> None:
         self._session.call("reboot_domain", lambda virt: virt.lookupByName(name).reboot(0), subject=name)
+
+    def pause_domain(self, name: str) -> None:
+        self._session.call("pause_domain", lambda virt: virt.lookupByName(name).suspend(), subject=name)
+
+    def resume_domain(self, name: str) -> None:
+        self._session.call("resume_domain", lambda virt: virt.lookupByName(name).resume(), subject=name)
 
     def undefine_domain(self, name: str, *, nvram: bool = False) -> None:
         flags = self._libvirt.VIR_DOMAIN_UNDEFINE_MANAGED_SAVE | self._libvirt.VIR_DOMAIN_UNDEFINE_SNAPSHOTS_METADATA

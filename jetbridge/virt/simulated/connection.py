@@ -16,6 +16,7 @@ from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, 
 from jetbridge.virt.files import existing
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.simulated import mdevs
+from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.guest import (
     POWER_DOWN,
     RESTART,
@@ -65,6 +66,8 @@ def check_fleet_host(host: FleetHost) -> None:
 
 
 def _info(domain: Domain) -> DomainInfo:
+    if domain.state == "paused":
+        return DomainInfo(domain.name, domain.uuid, "paused")
     return DomainInfo(domain.name, domain.uuid, "running" if domain.running else "shutoff")
 
 
@@ -74,6 +77,7 @@ class SimulatedConnection:
     def __init__(self, machine: SimulatedMachine) -> None:
         self._machine = machine
         self.folders = GuestFolders(machine.store.folder / "guests", machine.host)
+        self.disks = SimulatedDisks(machine.host, self.folders.root, _ROOT_DISK, self._call)
 
     @property
     def host(self) -> str:
@@ -172,6 +176,17 @@ class SimulatedConnection:
             assert domain.live_xml is not None
             document, live = read_domain(domain.live_xml), parse_xml(domain.live_xml)
             self._write_console(name, RESTART + boot_messages(document, live, self._machine.parts()))
+
+    def pause_domain(self, name: str) -> None:
+        with self._call("pause_domain", domain=name), self._machine.changing() as memory:
+            self._running(memory, name).state = "paused"
+
+    def resume_domain(self, name: str) -> None:
+        with self._call("resume_domain", domain=name), self._machine.changing() as memory:
+            domain = self._running(memory, name)
+            if domain.state != "paused":
+                raise Refused("Requested operation is not valid: domain is already running")
+            domain.state = "running"
 
     def undefine_domain(self, name: str, *, nvram: bool = False) -> None:
         with self._call("undefine_domain", domain=name), self._machine.changing() as memory:
@@ -374,4 +389,9 @@ class SimulatedConnection:
         return path
 
     def _write_console(self, domain: str, text: str, *, new: bool = False) -> None:
-        write(self.console_log_path(domain), os.O_TRUNC if new else os.O_APPEND, text)
+        defined = self._machine.memory.domains.get(domain)
+        log = parse_xml(defined.xml).find("devices/*/log") if defined and defined.xml else None
+        path = Path(log.get("file", "")) if log is not None else None
+        if path is None or path.parent.parent != self.folders.root:  # the simulator writes only inside its own folder
+            path = self.console_log_path(domain)
+        write(path, os.O_TRUNC if new else os.O_APPEND, text)

@@ -1,0 +1,142 @@
+"""Disk steps for snapshots, resizes and moves. Each can be repeated after a crash. ``storage`` names a guest folder."""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import asdict
+from functools import partial
+from pathlib import Path
+
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server
+from jetbridge.rpc.bus import Payload
+from jetbridge.virt.disks import DiskExport
+from jetbridge.virt.transfer import Progress, Remote
+from jetbridge.virt.xml import parse_xml
+
+logger = logging.getLogger(__name__)
+
+
+def handle_export(host: AgentHost, context: RequestContext, payload: Payload) -> Payload:
+    """Serve ``export_disks``: describe a stopped guest's files to the host that copies them."""
+    _require_owner(host, payload["server_uuid"], payload["storage"])
+    with host.library(context, "export_disks", payload["server_uuid"]):
+        return {
+            "address": host.settings.migration_inbound_addr.replace("%s", host.name),
+            "root": host.settings.migration_rsync_root,
+            "files": [asdict(file) for file in host.connection.disks.export(payload["storage"])],
+        }
+
+
+def is_reachable(host: AgentHost, server: Server, storage: str) -> bool:
+    """Return whether this host sees the server's folder, as it does on shared storage."""
+    return host.connection.folders.owner(storage) == server.uuid
+
+
+def copy(
+    host: AgentHost,
+    context: RequestContext,
+    server: Server,
+    source_host: str | None,
+    source: str,
+    target: str,
+    root_gb: int,
+    progress: Progress = lambda percent: None,
+) -> None:
+    """Copy a stopped guest's disks into this host's folder ``target``, verify them and grow the root disk.
+
+    The source is only read. With ``source_host`` None, it is read from shared storage without contacting its host.
+    """
+    request = {"server_uuid": server.uuid, "storage": source}
+    if source_host in (None, host.name):
+        exported = handle_export(host, context, request)
+    else:
+        exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
+    remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
+    files = [DiskExport(**file) for file in exported["files"]]
+    folders, disks = host.connection.folders, host.connection.disks
+    folders.create(target, server.uuid)
+    _require_owner(host, server.uuid, target)
+    total, done = max(sum(file.size for file in files), 1), 0
+
+    def report(size: int, percent: int) -> None:
+        progress((100 * done + percent * size) // total)
+
+    for file in files:
+        path = folders.path(target) / Path(file.path).name
+        if not path.exists():  # a file gets its name only after it is verified
+            base = _same_image(host, context, Path(file.base)) if file.base else None
+            with host.library(context, "fetch_disk", server.uuid, file=path.name, bytes=str(file.size)):
+                disks.fetch(file, remote, path, base, partial(report, file.size))
+        done += file.size
+    if disks.root_disk(target).exists():
+        with host.library(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
+            disks.grow(disks.root_disk(target), root_gb)
+
+
+def flatten(host: AgentHost, context: RequestContext, server: Server, storage: str) -> None:
+    """Make a stopped guest's root disk independent of its image, so that the image can be deleted."""
+    _require_owner(host, server.uuid, storage)
+    with host.library(context, "flatten_disk", server.uuid):
+        host.connection.disks.flatten(host.connection.disks.root_disk(storage))
+
+
+def snapshot(
+    host: AgentHost,
+    context: RequestContext,
+    server: Server,
+    storage: str,
+    image_id: str,
+    progress: Progress = lambda percent: None,
+) -> None:
+    """Upload the root disk's content into an image that has no data yet. The guest may be running."""
+    if host.image_files.has_data(context, image_id):
+        return
+    _require_owner(host, server.uuid, storage)
+    disks = host.connection.disks
+    disk, domain = disks.root_disk(storage), host.connection.domain_by_uuid(server.uuid)
+    running = domain.name if domain and domain.state != "shutoff" else None
+    with disks.staging(disk, f"snapshot of server {server.uuid}") as folder:
+        with host.library(context, "snapshot_disk", server.uuid, image=image_id):
+            disk_format = disks.snapshot(running, disk, folder / "snapshot")
+        progress(50)
+        host.image_files.upload(context, image_id, folder / "snapshot", disk_format)
+    progress(100)
+
+
+def prune_image_cache(host: AgentHost) -> None:
+    """Remove cached images that no disk or domain uses. If any of them cannot be read, nothing is removed."""
+
+    def in_use() -> set[Path]:
+        files = host.connection.disks.bases_in_use()
+        for domain in host.connection.domains():
+            root = parse_xml(host.connection.domain_xml(domain.name))
+            files.update(Path(path) for tag in ("os/kernel", "os/initrd") if (path := root.findtext(tag)))
+        return files
+
+    try:
+        host.image_files.prune(in_use)
+    except (JetbridgeError, OSError) as error:
+        logger.warning("Could not clean the image cache of host %s; will retry: %s", host.name, error)
+
+
+def _require_owner(host: AgentHost, server_uuid: str, storage: str) -> None:
+    folders = host.connection.folders
+    if folders.owner(storage) != server_uuid:
+        raise HypervisorError(
+            operation=f"opening the files of server {server_uuid}",
+            host=host.name,
+            reason=f"{folders.path(storage)} is missing or belongs to another guest",
+        )
+
+
+def _same_image(host: AgentHost, context: RequestContext, base: Path) -> Path | None:
+    """Return this host's copy of another host's image file, or None if the image was deleted or replaced."""
+    try:
+        local = host.image_files.fetch(context, base.name.partition(".")[0]).path
+    except JetbridgeError as error:
+        logger.info("Copying image %s from the source host instead: %s", base.name, error, extra=about(context))
+        return None
+    return local if local.name == base.name else None

@@ -1,0 +1,136 @@
+"""A compute host's cache of images downloaded through the Image API.
+
+An entry is the file ``ID.DIGEST.FORMAT``. It gets that name only after its checksum and format are verified, and never changes.
+Its ``.lock`` file serialises download and removal, also between hosts on shared storage. The lock's mtime is the last use.
+"""
+
+from __future__ import annotations
+
+import fcntl
+import hashlib
+import logging
+import os
+import re
+import shutil
+import time
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
+from jetbridge.image.client import ImageClient
+from jetbridge.image.files import ImageFile
+from jetbridge.image.formats import DISK_FORMATS, inspect
+from jetbridge.model.context import RequestContext
+
+logger = logging.getLogger(__name__)
+
+_ENTRY = re.compile(r"[0-9a-fA-F-]{32,36}\.[0-9a-f]{16}\.\w+")
+
+
+@dataclass(frozen=True)
+class ImageCache:
+    """Implements ``ImageFiles``."""
+
+    client: ImageClient
+    folder: Path
+    keep_seconds: int
+
+    def fetch(self, context: RequestContext | None, image_id: str) -> ImageFile:
+        image = self.client.get(context, image_id)
+        if image["status"] != "active":
+            raise NotFound(f"Image {image_id} is {image['status']}. Only an active image can be used.")
+        if image["disk_format"] not in DISK_FORMATS:
+            raise Invalid(
+                reason=f"image {image_id} has the unsupported disk_format {image['disk_format']}. Convert it to qcow2 or raw"
+            )
+        name = f"{image_id}.{_checksum(image)[1][:16]}.{image['disk_format']}"
+        if not _ENTRY.fullmatch(name):
+            raise Invalid(reason=f"the Image service returned a malformed ID or checksum for image {image_id}")
+        entry = self.folder / name
+        try:
+            self.folder.mkdir(parents=True, exist_ok=True)
+            with _locked(entry) as lock:
+                if not entry.exists():
+                    self._download(context, image, entry)
+                lock.touch()
+        except OSError as error:
+            raise ServiceUnavailable(reason=f"Could not cache image {image_id} in {self.folder}: {error}") from error
+        return ImageFile(entry, image["disk_format"])
+
+    def upload(self, context: RequestContext | None, image_id: str, file: Path, disk_format: str) -> None:
+        self.client.upload(context, image_id, file, disk_format)
+        algorithm, stored = _checksum(self.client.get(context, image_id))
+        with file.open("rb") as data:
+            if hashlib.file_digest(data, algorithm).hexdigest() != stored:
+                raise ServiceUnavailable(reason=f"The Image service stored image {image_id} with a wrong checksum")
+
+    def has_data(self, context: RequestContext | None, image_id: str) -> bool:
+        return bool(self.client.get(context, image_id)["status"] == "active")
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None:
+        self.client.delete(context, image_id)
+
+    def prune(self, in_use: Callable[[], Collection[Path]]) -> None:
+        entries = [lock.with_suffix("") for lock in self.folder.glob("*.lock") if _ENTRY.fullmatch(lock.stem)]
+        used = {path.name for path in in_use()} if entries else set()
+        for entry in entries:
+            with suppress(BlockingIOError), _locked(entry, fcntl.LOCK_NB) as lock:
+                _partial(entry).unlink(missing_ok=True)
+                if entry.name in used:
+                    lock.touch()
+                elif time.time() - lock.stat().st_mtime > self.keep_seconds:
+                    logger.info("Removing the unused cached image %s", entry)
+                    entry.unlink(missing_ok=True)
+                    lock.unlink()
+
+    def _download(self, context: RequestContext | None, image: Mapping[str, Any], entry: Path) -> None:
+        free = shutil.disk_usage(self.folder).free
+        if free < (image["size"] or 0):
+            raise OSError(f"it needs {image['size']} bytes, but only {free} are free")
+        logger.info("Downloading image %s (%s bytes) to %s", image["id"], image["size"], entry)
+        algorithm, expected = _checksum(image)
+        digest = hashlib.new(algorithm)
+        partial = _partial(entry)
+        try:
+            with open(partial, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+                for chunk in self.client.download(context, image["id"]):
+                    digest.update(chunk)
+                    file.write(chunk)
+                file.flush()
+                os.fsync(file.fileno())
+            if digest.hexdigest() != expected:
+                raise ServiceUnavailable(
+                    reason=f"The data of image {image['id']} does not match its {algorithm} checksum. Upload the image again"
+                )
+            inspect(partial, image["disk_format"])
+            partial.chmod(0o644)  # QEMU runs as its own user
+            partial.replace(entry)
+        finally:
+            partial.unlink(missing_ok=True)
+
+
+def _checksum(image: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the algorithm and value of the image's strongest checksum."""
+    if image.get("os_hash_value") and image["os_hash_algo"] in hashlib.algorithms_available:
+        return image["os_hash_algo"], image["os_hash_value"]
+    if image.get("checksum"):
+        return "md5", image["checksum"]
+    raise Invalid(reason=f"image {image['id']} has no checksum. Upload its data through the Image API")
+
+
+def _partial(entry: Path) -> Path:
+    return entry.with_name(f"{entry.name}.partial")
+
+
+@contextmanager
+def _locked(entry: Path, flags: int = 0) -> Iterator[Path]:
+    path = entry.with_name(f"{entry.name}.lock")
+    while True:
+        with path.open("a") as file:
+            fcntl.flock(file, fcntl.LOCK_EX | flags)
+            if os.fstat(file.fileno()).st_nlink:  # otherwise it was pruned while we waited
+                yield path
+                return

@@ -1,0 +1,101 @@
+"""A client of the Image API v2, for Glance and for Jetbridge's own /image."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+import requests
+from keystoneauth1 import adapter, exceptions, noauth, session
+from keystoneauth1.plugin import BaseAuthPlugin
+
+from jetbridge.config.settings import Settings
+from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ServiceUnavailable
+from jetbridge.model.context import RequestContext
+from jetbridge.sessions import basic_auth, keystone_password, pooled_connection, require_options, verify
+
+GROUP = "glance"
+CHUNK_BYTES = 1024 * 1024
+
+
+class ImageClient:
+    """Raises ``NotFound``, ``Forbidden``, ``Conflict`` or ``Invalid`` for a refusal, otherwise ``ServiceUnavailable``."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._adapter = adapter.Adapter(
+            session.Session(
+                auth=_auth(settings),
+                session=pooled_connection(),
+                verify=verify(settings, GROUP),
+                timeout=settings.glance_timeout,
+            ),
+            service_type="image",
+            endpoint_override=settings.glance_endpoint_override,
+            interface=list(settings.glance_valid_interfaces),
+            region_name=settings.glance_region_name,
+            raise_exc=False,
+        )
+
+    def get(self, context: RequestContext | None, image_id: str) -> Mapping[str, Any]:
+        return dict(self.request(context, "GET", _path(image_id)).json())
+
+    def download(self, context: RequestContext | None, image_id: str) -> Iterator[bytes]:
+        with self.request(context, "GET", f"{_path(image_id)}/file", stream=True) as response:
+            try:
+                yield from response.iter_content(CHUNK_BYTES)
+            except requests.RequestException as error:
+                raise ServiceUnavailable(reason=f"The download of image {image_id} was interrupted: {error}") from error
+
+    def upload(self, context: RequestContext | None, image_id: str, file: Path, disk_format: str) -> None:
+        """Set the format of a queued image and send its data."""
+        formats = {"disk_format": disk_format, "container_format": "bare"}
+        self.request(
+            context,
+            "PATCH",
+            _path(image_id),
+            json=[{"op": "replace", "path": f"/{name}", "value": value} for name, value in formats.items()],
+            headers={"Content-Type": "application/openstack-images-v2.1-json-patch"},
+        )
+        with file.open("rb") as data:
+            headers = {"Content-Type": "application/octet-stream"}
+            # A second attempt after a 401 would send only the unread rest of the file.
+            self.request(context, "PUT", f"{_path(image_id)}/file", data=data, headers=headers, allow_reauth=False)
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None:
+        self.request(context, "DELETE", _path(image_id))
+
+    def request(self, context: RequestContext | None, method: str, path: str, **arguments: Any) -> requests.Response:
+        """Send one request. ``path`` is relative to /v2."""
+        try:
+            root = (self._adapter.get_endpoint() or "").rstrip("/").removesuffix("/v2")
+            response: requests.Response = self._adapter.request(
+                f"{root}/v2{path}",
+                method,
+                log=False,
+                global_request_id=context.request_id if context else None,
+                **arguments,
+            )
+        except exceptions.ClientException as error:
+            raise ServiceUnavailable(reason=f"The Image service is unreachable: {error}. Check [glance]") from error
+        if response.ok:
+            return response
+        refusal = {400: Invalid, 403: Forbidden, 404: NotFound, 409: Conflict}.get(
+            response.status_code, ServiceUnavailable
+        )
+        detail = " ".join(response.text.split())[:300]
+        raise refusal(f"The Image service returned {response.status_code} for {method} {path}: {detail}")
+
+
+def _path(image_id: str) -> str:
+    return f"/images/{quote(image_id, safe='')}"
+
+
+def _auth(settings: Settings) -> BaseAuthPlugin:
+    if settings.glance_auth_type == "password":
+        return keystone_password(settings, GROUP)
+    require_options(settings, GROUP, "endpoint_override")
+    if settings.glance_auth_type == "http_basic":
+        return basic_auth(settings, GROUP)
+    return noauth.NoAuth(settings.glance_endpoint_override)

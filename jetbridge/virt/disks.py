@@ -1,0 +1,172 @@
+"""The disk operations behind snapshots, resizes and moves, and the parts that both hypervisors share."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import tempfile
+import uuid
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from jetbridge.errors import HypervisorError
+from jetbridge.virt.folders import OWNER_FILE
+from jetbridge.virt.transfer import Progress, Remote
+
+GIB = 1024**3
+_STORAGE_ID = ".storage-id"
+_STAGING = ".staging-"
+_NOT_MOVED = (".", OWNER_FILE, "console", "config-drive", "disk.config")
+
+
+@dataclass(frozen=True)
+class DiskExport:
+    """Describes a disk to the host that copies it. ``base`` is the image file under it. Sizes are file sizes in bytes."""
+
+    storage_id: str
+    path: str
+    size: int
+    base: str | None
+    base_size: int | None
+
+
+class Disks(ABC):
+    """The disks of one host, in the guest folders under ``root``.
+
+    Every method raises ``HypervisorError``. A failed method leaves existing disks unchanged and no partial file.
+    """
+
+    def __init__(self, host: str, root: Path, disk_name: str) -> None:
+        self.host = host
+        self.root = root
+        self._disk_name = disk_name
+
+    def root_disk(self, folder: str) -> Path:
+        """Return the path of a guest folder's root disk, whether or not it exists."""
+        return self.root / folder / self._disk_name
+
+    def storage_id(self) -> str:
+        """Return an ID that is equal on all hosts that mount the same ``root``."""
+        path = self.root / _STORAGE_ID
+        with self._file_errors(f"reading {path}"):
+            if not path.exists():
+                self.root.mkdir(parents=True, exist_ok=True)
+                with tempfile.NamedTemporaryFile("w", dir=self.root, prefix=_STORAGE_ID) as new:
+                    print(uuid.uuid4(), file=new, flush=True)
+                    with suppress(FileExistsError):  # another host was first
+                        publish(Path(new.name), path)
+            return path.read_text().strip()
+
+    def export(self, folder: str) -> list[DiskExport]:
+        """Describe the files that move with a stopped guest: its disks and firmware variables."""
+        with self._file_errors(f"reading {self.root / folder}"):
+            files = sorted((self.root / folder).iterdir())
+            return [self._export(file) for file in files if file.is_file() and not file.name.startswith(_NOT_MOVED)]
+
+    def _export(self, file: Path) -> DiskExport:
+        base = self.base_of(file) if file.name == self._disk_name else None
+        return DiskExport(
+            storage_id=self.storage_id(),
+            path=str(file),
+            size=file.stat().st_size,
+            base=str(base) if base else None,
+            base_size=base.stat().st_size if base else None,
+        )
+
+    def fetch(self, source: DiskExport, remote: Remote, target: Path, base: Path | None, progress: Progress) -> None:
+        """Copy a stopped guest's disk to ``target``, which must not exist. On return the copy is verified and durable.
+
+        ``base`` is this host's copy of the disk's image. Without it, the source's image is merged into the copy.
+        """
+        operation = f"copying the disk from {remote.address}"
+        if target.exists():
+            raise self._error(operation, f"{target} already exists and is never overwritten")
+        with self.staging(target, operation) as folder:
+            if base is not None and base.stat().st_size != source.base_size:
+                base = None
+            publish(self._copy(source, remote, folder, base, progress), target)
+
+    def grow(self, disk: Path, size_gb: int) -> None:
+        """Enlarge a stopped guest's disk. Size 0 keeps the current size."""
+        operation = f"resizing {disk}"
+        with self._file_errors(operation):
+            current = self.virtual_size(disk)
+            if 0 < size_gb * GIB < current:
+                reason = f"a disk cannot shrink from {current / GIB:g} GiB to {size_gb} GiB. Choose a flavor with a larger disk"
+                raise self._error(operation, reason)
+            if size_gb * GIB > current:
+                self._resize(disk, size_gb)
+
+    def bases_in_use(self) -> set[Path]:
+        """Return the image files under all disks on this storage, including other hosts' disks."""
+        with self._file_errors("listing the images in use"):
+            return {base for disk in self.root.glob(f"*/{self._disk_name}") if (base := self.base_of(disk))}
+
+    @contextmanager
+    def staging(self, disk: Path, operation: str) -> Iterator[Path]:
+        """Provide a temporary folder beside ``disk``, after removing any that a crash left there."""
+        with self._file_errors(operation):
+            disk.parent.mkdir(parents=True, exist_ok=True)
+            for orphan in disk.parent.glob(f"{_STAGING}*"):
+                shutil.rmtree(orphan, ignore_errors=True)
+            with tempfile.TemporaryDirectory(prefix=_STAGING, dir=disk.parent) as folder:
+                yield Path(folder)
+
+    @abstractmethod
+    def base_of(self, disk: Path) -> Path | None:
+        """Return the image file that the disk is an overlay on."""
+
+    @abstractmethod
+    def virtual_size(self, disk: Path) -> int:
+        """Return the size that the guest sees, in bytes."""
+
+    @abstractmethod
+    def flatten(self, disk: Path) -> None:
+        """Make a stopped guest's disk independent of its image."""
+
+    @abstractmethod
+    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+        """Write a standalone image of the disk into a staging folder and return its format.
+
+        ``domain`` is the running guest that has the disk open, if there is one.
+        """
+
+    @abstractmethod
+    def _resize(self, disk: Path, size_gb: int) -> None: ...
+
+    @abstractmethod
+    def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
+        """Write a verified copy into ``folder`` and return its path."""
+
+    def _error(self, operation: str, reason: str) -> HypervisorError:
+        return HypervisorError(operation=operation, host=self.host, reason=reason)
+
+    @contextmanager
+    def _file_errors(self, operation: str) -> Iterator[None]:
+        try:
+            yield
+        except OSError as error:
+            raise self._error(operation, str(error)) from error
+
+
+def publish(staged: Path, target: Path, *, replace: bool = False) -> None:
+    """Give a finished file its name, atomically and durably. Raises ``FileExistsError`` unless ``replace`` is set."""
+    staged.chmod(0o600)
+    _sync(staged)
+    if replace:
+        staged.replace(target)
+    else:
+        target.hardlink_to(staged)
+    _sync(target.parent)
+    _sync(target.parent.parent)
+
+
+def _sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

@@ -1,0 +1,121 @@
+"""Disk operations on qcow2 files, with qemu-img, rsync and libvirt's backup jobs."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import time
+from pathlib import Path
+from typing import Any
+
+from lxml import etree
+
+from jetbridge.virt.disks import GIB, DiskExport, Disks, publish
+from jetbridge.virt.libvirt.session import Session
+from jetbridge.virt.transfer import Progress, Remote, copy_verified
+
+_POLL_SECONDS = 0.2
+
+
+class QcowDisks(Disks):
+    def __init__(self, host: str, root: Path, disk_name: str, session: Session) -> None:
+        super().__init__(host, root, disk_name)
+        self._session = session
+
+    def base_of(self, disk: Path) -> Path | None:
+        base = self._info(disk).get("full-backing-filename")
+        return Path(base) if base else None
+
+    def virtual_size(self, disk: Path) -> int:
+        return int(self._info(disk)["virtual-size"])
+
+    def _export(self, file: Path) -> DiskExport:
+        if file.suffix == ".qcow2":
+            self._qemu_img("info", file)  # without --force-share, this fails while a guest has the disk open
+        return super()._export(file)
+
+    def flatten(self, disk: Path) -> None:
+        if self.base_of(disk) is not None:
+            with self.staging(disk, f"flattening {disk}") as folder:
+                publish(self._convert(disk, folder / "flat"), disk, replace=True)
+
+    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+        if domain is not None:
+            backup = target.with_name("backup")
+            self._back_up(domain, disk, backup)
+            disk = backup
+        self._convert(disk, target)
+        return "qcow2"
+
+    def _resize(self, disk: Path, size_gb: int) -> None:
+        self._qemu_img("resize", disk, f"{size_gb}G")
+
+    def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
+        self._require_space(folder, source.size)
+        shared = source.storage_id == self.storage_id()
+        origin = None if shared else remote
+        copy = folder / "disk"
+        path = Path(source.path)
+        copy_verified(str(self.root / path.parent.name / path.name if shared else path), origin, copy, progress)
+        if path.suffix != ".qcow2":
+            return copy
+        info = self._info(copy)
+        if "data-file" in info["format-specific"]["data"] or info.get("full-backing-filename") != source.base:
+            raise self._error(f"copying {source.path}", "the disk refers to a file other than its image")
+        if source.base is None:
+            return copy
+        image = base or folder / "base"
+        if base is None:
+            copy_verified(source.base, origin, image, lambda _: progress(100))
+        self._qemu_img("rebase", "-u", "-b", image.absolute(), "-F", info["backing-filename-format"], copy)
+        return copy if base else self._convert(copy, folder / "flat")
+
+    def _convert(self, disk: Path, target: Path) -> Path:
+        """Write a standalone copy and compare its content with the original."""
+        needed = json.loads(self._qemu_img("measure", "--output=json", "-O", "qcow2", disk))["required"]
+        self._require_space(target.parent, needed)
+        self._qemu_img("convert", "-O", "qcow2", disk, target)
+        self._qemu_img("compare", "-F", "qcow2", disk, target)
+        return target
+
+    def _require_space(self, folder: Path, size: int) -> None:
+        """Refuse early: a full file system would pause every guest on it."""
+        free = shutil.disk_usage(folder).free
+        if free < size:
+            reason = f"it needs {size / GIB:.1f} GiB, but {self.root} has only {free / GIB:.1f} GiB free"
+            raise self._error("copying the disk", reason)
+
+    def _back_up(self, domain: str, disk: Path, target: Path) -> None:
+        """Copy a running guest's disk as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html"""
+        libvirt = self._session.libvirt
+        self._require_space(target.parent, disk.stat().st_size)
+        target.parent.chmod(0o711)  # QEMU runs as its own user
+        job = etree.Element("domainbackup", mode="push")
+        entry = etree.SubElement(etree.SubElement(job, "disks"), "disk", name=str(disk), type="file")
+        etree.SubElement(entry, "target", file=str(target))
+        etree.SubElement(entry, "driver", type="qcow2")
+        xml = etree.tostring(job, encoding="unicode")
+
+        def job_stats(flags: int) -> Any:
+            return self._session.call(
+                "snapshot", lambda virt: virt.lookupByName(domain).jobStats(flags), subject=domain
+            )
+
+        self._session.call("snapshot", lambda virt: virt.lookupByName(domain).backupBegin(xml, None, 0), subject=domain)
+        while job_stats(0)["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
+            time.sleep(_POLL_SECONDS)
+        result = job_stats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED)
+        if result["type"] != libvirt.VIR_DOMAIN_JOB_COMPLETED:
+            raise self._error(f"snapshot {domain}", result.get("errmsg", "libvirt's backup job did not complete"))
+
+    def _info(self, disk: Path) -> Any:
+        return json.loads(self._qemu_img("info", "--force-share", "--output=json", disk))
+
+    def _qemu_img(self, command: str, *arguments: str | Path) -> str:
+        """Run without a timeout, because the duration grows with the disk. The format is never probed."""
+        with self._file_errors(f"qemu-img {command}"):
+            done = subprocess.run(["qemu-img", command, "-f", "qcow2", *arguments], capture_output=True, text=True)
+        if done.returncode:
+            raise self._error(f"qemu-img {command}", (done.stderr or done.stdout).strip())
+        return done.stdout

@@ -1,0 +1,82 @@
+"""Simulated disks: small JSON files that hold a size, an image and the text that the guest wrote.
+
+As with a qcow2 overlay, a disk that was never written reads from its image.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from pathlib import Path
+from typing import Any
+
+from jetbridge.virt.disks import GIB, DiskExport, Disks, publish
+from jetbridge.virt.transfer import Progress, Remote
+
+_SNAPSHOT = b"simulated disk\n"
+_SECTOR = 512
+
+
+def write_data(disk: Path, text: str) -> None:
+    """Write to the disk as its guest would."""
+    _save(disk, disk, data=text)
+
+
+def read_data(disk: Path) -> str:
+    """Read the disk as its guest would. Raises ``FileNotFoundError`` if its image is gone."""
+    content = _load(disk)
+    inherited = ""
+    if content["base"] is not None:
+        with open(content["base"], "rb") as image:
+            if image.read(len(_SNAPSHOT)) == _SNAPSHOT:
+                inherited = image.read().rstrip(b"\0").decode()
+    return str(content.get("data", inherited))
+
+
+class SimulatedDisks(Disks):
+    """``call`` journals a hypervisor call and applies the fleet file's failures. Both hosts must be on one machine."""
+
+    def __init__(self, host: str, root: Path, disk_name: str, call: Callable[..., AbstractContextManager[Any]]) -> None:
+        super().__init__(host, root, disk_name)
+        self._call = call
+
+    def base_of(self, disk: Path) -> Path | None:
+        base = _load(disk)["base"]
+        return Path(base) if base else None
+
+    def virtual_size(self, disk: Path) -> int:
+        return int(_load(disk)["size_gb"]) * GIB
+
+    def flatten(self, disk: Path) -> None:
+        with self._call("flatten_disk", domain=disk.parent.name), self.staging(disk, f"flattening {disk}") as folder:
+            publish(_save(disk, folder / "disk", base=None, data=read_data(disk)), disk, replace=True)
+
+    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+        with self._call("snapshot_disk", domain=disk.parent.name):
+            content = _SNAPSHOT + read_data(disk).encode()
+            target.write_bytes(content + bytes(-len(content) % _SECTOR))
+        return "raw"
+
+    def _resize(self, disk: Path, size_gb: int) -> None:
+        with self._call("grow_disk", domain=disk.parent.name), self.staging(disk, f"resizing {disk}") as folder:
+            publish(_save(disk, folder / "disk", size_gb=size_gb), disk, replace=True)
+
+    def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
+        with self._call("fetch_disk", domain=folder.parent.name):
+            original = Path(source.path)
+            copy = shutil.copyfile(original, folder / "disk")
+            if source.base is not None:
+                _save(copy, copy, base=str(base) if base else None, data=read_data(original))
+        progress(100)
+        return copy
+
+
+def _load(disk: Path) -> Any:
+    return json.loads(disk.read_text())
+
+
+def _save(disk: Path, target: Path, **changes: object) -> Path:
+    target.write_text(json.dumps({**_load(disk), **changes}, indent=1) + "\n")
+    return target

@@ -1,0 +1,84 @@
+"""Copies a file with rsync, locally or from another host over SSH, and verifies the copy."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import tempfile
+from collections.abc import Callable, Generator
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path, PurePosixPath
+
+Progress = Callable[[int], None]
+"""Receives the percentage copied. An exception from it cancels the copy."""
+
+# Never prompt, and notice a dead peer within a minute. ssh keeps the first value of an option, so the operator's wins.
+_SSH_OPTIONS = "-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o ServerAliveCountMax=4"
+_SSH_FAILED = 255
+_PERCENT = re.compile(r"\s(\d+)%\s")
+
+
+class TransferFailed(OSError):
+    pass
+
+
+@dataclass(frozen=True)
+class Remote:
+    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to."""
+
+    address: str
+    ssh_command: str = "ssh"
+    root: str = "/"
+
+    def location(self, path: str) -> str:
+        if not PurePosixPath(path).is_relative_to(self.root):
+            raise TransferFailed(f"{path} is outside [libvirt]migration_rsync_root = {self.root} of {self.address}")
+        host = f"[{self.address}]" if ":" in self.address else self.address
+        return f"{host}:/{PurePosixPath(path).relative_to(self.root)}"
+
+
+def copy_verified(path: str, remote: Remote | None, target: Path, progress: Progress) -> None:
+    """Copy ``path`` to ``target``, keeping holes, then read both files again and compare their checksums."""
+    shell = [f"--rsh={remote.ssh_command} {_SSH_OPTIONS}"] if remote else []
+    files = [*shell, "--", remote.location(path) if remote else path, str(target.absolute())]
+    reported = None
+    with closing(_rsync("--sparse", "--whole-file", "--info=progress2", "--outbuf=N", *files)) as lines:
+        for line in lines:
+            if (match := _PERCENT.search(line)) and match[1] != reported:
+                reported = match[1]
+                progress(int(reported))
+    if any(line.strip() for line in list(_rsync("--checksum", "--dry-run", "--out-format=%n", *files))):
+        raise TransferFailed(
+            f"the copy of {path} has a different checksum. The source changed or the storage is faulty"
+        )
+
+
+def _rsync(*arguments: str) -> Generator[str, None, None]:
+    """Run rsync and yield its output lines."""
+    with tempfile.TemporaryFile("w+", errors="replace") as errors:
+        try:
+            process = subprocess.Popen(
+                ["rsync", *arguments],
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=errors,
+                errors="replace",
+                env={**os.environ, "LC_ALL": "C"},
+            )
+        except FileNotFoundError:
+            raise TransferFailed("rsync is missing. Install the rsync package on both hosts") from None
+        with process:
+            assert process.stdout is not None
+            try:
+                yield from process.stdout
+            except BaseException:
+                process.terminate()
+                raise
+        if process.returncode:
+            errors.seek(0)
+            reason = " ".join(errors.read(2000).split()) or f"rsync exited with status {process.returncode}"
+            if process.returncode == _SSH_FAILED:
+                reason += ". Check that [libvirt]migration_ssh_command logs in to the source host without a prompt"
+            raise TransferFailed(reason)

@@ -1,0 +1,169 @@
+"""Copying, growing and snapshotting disks: simulated, as qcow2 on shared storage, and as qcow2 over SSH."""
+
+import subprocess
+import uuid
+from dataclasses import replace
+from functools import partial
+
+import pytest
+
+from jetbridge.compute import disks
+from jetbridge.errors import HypervisorError
+from jetbridge.image.store import TINY_ID
+from jetbridge.model.image import Image, ImageStatus
+from jetbridge.virt.connection import DiskRequest
+from jetbridge.virt.disks import GIB
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+from jetbridge.virt.simulated.disks import read_data, write_data
+from jetbridge.virt.transfer import TransferFailed, copy_verified
+from tests.servers.ssh import ssh_command
+from tests.unit.compute.conftest import CONTEXT, bench
+
+__all__ = ["bench"]
+
+SSH = pytest.param("ssh", marks=pytest.mark.slow)
+on_every_storage = pytest.mark.parametrize("hosts", ["simulated", "shared", SSH], indirect=True)
+on_both_hypervisors = pytest.mark.parametrize("hosts", ["simulated", "shared"], indirect=True)
+
+
+def qemu_io(disk, command):
+    return subprocess.run(["qemu-io", "-f", "qcow2", "-c", command, disk], capture_output=True).returncode == 0
+
+
+class Hosts:
+    """A server whose marked disk is in the source host's folder "old"."""
+
+    def __init__(self, source, target, server):
+        self.source, self.target, self.server = source, target, server
+        source.images.install_builtin()
+        source.bus.serve("compute", {"export_disks": partial(disks.handle_export, source)}, server=source.name)
+        self.disk = self.create("old", TINY_ID)
+        self.copied = target.connection.disks.root_disk("new")
+        assert not self.is_marked(self.disk)
+        if self.disk.suffix:
+            assert qemu_io(self.disk, "write -P 7 100M 64k")
+        else:
+            write_data(self.disk, "marker")
+
+    def create(self, storage, image_id):
+        self.source.connection.folders.create(storage, self.server.uuid)
+        return self.source.connection.create_root_disk(
+            DiskRequest(storage, *self.source.image_files.fetch(CONTEXT, image_id), 2)
+        )
+
+    def copy(self, size_gb=2, **more):
+        disks.copy(self.target, CONTEXT, self.server, self.source.name, "old", "new", size_gb, **more)
+
+    def is_marked(self, disk):
+        return qemu_io(disk, "read -P 7 100M 64k") if disk.suffix else read_data(disk) == "marker"
+
+    def files(self):
+        return {path.name for path in self.copied.parent.iterdir()} - {"owner"}
+
+
+@pytest.fixture
+def hosts(request, bench, tmp_path):
+    made = bench()
+    source, target = made.host, replace(made.host, name="h2")
+    if request.param != "simulated":
+        folder = tmp_path / "state a"
+        source = replace(source, connection=LibvirtConnection("test:///default", "h1", folder))
+        if request.param == "ssh":
+            folder = tmp_path / "state b"
+            command = ssh_command(tmp_path / "ssh", tmp_path)
+            source = replace(source, settings=replace(source.settings, migration_rsync_root=str(tmp_path)))
+            target = replace(target, settings=replace(target.settings, migration_ssh_command=command))
+        target = replace(target, connection=LibvirtConnection("test:///default", "h2", folder))
+    yield Hosts(source, target, made.server())
+    source.connection.close()
+    target.connection.close()
+
+
+@on_every_storage
+def test_a_copy_has_the_data_and_the_new_size_and_the_source_is_unchanged(hosts):
+    hosts.disk.with_name("nvram.fd").write_bytes(b"variables")
+    hosts.disk.with_name("console.log").write_text("log")
+    before, progress = hosts.disk.read_bytes(), []
+    hosts.copy(3, progress=progress.append)
+    hosts.copy(3)
+    assert hosts.is_marked(hosts.copied)
+    assert hosts.target.connection.disks.virtual_size(hosts.copied) == 3 * GIB
+    assert hosts.files() == {hosts.disk.name, "nvram.fd"}
+    assert hosts.copied.with_name("nvram.fd").read_bytes() == b"variables"
+    assert hosts.disk.read_bytes() == before
+    assert progress == sorted(progress)
+    assert progress[-1] == 100
+
+
+@on_every_storage
+def test_a_disk_moves_even_if_the_destination_cannot_get_its_image(hosts, tmp_path):
+    hosts.target = replace(hosts.target, images=type(hosts.source.images)(hosts.source.database, tmp_path / "empty"))
+    hosts.copy()
+    hosts.source.images.path(TINY_ID).unlink()
+    assert hosts.is_marked(hosts.copied)
+
+
+@on_every_storage
+def test_a_cancelled_copy_leaves_no_file(hosts):
+    def cancel(percent):
+        raise LookupError
+
+    with pytest.raises(LookupError):
+        hosts.copy(progress=cancel)
+    assert hosts.files() == set()
+
+
+@pytest.mark.parametrize("hosts", [SSH], indirect=True)
+@pytest.mark.parametrize(
+    ("file", "message"), [("known", "Host key verification failed"), ("authorized", "Permission denied")]
+)
+def test_both_sides_of_a_transfer_are_authenticated(hosts, tmp_path, file, message):
+    assert not disks.is_reachable(hosts.target, hosts.server, "old")
+    (tmp_path / "ssh" / file).write_text("")
+    with pytest.raises(HypervisorError, match=f"{message}.*migration_ssh_command"):
+        hosts.copy()
+    assert hosts.files() == set()
+
+
+@on_both_hypervisors
+def test_shared_storage_is_read_without_the_source_host(hosts):
+    hosts.source.bus.withdraw("compute", server="h1")
+    assert disks.is_reachable(hosts.target, hosts.server, "old")
+    disks.copy(hosts.target, CONTEXT, hosts.server, None, "old", "new", 0)
+    assert hosts.is_marked(hosts.copied)
+
+
+@on_both_hypervisors
+def test_a_disk_never_shrinks(hosts):
+    with pytest.raises(HypervisorError, match="cannot shrink from 2 GiB to 1 GiB"):
+        hosts.copy(1)
+
+
+@on_both_hypervisors
+def test_another_servers_folder_is_not_written(hosts):
+    hosts.target.connection.folders.create("new", str(uuid.uuid4()))
+    with pytest.raises(HypervisorError, match="belongs to another guest"):
+        hosts.copy()
+    assert hosts.files() == set()
+
+
+@on_both_hypervisors
+def test_a_flattened_disk_from_a_snapshot_outlives_the_snapshot(hosts):
+    host, image_id = hosts.source, str(uuid.uuid4())
+    host.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
+    for _ in range(2):
+        disks.snapshot(host, CONTEXT, hosts.server, "old", image_id)
+    restored = hosts.create("restored", image_id)
+    assert host.images.path(image_id) in host.connection.disks.bases_in_use()
+    disks.flatten(host, CONTEXT, hosts.server, "restored")
+    host.image_files.delete(CONTEXT, image_id)
+    assert hosts.is_marked(restored)
+
+
+def test_a_copy_that_differs_from_its_source_is_refused(tmp_path):
+    source = tmp_path / "source"
+    source.write_bytes(b"a" * 4096)
+    with pytest.raises(TransferFailed, match="different checksum"):
+        copy_verified(
+            str(source), None, tmp_path / "copy", lambda percent: percent == 100 and source.write_bytes(b"b" * 4096)
+        )
