@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.pci.device_spec import DeviceSpec, Report
 
 Claims = Mapping[str, str]
 """Address of each function that one section gives away, to the line of that section for messages."""
@@ -21,3 +23,15 @@ def check_one_owner(host: str, ways: Sequence[Claims]) -> None:
                     " one of the two, for example by an address that is more exact"
                 )
         seen.update(claims)
+
+
+def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims:
+    return {
+        str(report["address"]): f"[pci]device_spec line {spec.position} {spec.text}"
+        for report in reports
+        if (spec := next((each for each in specs if each.gives(report)), None)) is not None
+    }
+
+
+def accelerator_claims(specs: Sequence[AcceleratorSpec], reports: Sequence[Report]) -> Claims:
+    return {str(report["address"]): spec.text for report in reports if (spec := first_match(specs, report)) is not None}

@@ -8,7 +8,21 @@ from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli import audit, database, devices, fleet, inventory, journey, scan, servers, services, status, up, vgpu
+from jetbridge.cli import (
+    audit,
+    database,
+    devices,
+    fleet,
+    inventory,
+    journey,
+    lint,
+    scan,
+    servers,
+    services,
+    status,
+    up,
+    vgpu,
+)
 from jetbridge.cli.demo import command as demo
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.help import with_plain_values
@@ -27,6 +41,7 @@ app = typer.Typer(
 _RUN = "Run"
 _SEPARATE = "Run as separate services"
 _LOOK = "Look"
+_DIAGNOSE = "Diagnose"
 _HARDWARE = "Hardware"
 
 app.command(rich_help_panel=_RUN)(up.up)
@@ -43,6 +58,7 @@ app.command(rich_help_panel=_LOOK)(inventory.pools)
 app.command(rich_help_panel=_LOOK)(inventory.hosts)
 app.command(rich_help_panel=_LOOK)(audit.audit)
 app.command(rich_help_panel=_LOOK)(database.sql)
+app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from jetbridge.cli import memory
+from jetbridge.cli.lint import warn_at_start
 from jetbridge.cli.options import StateDir, state_dir_or_default
 from jetbridge.cli.stop_signal import StopSignal, leave
 from jetbridge.cli.up import DEFAULT_PORT, PLACEMENT_PORT, parse_port, stopping
@@ -158,7 +159,9 @@ def _load(config_file: list[Path] | None, fleet: Path | None) -> tuple[Settings,
 
     settings = settings_of(config_file)
     announce_outside_services(settings, simulated_fix="configure only test services" if fleet else None)
-    return settings, load_fleet(fleet) if fleet else None
+    simulated = load_fleet(fleet) if fleet else None
+    warn_at_start(config_file, simulated)
+    return settings, simulated
 
 
 def _serve(process: Process, stop: StopSignal) -> None:

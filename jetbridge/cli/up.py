@@ -11,6 +11,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli import memory
+from jetbridge.cli.lint import warn_at_start
 from jetbridge.cli.options import ConfigFile, DatabaseUrl, StateDir, state_dir_or_default
 from jetbridge.cli.stop_signal import StopSignal, leave
 from jetbridge.reasons import counted
@@ -94,9 +95,11 @@ def up(
     if ignore_outside_services:
         settings = without_outside_services(settings)
     folder = state_dir_or_default(state_dir)
+    simulated = load_fleet(fleet) if fleet else None
+    warn_at_start(config_file, simulated)
     service = AllInOne(
         settings,
-        load_fleet(fleet) if fleet else None,
+        simulated,
         folder,
         listen,
         port,

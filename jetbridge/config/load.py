@@ -49,6 +49,7 @@ class LoadedSettings:
     warnings: tuple[str, ...] = ()
     findings: tuple[Finding, ...] = ()
     entries: Mapping[tuple[str, str], Sequence[Entry]] = field(default_factory=dict)
+    sections: frozenset[str] = frozenset()  # all that have an option, read or not
 
 
 def load_settings(paths: Sequence[Path]) -> LoadedSettings:
@@ -88,7 +89,8 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
             cause = f"section [neutron_physnet_{name}] has no effect: {name} is not in [neutron]physnets"
             findings.append(Finding("config.unused-section", WARNING, location, cause, "add it there"))
     by_option = {(setting.group, setting.name): entries for setting, entries in assigned.values()}
-    return LoadedSettings(settings, tuple(map(str, findings)), tuple(findings), by_option)
+    sections = frozenset(entry.section for file in files for entry in file)
+    return LoadedSettings(settings, tuple(map(str, findings)), tuple(findings), by_option, sections)
 
 
 def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Setting, Entry]]:

@@ -142,14 +142,20 @@ def _provider_address(device: PciDevice) -> str:
     return device.parent_addr
 
 
-def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
-    name = resource_class_name(spec.tags.get("resource_class"), device.vendor_id, device.product_id)
-    one_time_use = spec.tags.get("one_time_use") == "true"
+def provider_traits(spec: DeviceSpec) -> frozenset[str]:
+    """Return the traits that a line gives the providers of its devices."""
     traits = trait_names(spec.tags.get("traits")) | {MANAGED}
     if spec.tags.get("live_migratable") == "true":
         traits |= {LIVE_MIGRATABLE}
-    if one_time_use:
+    if spec.tags.get("one_time_use") == "true":
         traits |= {ONE_TIME_USE}
+    return traits
+
+
+def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
+    name = resource_class_name(spec.tags.get("resource_class"), device.vendor_id, device.product_id)
+    one_time_use = spec.tags.get("one_time_use") == "true"
+    traits = provider_traits(spec)
     if draft.devices:
         _check_sibling(draft, device, name, traits)
     if device.dev_type in VIRTUAL and "one_time_use" in spec.tags:

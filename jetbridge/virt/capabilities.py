@@ -54,6 +54,19 @@ def parse_cpu_set(text: str | None, option: str) -> frozenset[int] | None:
     return cpus
 
 
+def parse_cpu_sets(
+    dedicated_set: str | None, shared_set: str | None
+) -> tuple[frozenset[int] | None, frozenset[int] | None]:
+    """Parse both CPU options. Raises ``InvalidConfiguration`` if one is invalid or they overlap."""
+    dedicated = parse_cpu_set(dedicated_set, "[compute]cpu_dedicated_set")
+    shared = parse_cpu_set(shared_set, "[compute]cpu_shared_set")
+    if dedicated and shared and (both := dedicated & shared):
+        raise InvalidConfiguration(
+            reason=f"[compute]cpu_dedicated_set and cpu_shared_set both have CPU {min(both)}; take it out of one"
+        )
+    return dedicated, shared
+
+
 def _bad_set(option: str, text: str, reason: str) -> InvalidConfiguration:
     return InvalidConfiguration(reason=f"{option}={text}: {reason}; write a CPU list such as 0-3,^2,8")
 
@@ -67,12 +80,7 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
     InvalidConfiguration for the sets, HypervisorError for a document that can't be read.
     """
     host = _read(_UUID.sub("", capabilities_xml, count=1))
-    dedicated = parse_cpu_set(dedicated_set, "[compute]cpu_dedicated_set")
-    shared = parse_cpu_set(shared_set, "[compute]cpu_shared_set")
-    if dedicated and shared and (both := dedicated & shared):
-        raise InvalidConfiguration(
-            reason=f"[compute]cpu_dedicated_set and cpu_shared_set both have CPU {min(both)}; take it out of one"
-        )
+    dedicated, shared = parse_cpu_sets(dedicated_set, shared_set)
     for option, chosen in (("cpu_dedicated_set", dedicated), ("cpu_shared_set", shared)):
         if chosen and (absent := chosen - host.cpus):
             raise InvalidConfiguration(

@@ -1,0 +1,1 @@
+"""Read-only checks of configuration files and hosts: `jetbridge lint` and `jetbridge doctor`."""

@@ -1,0 +1,176 @@
+"""One machine's configuration, parsed by the agent's own parsers, with the location of every value."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+from jetbridge.config.ini import Entry
+from jetbridge.config.settings import Settings
+from jetbridge.errors import JetbridgeError, PciDeviceRemoteManagedNotPresent
+from jetbridge.findings import ERROR, Finding, Severity
+from jetbridge.mdev.config import VgpuConfig, read_config
+from jetbridge.pci.alias import parse_aliases
+from jetbridge.pci.device import PciDevice
+from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
+from jetbridge.pci.request import Alias
+from jetbridge.pci.sync import synchronise
+from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.hostfacts import SysfsFacts
+from jetbridge.virt.nodedev import host_report
+from jetbridge.virt.vgpus import VgpuFacts
+
+_FIX = re.compile(r"[;:.] (?=(?:write|give|take|list|correct|did you mean|lines with|set|use|remove) )", re.IGNORECASE)
+
+
+@dataclass(frozen=True)
+class Hardware:
+    """A host's node-device documents, sysfs and libvirt capabilities."""
+
+    documents: Sequence[str]
+    files: HostFiles
+    capabilities: str | None = None
+
+    @cached_property
+    def reports(self) -> list[dict[str, Any]]:
+        """The PCI functions. Raises ``ProbeFailed``."""
+        return host_report(self.documents, self.files)
+
+
+@dataclass(frozen=True)
+class SpecLine:
+    spec: DeviceSpec
+    location: str
+
+
+@dataclass(frozen=True)
+class AliasLine:
+    """``alias`` includes the earlier lines of the same name. ``fields`` is this line's JSON object."""
+
+    alias: Alias
+    fields: Mapping[str, str]
+    location: str
+
+
+@dataclass
+class Machine:
+    """Collects the ``findings`` about one machine. ``nova``: Nova reads the configuration, so its quirks apply.
+    ``controller``: the configuration is known to be that of an API or scheduler."""
+
+    name: str
+    settings: Settings
+    entries: Mapping[tuple[str, str], Sequence[Entry]] = field(default_factory=dict)
+    hardware: Hardware | None = None
+    nova: bool = False
+    controller: bool = False
+    findings: list[Finding] = field(default_factory=list)
+
+    def sets(self, group: str, name: str) -> bool:
+        return (group, name) in self.settings.origins
+
+    def locate(self, group: str, name: str, index: int = -1) -> str:
+        """Return the file and line of an option's value. Options of a fleet file have no line."""
+        origin = self.settings.origins.get((group, name), self.name)
+        entries = [entry for entry in self.entries.get((group, name), ()) if entry.value.strip()]
+        return entries[index].location if entries and origin.endswith(str(entries[-1].path)) else origin
+
+    def report(self, code: str, severity: Severity, location: str, cause: str, fix: str) -> None:
+        self.findings.append(Finding(code, severity, location, cause, fix))
+
+    def report_message(self, code: str, severity: Severity, location: str, message: str, fix: str) -> None:
+        """Report a message of the agent's rules. ``fix`` is used if the message does not end with its own."""
+        # Those messages number the device_spec values, which would be mistaken for line numbers here.
+        message = re.sub(r" line \d+:? (?=\{)", " ", message).removeprefix("Invalid configuration: ").rstrip(".")
+        cause, *own = _FIX.split(message, maxsplit=1)
+        self.report(code, severity, location, cause, own[0] if own else fix)
+
+    @contextmanager
+    def checking(self, code: str, location: str, fix: str = "correct the value") -> Iterator[None]:
+        """Turn an error of the enclosed rule into a finding."""
+        try:
+            yield
+        except JetbridgeError as error:
+            self.report_message(code, ERROR, location, error.message, fix)
+
+    @property
+    def facts(self) -> SysfsFacts | _UnknownHost:
+        return SysfsFacts(self.hardware.files) if self.hardware else _UnknownHost()
+
+    @cached_property
+    def lines(self) -> list[SpecLine]:
+        """The valid ``device_spec`` objects. Invalid ones are reported."""
+        lines: list[SpecLine] = []
+        unknowable = () if self.hardware else (PciDeviceRemoteManagedNotPresent,)
+        reported = self.settings.pci_report_in_placement
+        for index, value in enumerate(self.settings.pci_device_spec):
+            location = self.locate("pci", "device_spec", index)
+            with self.checking("spec.invalid", location), suppress(*unknowable):
+                for spec in parse_device_specs([value], self.facts, report_in_placement=reported):
+                    lines.append(SpecLine(replace(spec, position=len(lines) + 1), location))
+        return lines
+
+    @property
+    def specs(self) -> list[DeviceSpec]:
+        return [line.spec for line in self.lines]
+
+    def locate_spec(self, spec: DeviceSpec) -> str:
+        return self.lines[spec.position - 1].location
+
+    @cached_property
+    def alias_lines(self) -> list[AliasLine]:
+        """The valid ``alias`` lines. Invalid ones are reported."""
+        lines = []
+        values: dict[str, list[str]] = {}
+        in_placement = self.settings.pci_in_placement
+        for index, value in enumerate(self.settings.pci_alias):
+            location = self.locate("pci", "alias", index)
+            with self.checking("alias.invalid", location):
+                (name,) = parse_aliases([value], pci_in_placement=in_placement)
+                table = parse_aliases([*values.setdefault(name, []), value], pci_in_placement=in_placement)
+                values[name].append(value)
+                lines.append(AliasLine(table[name], json.loads(value), location))
+        return lines
+
+    @property
+    def aliases(self) -> dict[str, AliasLine]:
+        return {line.alias.name: line for line in self.alias_lines}
+
+    @cached_property
+    def vgpu_config(self) -> VgpuConfig:
+        """The vGPU options. They are empty, and reported, if they are invalid."""
+        facts = VgpuFacts(self.hardware.files) if self.hardware else _UnknownHost()
+        with self.checking("vgpu.invalid", self.locate("devices", "enabled_mdev_types")):
+            return read_config(self.settings.enabled_mdev_types, self.settings.mdev_types, facts)
+        return VgpuConfig()
+
+    @cached_property
+    def devices(self) -> Sequence[PciDevice]:
+        """The devices that an agent would record."""
+        return synchronise((), self.hardware.reports, self.specs, 0, str).created if self.hardware else ()
+
+
+class _UnknownHost:
+    """The host facts that parsers get when the hardware is not available."""
+
+    def sriov_totalvfs(self, address: str) -> None:
+        return None
+
+    def netdev_address(self, devname: str) -> None:
+        return None
+
+    def pf_ids(self, address: str) -> None:
+        return None
+
+    def vf_product_id(self, pf_address: str) -> None:
+        return None
+
+    def is_virtual_parent(self, name: str) -> bool:
+        return re.fullmatch(r"(?!pci_)[a-z][\w-]*_[\w-]+", name) is not None
+
+    def card_of(self, address: str) -> str:
+        return address

@@ -1,0 +1,112 @@
+"""Check one machine's options against each other and, if it is known, against its hardware."""
+
+from __future__ import annotations
+
+from jetbridge.accelerator.device_spec import parse_accelerator_specs
+from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
+from jetbridge.compute.inventory import offered
+from jetbridge.diagnose.machine import Hardware, Machine
+from jetbridge.diagnose.quirks import check_quirks
+from jetbridge.findings import ERROR, INFO, WARNING
+from jetbridge.mdev.capacity import shares
+from jetbridge.numa.networks import check_physnets
+from jetbridge.pci.lint import shadowed_specs, suspicious_keys
+from jetbridge.placement.pci_tree import check_specs, pci_tree
+from jetbridge.reasons import counted, some
+from jetbridge.virt.capabilities import parse_cpu_sets
+from jetbridge.virt.vgpus import host_vgpus
+
+
+def check_options(machine: Machine) -> None:
+    check_quirks(machine)
+    _check_lines(machine)
+    _check_placement(machine)
+    _check_topology(machine)
+    _check_owners(machine)
+    for warning in machine.vgpu_config.warnings:
+        location = machine.locate("devices", "enabled_mdev_types")
+        machine.report_message("vgpu.unused", WARNING, location, warning, "enable the type, or remove its section")
+    if machine.hardware and machine.vgpu_config.types:
+        _check_vgpu_cards(machine, machine.hardware)
+
+
+def _check_lines(machine: Machine) -> None:
+    for shadow in shadowed_specs(machine.specs, machine.hardware.reports if machine.hardware else None):
+        devices = some(shadow.addresses) or ("all its devices" if shadow.certain else "any devices that both select")
+        cause = f"{shadow.spec.text} loses {devices} to {shadow.by.text} at {machine.locate_spec(shadow.by)}"
+        fix = "put the more specific line first: only the first matching line counts"
+        severity = WARNING if shadow.certain or shadow.addresses else INFO
+        machine.report("spec.shadowed", severity, machine.locate_spec(shadow.spec), cause, fix)
+    for key in suspicious_keys(machine.specs):
+        fix = f"write {key.nearest}" if key.nearest else f"remove {key.key}"
+        machine.report_message("spec.key", WARNING, machine.locate_spec(key.spec), key.text, fix)
+    for line in machine.lines:
+        if line.spec.pf_aware and machine.hardware:
+            is_vf = ["parent_addr" in report for report in machine.hardware.reports if line.spec.gives(report)]
+            if any(is_vf) and not all(is_vf):
+                cause = f"{line.spec.text} selects a physical function and its {counted(sum(is_vf), 'VF')}"
+                machine.report("spec.address", INFO, line.location, cause, "add a product_id to select only one kind")
+
+
+def _check_placement(machine: Machine) -> None:
+    reported = machine.settings.pci_report_in_placement
+    for line in machine.lines:
+        tags = " and ".join(tag for tag in ("resource_class", "traits") if line.spec.tags.get(tag))
+        if tags and line.spec.tags.get("physical_network"):
+            cause = f"Placement does not get the {tags} of a device with a physical_network"
+            machine.report("placement.ignored", WARNING, line.location, cause, "remove one or the other")
+        elif tags and not reported:
+            cause = f"Placement does not get the {tags} of this line"
+            machine.report("placement.ignored", WARNING, line.location, cause, "set [pci]report_in_placement = true")
+        if reported:
+            with machine.checking("placement.devname", line.location):
+                check_specs([line.spec])
+    if reported and not any(spec.devname for spec in machine.specs):
+        location = machine.locate("pci", "device_spec")
+        fix = "select either a physical function or its VFs, and give the VFs of one card the same tags"
+        with machine.checking("placement.conflict", location, fix):
+            for warning in pci_tree(machine.name, machine.devices, machine.specs).warnings:
+                machine.report_message("placement.conflict", WARNING, location, warning, fix)
+
+
+def _check_topology(machine: Machine) -> None:
+    settings, before = machine.settings, len(machine.findings)
+    with machine.checking("config.conflict", machine.locate("compute", "cpu_dedicated_set")):
+        parse_cpu_sets(settings.cpu_dedicated_set, settings.cpu_shared_set)
+    with machine.checking("config.conflict", machine.locate("neutron", "physnets")):
+        check_physnets(settings.neutron_physnets, settings.neutron_physnet_sections)
+    if len(machine.findings) == before and machine.hardware and machine.hardware.capabilities:
+        with machine.checking("config.conflict", machine.name, "name only CPUs and NUMA nodes that the host has"):
+            offered(machine.hardware.capabilities, settings)
+
+
+def _check_owners(machine: Machine) -> None:
+    reports = machine.hardware.reports if machine.hardware else ()
+    vgpus = {address: f"[mdev_{kind}]device_addresses" for address, kind in machine.vgpu_config.by_address.items()}
+    with machine.checking("spec.invalid", machine.locate("accelerator", "device_spec")):
+        lines = parse_accelerator_specs(machine.settings.accelerator_device_spec, machine.facts)
+        with machine.checking("config.conflict", machine.locate("pci", "device_spec")):
+            check_one_owner(
+                machine.name, [pci_claims(machine.specs, reports), accelerator_claims(lines, reports), vgpus]
+            )
+
+
+def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:
+    config, host = machine.vgpu_config, host_vgpus(hardware.documents, hardware.files)
+    parents = {address for parent in host.parents for address in (parent.address, parent.card_address)}
+    enable = "load the vendor's vGPU driver and, on an SR-IOV card, enable its VFs"
+    for address, name in config.by_address.items():
+        if address not in parents:
+            fix = f"list one of {some(parents)}" if parents else enable
+            location = machine.locate(f"mdev_{name}", "device_addresses")
+            machine.report("vgpu.no-card", ERROR, location, f"{machine.name} has no vGPU card at {address}", fix)
+    served = {share.type.id for share in shares(config, host, (), {device.address for device in machine.devices})}
+    supported = {offer.type for parent in host.parents for offer in parent.offers}
+    for name in sorted(config.types.keys() - served):
+        if name in supported:
+            fix = f"list a card that supports it in [mdev_{name}]device_addresses, and not in [pci]device_spec"
+        else:
+            fix = f"enable one of {some(supported, 8)}" if supported else enable
+        location = machine.locate("devices", "enabled_mdev_types")
+        cause = f"{machine.name} offers no vGPU of type {name}"
+        machine.report("vgpu.no-type", ERROR if supported else WARNING, location, cause, fix)

@@ -1,0 +1,148 @@
+# `pci`: the lines of a [pci] section, starting at line 2 of nova.conf. `files`: whole files, one for each machine.
+# `hardware`: a template to check against. `findings`: every error and warning, as "LINE CODE".
+
+- name: a compute host has the aliases of the whole cloud
+  pci: |
+    device_spec = {"vendor_id": "0x10DE", "product_id": "1eb8"}
+    alias = {"name": "t4", "vendor_id": "10DE", "product_id": "1EB8", "device_type": "type-PF"}
+    alias = {"name": "h100", "vendor_id": "10de", "product_id": "2330"}
+- name: every documented form of address
+  pci: |
+    device_spec = {"address": "0000:41:00.0", "rack": "r1"}
+    device_spec = [{"address": ":0a:00."}, {"address": "*:0b:00.*"}, {"address": "3b:00.0"}]
+    device_spec = {"address": {"domain": ".*", "bus": "02", "slot": "0[1-2]", "function": "[2-7]"}}
+    device_spec = {"devname": "eth0", "physical_network": "physnet1", "trusted": "true"}
+    device_spec = {"devname": "eth1", "physical_network": null, "remote_managed": "true"}
+    device_spec = {"vendor_id": "10de", "managed": false, "live_migratable": "no"}
+- name: a controller and a compute host in Placement mode
+  files:
+    controller.conf: |
+      [DEFAULT]
+      initial_cpu_allocation_ratio = 2
+      [api_database]
+      connection = mysql+pymysql://nova:secret@db/nova_api
+      [neutron]
+      auth_type = v3applicationcredential
+      project_domain_id = default
+      password = secret #1
+      [scheduler]
+      workers = 2
+      [filter_scheduler]
+      enabled_filters = ComputeFilter,MetricsFilter,SiteFilter,PciPassthroughFilter
+      pci_in_placement = true
+      [pci]
+      alias = {"name": "a", "resource_class": "CUSTOM_GPU", "traits": "fast"}
+    compute.conf: |
+      [filter_scheduler]
+      pci_in_placement = true
+      [pci]
+      report_in_placement = true
+      device_spec = {"vendor_id": "10de", "resource_class": "gpu", "traits": "fast,HW_GPU_API_VULKAN"}
+      alias = {"traits": "fast", "name": "a", "resource_class": "CUSTOM_GPU"}
+- name: all invalid values are found in one run
+  pci: |
+    device_spec = [{"vendor_id": "10de"},
+       {"vendor_id": 4318}]
+    alias = {"name": "a", "vendor": "10de"}
+    report_in_placement = maybe
+  findings: [2 spec.invalid, 4 alias.invalid, 5 config.value]
+- name: shadowed lines
+  pci: |
+    device_spec = {"vendor_id": "10de"}
+    device_spec = {"vendor_id": "10de", "product_id": "1eb8", "product_id": "2330"}
+    report_in_placement = true
+    report_in_placement = false
+  findings: [3 spec.shadowed, 3 config.overridden, 4 config.overridden]
+- name: ids and addresses that are read differently
+  pci: |
+    device_spec = {"vendor_id": "de"}
+    device_spec = {"product_id": "-1"}
+    device_spec = {"address": "0000:1b"}
+    device_spec = {"address": "1a"}
+    device_spec = {"address": {"bus": "3"}}
+    device_spec = {"address": {"bus": "3B"}}
+    device_spec = {"address": "", "vendor_id": "10de"}
+    device_spec = {"vendorid": "10de"}
+  findings: [2 spec.id, 3 spec.id, 4 spec.address, 5 spec.address, 6 spec.address, 7 spec.address, 8 spec.address, 9 spec.key, 9 spec.matches-all]
+- name: tags that no request matches
+  pci: |
+    device_spec = {"devname": "a", "trusted": true}
+    device_spec = {"vendor_id": "15b3", "remote_managed": "yes"}
+    device_spec = {"devname": "c", "physical_network": "null"}
+    device_spec = {"devname": "d", "racks": [1]}
+    device_spec = {"devname": "e", "numa_node": "0"}
+    device_spec = {"devname": "f", "traits": "fast"}
+  findings: [2 spec.tag, 3 spec.tag, 4 spec.tag, 5 spec.tag, 6 spec.key, 7 placement.ignored]
+- name: Placement names
+  pci: |
+    device_spec = {"address": "01:00.0", "traits": "blue, big"}
+    device_spec = {"address": "02:00.0", "traits": "a,,b"}
+    device_spec = {"address": "03:00.0", "traits": "hw_gpu_api_vulkan"}
+    device_spec = {"address": "04:00.0", "resource_class": "custom-l40s"}
+    device_spec = {"address": "05:00.0", "resource_class": "CUSTOM_a-b"}
+    device_spec = {"devname": "eth0"}
+    report_in_placement = true
+  findings: [2 placement.name, 3 placement.name, 4 placement.name, 5 placement.name, 6 placement.name, 7 placement.devname]
+- name: aliases that cannot be used
+  pci: |
+    alias = {"name": " ", "vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "a,b", "vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "c", "vendor_id": "10de", "product_id": "1eb8", "capability_type": "pci"}
+    alias = {"name": "c", "vendor_id": "10de", "product_id": "2330"}
+    [filter_scheduler]
+    enabled_filters = PciPasthroughFilter
+  findings: [2 alias.unusable, 3 alias.unusable, 4 alias.unusable, 5 alias.unusable, 7 filter.missing, 7 filter.unknown]
+- name: a mistyped product id
+  pci: |
+    device_spec = {"vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "t4", "vendor_id": "10de", "product_id": "1eb9"}
+  findings: [3 alias.unsatisfiable]
+  fix: set product_id to 1eb8
+- name: lines that Nova does not see
+  pci: |
+    report-in-placement = true
+    pci_in_placement = true
+    [devices]
+    enabled_mdev_types = a,b # two
+    [mdev_a]
+    device_addresses = 0000:3B:00.0
+    [compute]
+    cpu_dedicated_set = 0-3
+    cpu_shared_set = 3
+  findings: [2 config.spelling, 3 config.unknown, 5 config.swallowed, 7 config.spelling, 9 config.conflict]
+- name: a controller and a compute host disagree
+  files:
+    controller.conf: |
+      [filter_scheduler]
+      enabled_filters = PciPassthroughFilter
+      pci_in_placement = true
+      [pci]
+      alias = {"name": "a", "vendor_id": "10de", "product_id": "1eb8"}
+    compute.conf: |
+      [pci]
+      device_spec = {"vendor_id": "10de"}
+      alias = {"name": "a", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PF"}
+      alias = {"name": "b", "vendor_id": "10de", "product_id": "2330"}
+  findings: [2 placement.not-reported, 3 alias.differs, 4 alias.missing]
+- name: the hardware contradicts the file
+  hardware: h100x8
+  pci: |
+    device_spec = {"vendor_id": "10de", "product_id": "2330"}
+    device_spec = {"vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "h100", "vendor_id": "10de", "product_id": "2330"}
+  findings: [3 spec.no-device, 4 alias.unsatisfiable]
+  fix: set device_type to type-PF
+- name: a physical function and its VFs in Placement
+  hardware: connectx6
+  pci: |
+    device_spec = {"vendor_id": "15b3"}
+    report_in_placement = true
+  findings: [2 placement.conflict]
+- name: vGPU types have drifted from the cards
+  hardware: a100x2-vf
+  pci: |
+    [devices]
+    enabled_mdev_types = nvidia-1
+    [mdev_nvidia-1]
+    device_addresses = 0000:01:00.0
+  findings: [3 vgpu.no-type, 5 vgpu.no-card]

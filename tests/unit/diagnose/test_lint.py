@@ -1,0 +1,49 @@
+"""jetbridge lint, by the cases of tests/cases/lint.yaml."""
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+
+from jetbridge.cli.lint import warn_at_start
+from jetbridge.cli.main import run
+from jetbridge.diagnose.lint import lint_files
+
+ROOT = Path(__file__).parents[3]
+CASES = yaml.safe_load((ROOT / "tests/cases/lint.yaml").read_text())
+
+
+@pytest.mark.parametrize("case", CASES, ids=lambda case: case["name"])
+def test_findings_and_their_lines(case, tmp_path):
+    files = case.get("files") or {"nova.conf": "[pci]\n" + case["pci"]}
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+    fleet = tmp_path / "fleet.yaml" if "hardware" in case else None
+    if fleet:
+        fleet.write_text(f"hosts: [{{name: 'h[1-3]', hardware: [{case['hardware']}]}}]")
+    findings = lint_files([[tmp_path / name] for name in files], fleet)
+    found = [f"{each.location.rpartition(':')[2]} {each.code}" for each in findings if each.severity != "info"]
+    assert sorted(found) == sorted(case.get("findings", [])), findings
+    assert all(each.cause and each.fix and "secret" not in str(each) for each in findings)
+    assert case.get("fix", "") in " ".join(each.fix for each in findings)
+
+
+@pytest.mark.parametrize(
+    "path", [ROOT / "examples/jetbridge.conf", *sorted(ROOT.glob("examples/*fleet.yaml"))], ids=lambda path: path.name
+)
+def test_the_examples_raise_no_alarm(path):
+    findings = lint_files([[path]]) if path.suffix == ".conf" else lint_files([[]], path)
+    assert [str(each) for each in findings if each.severity != "info"] == []
+
+
+def test_only_errors_fail_the_command_and_warnings_appear_at_start(tmp_path, capsys):
+    path = tmp_path / "jetbridge.conf"
+    assert run(["lint", str(path), "--json"]) == 1
+    assert json.loads(capsys.readouterr().out)["findings"][0]["code"] == "config.unreadable"
+    path.write_text('[pci]\ndevice_spec = {"vendor_id": "de"}')
+    assert run(["lint", str(path)]) == 0
+    warn_at_start([path], None)
+    printed = capsys.readouterr()
+    assert f"{path}:2: warning: vendor_id 'de' is read as 00de [spec.id]" in printed.out
+    assert f"warning: {path}:2: vendor_id 'de' is read as 00de" in printed.err
