@@ -17,11 +17,29 @@ from tests.lab.conftest import Scenario
 Boot = Callable[[str], Guest]
 
 
+@pytest.fixture
+def foreign_names(machine: Machine) -> Iterator[list[str]]:
+    """Define another system's domains under the names of the first servers, and check that they do not change."""
+    names = [f"instance-{number:08x}" for number in range(1, 4)]
+    document = "<domain type='qemu'><name>$name</name><memory>16384</memory><os><type>hvm</type></os></domain>"
+
+    def for_each(command: str) -> str:
+        return machine.run(f"for name in {' '.join(names)}; do {command}; done")
+
+    for_each(f'echo "{document}" >/tmp/foreign.xml; virsh define /tmp/foreign.xml')
+    before = for_each("virsh dumpxml $name")
+    yield names
+    assert for_each("virsh dumpxml $name") == before
+    for_each("virsh undefine $name")
+
+
 @pytest.mark.short
-def test_alias_to_edu(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
-    """alias -> a device without a driver: MMIO and DMA."""
+def test_alias_to_edu(cloud: Cloud, boot: Boot, scenario: Scenario, foreign_names: list[str]) -> None:
+    """alias -> a device without a driver, beside a foreign instance-00000001: MMIO and DMA."""
     scenario.device = EDU.name
     guest = boot("edu")
+    assert guest.domain not in foreign_names
+    scenario.seen.append(guest.domain)
     (proof,) = guest.report().of("edu")
     assert proof.ids == EDU.ids
     assert (proof.facts["ident"], proof.facts["live"]) == ("010000ed", "edcba987")  # liveness: the value inverted

@@ -55,6 +55,8 @@ class MortalCloud(Cloud):
 
     def start(self, observe: Observer = nobody, death: Death | None = None) -> None:
         assert observe is nobody, "nobody can look into another process: give a Death"
+        if not self.state.exists():
+            self.add_foreign_guests()
         self._pipe, theirs = _FORKS.Pipe()
         arguments = (theirs, self.settings, str(self.fleet_file), str(self.state), death, forks())
         self.process = _FORKS.Process(target=_serve, args=arguments, daemon=True)

@@ -26,6 +26,7 @@ from jetbridge.virt.simulated.state import Store
 from tests.schema import migrated
 from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
+from tests.system import foreign
 
 DEADLINE = 60.0
 T4 = {"vendor_id": "10de", "product_id": "1eb8"}
@@ -92,6 +93,7 @@ class Cloud:
         self.service: AllInOne | None = None
         self.url = ""
         self.deadline = DEADLINE
+        self.foreign: dict[str, dict[str, Any]] = {}
         self.client = httpx.Client()
 
     @property
@@ -108,6 +110,12 @@ class Cloud:
 
     def write_fleet(self, content: Mapping[str, Any]) -> None:
         self.fleet_file.write_text(yaml.safe_dump(dict(content), sort_keys=False))
+
+    def add_foreign_guests(self) -> None:
+        """Call before the first start. The shared invariants then check that these guests never change."""
+        make_state_dir(self.state)
+        for each in load_fleet(self.fleet_file).hosts:
+            self.foreign[each.name] = foreign.plant(self.state / "sim" / each.name)
 
     def start(self, observe: Observer = nobody) -> None:
         if not self.state.exists() and self.settings.database_connection is None:
@@ -233,9 +241,9 @@ class Cloud:
         )
 
     def domains(self, host_name: str) -> dict[str, dict[str, Any]]:
-        """What the simulated hypervisor holds, by domain name."""
+        """What the simulated hypervisor holds, by domain name, without the guests of ``add_foreign_guests``."""
         held: dict[str, dict[str, Any]] = simulated(self.state, host_name)["domains"]
-        return held
+        return {name: each for name, each in held.items() if name not in self.foreign.get(host_name, ())}
 
     def ledgers(self) -> dict[str, Any]:
         """Everything that must be as it was after something that has no effect."""

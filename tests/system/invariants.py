@@ -11,6 +11,7 @@ from typing import Any
 
 import sqlalchemy as sa
 
+from tests.system import foreign
 from tests.system.cloud import Cloud
 from tests.system.ledger import disagreements
 
@@ -67,6 +68,8 @@ def tables_of(cloud: Cloud) -> Tables:
 def check_always(cloud: Cloud) -> Tables:
     """One owner per device, who lives on its host; free + owned + blocked = all; a PF and its VFs are never both given; who is on a
     host has all that was asked for; a claim has a build."""
+    for host, before in cloud.foreign.items():
+        assert foreign.snapshot(cloud.state / "sim" / host) == before, f"foreign guests on {host} changed"
     tables = tables_of(cloud)
     servers = {row["uuid"]: row for row in tables.servers}
     building = {row["instance_uuid"] for row in tables.builds}
@@ -127,6 +130,7 @@ def check_at_rest(cloud: Cloud) -> None:
             if server["vm_state"] in ("active", "stopped"):
                 assert running == (server["vm_state"] == "active"), f"{server} {domain['state']}"
         files = {path.name for path in (folder / "guests").glob("*")}
+        files -= set(cloud.foreign.get(folder.name, ()))
         assert files <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
     cloud.until(
         lambda: not disagreements(cloud), "Placement has what the tables have", lambda: "; ".join(disagreements(cloud))

@@ -1,0 +1,142 @@
+"""On a real libvirtd, no operation changes a guest that is not the server's own."""
+
+import httpx
+import pytest
+
+from jetbridge.config.settings import Settings
+from jetbridge.service.allinone import AllInOne
+from jetbridge.steps.runtime import Moment
+from tests.system.cloud import Cloud
+from tests.system.test_restore import copy_databases
+
+FIRST, SECOND = "instance-00000001", "instance-00000002"
+
+
+class RealCloud(Cloud):
+    """The all-in-one service on a private host. A step named ``fail_at`` fails after it has made its change."""
+
+    def __init__(self, host):
+        super().__init__(host.folder, Settings(connection_uri=host.uri, virt_type="qemu"))
+        self.steps, self.fail_at = [], None
+
+    def observe(self, step, moment):
+        if moment is Moment.CHANGED:
+            self.steps.append(step)
+            if step == self.fail_at:
+                raise OSError("injected failure")
+
+    def start(self):
+        self.service = AllInOne(self.settings, None, self.state, port=0, observe=self.observe)
+        self.url = self.service.start()
+        headers = {"OpenStack-API-Version": "compute 2.96"}
+        self.client = httpx.Client(base_url=f"{self.url}/compute/v2.1", headers=headers, timeout=self.deadline)
+        self.reported()
+
+    def create(self):
+        flavor = self.client.get("/flavors").json()["flavors"][0]["id"]
+        return self.wait(self.boot(flavor, config_drive=True), "ACTIVE", "ERROR")
+
+    def remove(self, server):
+        self.delete(server["id"])
+        self.wait_gone(server["id"])
+        self.update_resources(self.service.host_name)
+
+    def audit(self):
+        findings = self.client.get(f"{self.url}/jetbridge/v1/audit").json()["findings"]
+        return {each["subject"]: each for each in findings}
+
+
+@pytest.fixture(scope="module")
+def cloud(host):
+    cloud = RealCloud(host)
+    cloud.start()
+    cloud.flavor("small", {}, ram=32)
+    yield cloud
+    cloud.stop()
+
+
+def define_foreign(host, name):
+    """Define a UEFI guest with a disk and an NVRAM file."""
+    (host.folder / "foreign.xml").write_text(
+        f"""<domain type='qemu'><name>{name}</name><memory unit='MiB'>64</memory>
+        <os firmware='efi'><type machine='q35'>hvm</type></os><features><acpi/></features>
+        <devices><disk type='file'><source file='{host.folder}/{name}.raw'/><target dev='vda'/></disk></devices></domain>"""
+    )
+    host.run(
+        f"head -c 65536 /dev/urandom >{name}.raw; virsh define foreign.xml; virsh start --paused {name}; virsh destroy {name}"
+    )
+
+
+def snapshot(host, *names):
+    """Return the state, XML and file checksums of these guests."""
+    return host.run(
+        f"for name in {' '.join(names)}; do virsh domstate $name; virsh dumpxml $name; virsh dumpxml --inactive $name;"
+        ' find . /var/lib/libvirt/qemu/nvram -type f -path "*$name*" ! -name "*.log" ! -name "*.xml" -exec sha256sum {} +; done'
+    )
+
+
+def next_name(cloud):
+    return f"instance-{cloud.sql('SELECT count(*) FROM instances')[0][0] + 1:08x}"
+
+
+def test_boots_failures_and_deletes_leave_guests_with_our_names_unchanged(host, cloud):
+    define_foreign(host, FIRST)
+    define_foreign(host, SECOND)
+    # Legacy firmware for the running guest: UEFI would write to its own NVRAM.
+    host.run(
+        f"virsh dumpxml {FIRST} | sed \"s/ firmware='efi'//; /<nvram/d; /<loader/d; /<firmware>/,/<.firmware>/d\" >foreign.xml;"
+        f" virsh define foreign.xml; virsh start {FIRST}"
+    )
+    before = snapshot(host, FIRST, SECOND)
+    assert all(text in before for text in ("running", "shut off", f"{SECOND}_VARS.fd\n", f"{FIRST}.raw\n"))
+    for _ in (FIRST, SECOND):
+        cloud.steps.clear()
+        server = cloud.create()
+        steps = cloud.steps[: cloud.steps.index("start") + 1]
+        assert server["status"] == "ACTIVE", server
+        assert host.run(f"virsh domname {server['id']}").strip() == server["OS-EXT-SRV-ATTR:instance_name"]
+        cloud.remove(server)
+    assert {name: each["notice"] for name, each in cloud.audit().items()} == {FIRST: True, SECOND: True}
+
+    for cloud.fail_at in steps:
+        define_foreign(host, name := next_name(cloud))
+        namesake = snapshot(host, name)
+        server = cloud.create()
+        assert "injected failure" in str(server["fault"]), cloud.fail_at
+        cloud.fail_at = None
+        cloud.remove(server)
+        assert snapshot(host, name) == namesake
+        assert server["id"] not in host.run("virsh list --all --uuid")
+    assert snapshot(host, FIRST, SECOND) == before
+    assert not list(cloud.state.glob("instances/*/owner"))
+
+
+def test_a_guest_that_took_the_name_of_a_lost_domain_is_not_rebooted_or_deleted(host, cloud):
+    server = cloud.create()
+    name = server["OS-EXT-SRV-ATTR:instance_name"]
+    host.run(f"virsh destroy {name}; virsh undefine {name}")
+    cloud.wait(server["id"], "SHUTOFF")
+    define_foreign(host, name)
+    before = host.run(f"virsh start --paused {name} >/dev/null; virsh dumpxml {name}")
+    cloud.act(server["id"], "reboot", {"type": "HARD"})
+    cloud.wait(server["id"], "SHUTOFF", "ERROR")
+    cloud.remove(server)
+    assert host.run(f"virsh dumpxml {name}") == before
+
+
+def test_a_server_that_a_restored_database_forgot_is_kept_and_listed(host, cloud, tmp_path):
+    copy_databases(cloud, cloud.state, tmp_path)
+    name = cloud.create()["OS-EXT-SRV-ATTR:instance_name"]
+    before = snapshot(host, name)
+    assert "root.qcow2\n" in before
+    copy_databases(cloud, tmp_path, cloud.state)
+    assert next_name(cloud) == name
+    server = cloud.create()
+    assert server["status"] == "ACTIVE", server
+    cloud.remove(server)
+    assert snapshot(host, name) == before
+
+    finding = cloud.audit()[name]
+    assert not finding["notice"]
+    host.run(finding["text"].partition("To remove it: ")[2])
+    assert name not in cloud.audit()

@@ -1,0 +1,63 @@
+"""Guests that a restored database does not know keep their devices of every kind."""
+
+import shutil
+
+import pytest
+
+from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.test_accelerators import GRID, Accelerators, mediated
+
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+
+
+def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
+    cards = [gpu(1), gpu(2), gpu(3), gpu(4), mediated(5), mediated(6)]
+    accelerators = [
+        {**T4, "address": "0000:03:00.0", "type": "GPU"},
+        {**T4, "address": "0000:04:00.0", "type": "GPU"},
+        {**T4, "address": "0000:05:00.0", "type": "GPU", "mdev_type": GRID, "mdev_count": 2},
+    ]
+    cloud = launch(
+        fleet(
+            host("h1", cards),
+            pci={"device_spec": [{"address": "0000:01:00.0"}, {"address": "0000:02:00.0"}]},
+            accelerator={"device_spec": accelerators},
+            devices={"enabled_mdev_types": [GRID]},
+            **{f"mdev_{GRID}": {"device_addresses": ["0000:06:00.0"], "mdev_class": "CUSTOM_PART"}},
+        )
+    )
+    groups = [{"resources:PGPU": "1"}, {"resources:VGPU": "1"}]
+    Accelerators(cloud).api("POST", "/device_profiles", [{"name": "both", "groups": groups}])
+    specs = {"pci_passthrough:alias": "GPU:1", "resources:CUSTOM_PART": "1", "accel:device_profile": "both"}
+    flavor = cloud.flavor("all", specs)
+
+    def boot():
+        server = cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")
+        assert server["status"] == "ACTIVE", server["fault"]
+        domain = cloud.domains("h1")[server["OS-EXT-SRV-ATTR:instance_name"]]
+        return server["id"], {*domain["held"], *domain["mdevs"]}
+
+    (backup := tmp_path / "backup").mkdir()
+    copy_databases(cloud, cloud.state, backup)
+    forgotten, its_devices = boot()
+    cloud.act(forgotten, "os-stop")
+    cloud.wait(forgotten, "SHUTOFF")
+    before = cloud.domains("h1")
+    copy_databases(cloud, backup, cloud.state)
+    new, new_devices = boot()
+    assert len(its_devices | new_devices) == 8
+    cloud.delete(new)
+    cloud.wait_gone(new)
+    cloud.update_resources("h1")
+    assert cloud.domains("h1") == before
+    cloud.service.agents["h1"].host.connection.start_domain("instance-00000001")
+
+
+def copy_databases(cloud, source, target):
+    """Restart the service, and copy its databases while it is stopped."""
+    cloud.stop()
+    for path in target.glob("*.sqlite3*"):
+        path.unlink()
+    for path in source.glob("*.sqlite3*"):
+        shutil.copy(path, target)
+    cloud.start()
