@@ -195,6 +195,8 @@ instances = Table(
     Column("deleted_at", moment()),
     *_times(),
     Index("ix_instances_project", "project_id", "deleted"),
+    Index("ix_instances_created", "created_at", "id"),
+    Index("ix_instances_project_created", "project_id", "deleted", "created_at", "id"),
     Index("ix_instances_node", "compute_node_id", "deleted"),
     Index("ix_instances_deleted_at", "deleted_at"),  # deleted ones stay, and are many
 )

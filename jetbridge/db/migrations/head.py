@@ -13,7 +13,7 @@ from jetbridge.db.schema import metadata
 if TYPE_CHECKING:
     from jetbridge.db.engine import Database
 
-HEAD = "0014"
+HEAD = "0015"
 """The last of ``versions/``."""
 
 VERSION_TABLE = "alembic_version"
