@@ -18,6 +18,7 @@ from jetbridge.config import (
     neutron_options,
     placement_options,
     rabbit_options,
+    sharing_options,
     storage_options,
 )
 from jetbridge.config.setting import CpuSet, Setting
@@ -379,6 +380,7 @@ SETTINGS: tuple[Setting, ...] = (
     *_pci(),
     *cleaning_options.SETTINGS,
     *_scheduling(),
+    *sharing_options.SETTINGS,
     *_compute(),
     *_vgpu(),
     *_services(),

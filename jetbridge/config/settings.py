@@ -24,7 +24,13 @@ class Settings:
     pci_cleaner: str | None = None  # a command; None: devices are given again as they were given back
     pci_cleaner_timeout: int = 300
     # [filter_scheduler]
-    enabled_filters: tuple[str, ...] = ("ComputeFilter", "PciPassthroughFilter", "NUMATopologyFilter")
+    enabled_filters: tuple[str, ...] = (
+        "ComputeFilter",
+        "AggregateMultiTenancyIsolation",
+        "AggregateTypeAffinityFilter",
+        "PciPassthroughFilter",
+        "NUMATopologyFilter",
+    )
     pci_in_placement: bool = False
     pci_weight_multiplier: float = 1.0
     host_subset_size: int = 1
@@ -142,3 +148,12 @@ class Settings:
     migration_inbound_addr: str = "%s"
     migration_ssh_command: str = "ssh"
     migration_rsync_root: str = "/"
+    # [filter_scheduler] limits and weights, [scheduler] prefilters
+    max_instances_per_host: int = 50
+    max_io_ops_per_host: int = 8
+    ram_weight_multiplier: float = 1.0
+    cpu_weight_multiplier: float = 1.0
+    disk_weight_multiplier: float = 1.0
+    limit_tenants_to_placement_aggregate: bool = False
+    placement_aggregate_required_for_tenants: bool = False
+    enable_isolated_aggregate_filtering: bool = False

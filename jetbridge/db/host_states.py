@@ -4,11 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+import sqlalchemy as sa
+
 from jetbridge.db.compute_nodes import ComputeNode, Usage
-from jetbridge.model.host_state import HostState
+from jetbridge.db.connection import Connection
+from jetbridge.db.tables import instances
+from jetbridge.model.aggregate import NO_AGGREGATES, Membership
+from jetbridge.model.host_state import HostState, Hypervisor
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.pool import Pool
+
+_IO_TASKS = "spawning", "rebuilding", "resize_prep", "resize_migrating", "image_snapshot", "shelving", "unshelving"
+_IO_OPS = (
+    sa.select(instances.c.compute_node_id, sa.func.count())
+    .where(instances.c.compute_node_id.is_not(None), instances.c.deleted == 0, instances.c.task_state.in_(_IO_TASKS))
+    .group_by(instances.c.compute_node_id)
+)
+
+
+def io_ops(conn: Connection) -> dict[int, int]:
+    """Count the running disk-heavy operations by compute node id. They change without a new host generation."""
+    return {node: int(count) for node, count in conn.execute(_IO_OPS)}
 
 
 def host_state(
@@ -18,6 +35,7 @@ def host_state(
     network_names: frozenset[str],
     pools: tuple[Pool, ...] | None,
     agent: tuple[bool, bool, str | None] = (False, False, None),
+    aggregates: Membership = NO_AGGREGATES,
 ) -> HostState:
     """One host from its rows. ``agent`` is what is known of it, which is not in them: enabled, alive, why it is disabled."""
     enabled, alive, disabled_reason = agent
@@ -47,4 +65,7 @@ def host_state(
         devices_known=node.probe_error is None,
         uuid=node.uuid,
         reported=node.reported,
+        availability_zone=aggregates.zone,
+        aggregates=aggregates,
+        hypervisor=Hypervisor(node.hypervisor_type, node.hypervisor_version, node.cpu_info),
     )

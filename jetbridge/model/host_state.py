@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Hashable
 from dataclasses import dataclass
 from functools import cached_property
+from typing import NamedTuple
 
+from jetbridge.model.aggregate import NO_AGGREGATES, Membership
 from jetbridge.numa.topology import HostTopology
 from jetbridge.pci.pool import Pool
 
@@ -29,6 +31,17 @@ class Look(frozenset[Hashable]):
         look = super().__new__(cls, ((room, *kept),))
         look.devices, look.cells, look.room = *kept, room
         return look
+
+
+class Hypervisor(NamedTuple):
+    """``version`` is in libvirt's numbering. ``cpu_info`` is JSON."""
+
+    type: str = "QEMU"
+    version: int = 0
+    cpu_info: str | None = None
+
+
+UNKNOWN_HYPERVISOR = Hypervisor()
 
 
 @dataclass(frozen=True)
@@ -66,10 +79,19 @@ class HostState:
     devices_known: bool = True  # False: the last discovery failed, so none of the host's devices is offered
     uuid: str = ""  # its own resource provider's, too
     reported: bool = True  # False: its resource providers are not in Placement yet, so no server can be placed on it
+    aggregates: Membership = NO_AGGREGATES
+    hypervisor: Hypervisor = UNKNOWN_HYPERVISOR
+    io_ops: int | None = None  # running builds, snapshots and moves; None: no enabled filter needs the count
+    pending: tuple[str, ...] = ()  # servers that are counted as used here and have not claimed yet
+
+    @property
+    def profile(self) -> Hashable:
+        """Facts that boots do not change. They are not in ``look``, and their filters have a cache of their own."""
+        return self.aggregates.pairs, self.hypervisor
 
     @cached_property
     def look(self) -> Look:
-        """Everything but who and where the host is, its generation, and the ids of its devices' providers."""
+        """Everything but who and where the host is, its generation, its profile, and the ids of its devices' providers."""
         pools = None if self.pools is None else tuple([pool.look for pool in self.pools])  # a list is read faster
         return Look(
             devices=(self.devices_known, pools),
@@ -91,6 +113,8 @@ class HostState:
                 self.availability_zone,
                 self.networks,
                 self.reported,
+                self.aggregates.overrides,
+                self.io_ops,
             ),
         )
 

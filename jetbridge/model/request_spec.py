@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from jetbridge.model.constraints import UNCONSTRAINED, Constraints
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.numa.topology import GuestTopology
@@ -31,3 +32,4 @@ class RequestSpec:
     networks: tuple[str, ...] = ()
     groups: tuple[RequestGroup, ...] = ()
     port_profiles: Mapping[str, str] = field(default_factory=dict)
+    constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision

@@ -18,6 +18,7 @@ from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.consume import NO_CHOICE, consumed, fitted_on
 from jetbridge.scheduler.filters.base import ValueFilter
+from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Memo, asked
 from jetbridge.scheduler.placement import Placing
@@ -45,7 +46,7 @@ class CapacityCounter:
         self._choosing = choosing
         self._placement = placement
         self._memo = Memo(choosing.filters, packing=choosing.packing)
-        self._cacheable = all(isinstance(each, ValueFilter) for each in choosing.filters)
+        self._cacheable = all(isinstance(each, (ValueFilter, SubsetFilter)) for each in choosing.filters)
         self._counts: dict[Hashable, dict[Hashable, int]] = {}
         self._trees = ProviderTrees(())
         self._trees_expire = 0.0

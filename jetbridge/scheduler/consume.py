@@ -45,6 +45,8 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
         running_servers=state.running_servers + 1,
         numa=topology,
         pools=pools,
+        io_ops=None if state.io_ops is None else state.io_ops + 1,
+        pending=(*state.pending, spec.instance_uuid),
     )
 
 

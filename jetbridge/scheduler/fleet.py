@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
 
 from jetbridge.model.host_state import HostState, Look
+from jetbridge.scheduler.places import mask_of
 
 ROW = 16
 """Hosts that are copied together when one of them changes."""
@@ -33,6 +34,19 @@ class Fleet:
         self._rows = [states[at : at + ROW] for at in range(0, len(states), ROW)]
         self.looks: Looks = [[state.look for state in row] for row in self._rows]
         self._names = _Names(states)
+        self.profiles = _profiles(states)
+        """One mask per distinct ``HostState.profile``. Derived fleets share this object until a profile changes."""
+        self._pending = {place: state for place, state in enumerate(states) if state.pending}
+
+    @property
+    def all(self) -> int:
+        """The mask of all hosts."""
+        return (1 << len(self)) - 1
+
+    @property
+    def pending(self) -> dict[str, str]:
+        """The host of each server that is counted there and has not claimed yet."""
+        return {server: state.host for state in self._pending.values() for server in state.pending}
 
     def __len__(self) -> int:
         return len(self._names.who)
@@ -48,16 +62,20 @@ class Fleet:
         if not states:
             return self
         rows, looks = self._rows.copy(), list(self.looks)
+        same_profiles = True
         for place, state in states.items():
             before = self[place]
             if before.compute_node_id != state.compute_node_id or before.host != state.host:
                 raise ValueError(f"{state.host} is not the host at place {place}, which is {before.host}")
+            same_profiles &= state.profile == before.profile
             row, at = divmod(place, ROW)
             rows[row] = [*rows[row][:at], state, *rows[row][at + 1 :]]
             if state.look != before.look:
                 looks[row] = [*looks[row][:at], state.look, *looks[row][at + 1 :]]
         other = Fleet.__new__(Fleet)
         other._rows, other.looks, other._names = rows, looks, self._names
+        other.profiles = self.profiles if same_profiles else _profiles(other)
+        other._pending = {place: state for place, state in {**self._pending, **states}.items() if state.pending}
         return other
 
     def moved(self, since: Looks) -> Iterator[Moved]:
@@ -74,6 +92,13 @@ class Fleet:
     def named(self, hosts: Iterable[str]) -> frozenset[int]:
         """The places of those of the hosts that there are."""
         return frozenset(chain.from_iterable(self._names.by_host.get(host, ()) for host in hosts))
+
+
+def _profiles(states: Iterable[HostState]) -> Sequence[int]:
+    places: dict[Hashable, list[int]] = {}
+    for place, state in enumerate(states):
+        places.setdefault(state.profile, []).append(place)
+    return [mask_of(group) for group in places.values()]
 
 
 class _Names:

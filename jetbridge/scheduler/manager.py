@@ -14,7 +14,7 @@ from functools import cache, partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import consumers, pci_devices, providers, request_specs, servers, verdicts
+from jetbridge.db import aggregates, consumers, pci_devices, providers, request_specs, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -30,9 +30,17 @@ from jetbridge.reasons import Reason
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.scheduler.capacity import CapacityCounter
 from jetbridge.scheduler.cards import Card, cards_of
+from jetbridge.scheduler.constraints import resolved
 from jetbridge.scheduler.consume import with_reported
 from jetbridge.scheduler.filters.base import FilterFactory
-from jetbridge.scheduler.filters.load import installed_filters, load_filters, needs_pools
+from jetbridge.scheduler.filters.load import (
+    active_filters,
+    ignored_properties,
+    installed_filters,
+    needs_io_ops,
+    needs_pools,
+    skipped_filters,
+)
 from jetbridge.scheduler.filters.reported import PlacementFilter
 from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.scheduler.fleet import Fleet
@@ -53,6 +61,7 @@ from jetbridge.scheduler.select import (
     with_true_hints,
 )
 from jetbridge.scheduler.snapshot import SnapshotCache
+from jetbridge.scheduler.weighers import Multipliers
 
 logger = logging.getLogger(__name__)
 
@@ -86,12 +95,17 @@ class SchedulerManager:
         rng: Random | None = None,
     ) -> None:
         self._database = database
-        self._snapshot = snapshot or SnapshotCache(
-            database, service_down_time=settings.service_down_time, with_pools=needs_pools(settings)
-        )
+        self._settings = settings
         installed = installed_filters() if installed is None else installed
+        self._missing_filters = skipped_filters(settings, installed)
+        self._snapshot = snapshot or SnapshotCache(
+            database,
+            service_down_time=settings.service_down_time,
+            with_pools=needs_pools(settings),
+            with_io_ops=needs_io_ops(settings),
+        )
         require_filters(settings, installed)
-        filters = load_filters(settings, installed)
+        filters = active_filters(settings, installed)
         self._choosing = Choosing(
             filters=filters if placement is None else (PlacementFilter(), *filters),
             random=rng or random.Random(),
@@ -100,6 +114,9 @@ class SchedulerManager:
             host_subset_size=settings.host_subset_size,
             shuffle_best=settings.shuffle_best_same_weighed_hosts,
             packing=settings.packing_host_numa_cells_allocation_strategy,
+            multipliers=Multipliers(
+                settings.ram_weight_multiplier, settings.cpu_weight_multiplier, settings.disk_weight_multiplier
+            ),
         )
 
         self._placement = placement
@@ -116,11 +133,16 @@ class SchedulerManager:
 
     def handlers(self) -> Mapping[str, Handler]:
         """For ``Bus.serve("scheduler", ...)``."""
-        return {"select_destinations": self.handle_select_destinations, "count_capacity": self.handle_count_capacity}
+        return {
+            "select_destinations": self.handle_select_destinations,
+            "describe_filters": self.handle_describe_filters,
+            "count_capacity": self.handle_count_capacity,
+        }
 
     def handle_count_capacity(self, context: RequestContext, payload: Payload) -> Payload:
         """Return how many more servers fit for each request spec, and the reason if none does."""
-        specs = [request_specs.from_json(spec) for spec in payload["specs"]]
+        with self._database.read() as conn:
+            specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
         counted = self._capacity.count(context, self._snapshot.hosts(), specs)
         existing = cache(self._existing)
         return {
@@ -129,6 +151,13 @@ class SchedulerManager:
                 for spec, each in zip(specs, counted, strict=True)
             ]
         }
+
+    def handle_describe_filters(self, context: RequestContext, payload: Payload) -> Payload:
+        """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""
+        active = [one.name for one in self._choosing.filters]
+        with self._database.read() as conn:
+            ignored = ignored_properties(aggregates.metadata_keys(conn), active)
+        return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored}
 
     def handle_select_destinations(self, context: RequestContext, payload: Payload) -> Payload:
         """Payload and answer as in ``rpc/bus.py``. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
@@ -229,7 +258,7 @@ class SchedulerManager:
                     raise ServerNotFound(server=uuid)
             if self._in_flight.servers:
                 self._in_flight.keep_only(servers.waiting(conn, self._in_flight.servers - found.keys()))
-            return [found[uuid] for uuid in server_uuids], self._snapshot.hosts_in(conn)
+            return [resolved(conn, found[uuid], self._settings) for uuid in server_uuids], self._snapshot.hosts_in(conn)
 
     def _choose(
         self, context: RequestContext, specs: Sequence[RequestSpec], now: Fleet, exclude_hosts: frozenset[str]

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-from array import array
-from bisect import bisect_left, insort
 from collections import OrderedDict
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
@@ -12,18 +10,18 @@ from itertools import chain
 
 from jetbridge.model.host_state import HostState, Look
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server_group import AFFINITY_HINTS
 from jetbridge.numa.serial import guest_topology_to_json
 from jetbridge.pci.request import PciRequest
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import HostFilter, ValueFilter
+from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, Looks
+from jetbridge.scheduler.places import Places, mask_of, union
 from jetbridge.scheduler.weighers import Weigher, Weight
 
 MOST_ANSWERS = 200_000
 """Answers kept, over all requests; some hundred bytes each."""
-
-Places = Sequence[int]
-"""Hosts by their places in the fleet, ascending; never none."""
 
 Sees = Callable[[HostState], Hashable | None]
 
@@ -45,10 +43,14 @@ class Question:
         self, filters: Sequence[HostFilter], spec: RequestSpec, *, packing: bool = False, remember: bool = True
     ) -> None:
         self.filters = filters
-        self._spec = spec
+        self.spec = spec
         self._weigher = Weigher(spec, packing=packing)
-        self._sees = [one.sees if remember and isinstance(one, ValueFilter) else None for one in filters]
-        self._by_value = None not in self._sees
+        self._per_host = [
+            (one, one.sees if remember and isinstance(one, ValueFilter) else None)
+            for one in filters
+            if not isinstance(one, SubsetFilter)
+        ]
+        self._by_value = all(sees is not None for _, sees in self._per_host)
         self._known: dict[Look, Answer] = {}
         self._parts: dict[Hashable, Reason | None] = {}
         # Hosts that differ may get the same answer: it is one object, so that there are few to count and to put in order.
@@ -56,7 +58,7 @@ class Question:
         self._passes: dict[Weight, Answer] = {}
         # The fleet asked about last: what its hosts looked like, and where those of each answer were.
         self._looks: Looks = ()
-        self._places: dict[Answer, array[int]] = {}
+        self._masks: dict[Answer, int] = {}
 
     def __len__(self) -> int:
         return len(self._known) + len(self._parts)
@@ -76,12 +78,26 @@ class Question:
                 if old is not new:
                     self._move(place, old, new)
         else:
-            found: dict[Answer, array[int]] = {}
-            for place, look in enumerate(chain.from_iterable(fleet.looks)):
-                found.setdefault(self._answer_of(look, fleet, place), array("L")).append(place)
-            self._places = found
+            looks = enumerate(chain.from_iterable(fleet.looks))
+            self._masks = _masks((place, self._answer_of(look, fleet, place)) for place, look in looks)
         self._looks = fleet.looks
-        return {answer: places[:] for answer, places in self._places.items()}
+        return self._narrowed(fleet, self._masks, fleet.all)
+
+    def _narrowed(self, fleet: Fleet, masks: dict[Answer, int], hosts: int) -> dict[Answer, Places]:
+        """Apply the subset filters to ``hosts``. The first filter in the configured order gives a host its reason."""
+        refused: dict[Answer, int] = {}
+        remaining = hosts
+        for one in self.filters:
+            if not isinstance(one, SubsetFilter):
+                remaining &= ~union(mask for answer, mask in masks.items() if answer.filter == one.name)
+                continue
+            for reason, mask in one.refusals(fleet, self.spec).items():
+                if reached := mask & remaining:
+                    refused[Answer(one.name, reason, None)] = reached
+                    remaining ^= reached
+        others = hosts ^ union(refused.values())
+        narrowed = {answer: mask & others for answer, mask in masks.items()} | refused
+        return {answer: Places(mask) for answer, mask in narrowed.items() if mask}
 
     def _answer_of(self, look: Look, fleet: Fleet, place: int) -> Answer:
         answer = self._known.get(look)
@@ -90,21 +106,19 @@ class Question:
         return answer
 
     def _move(self, place: int, before: Answer, now: Answer) -> None:
-        left = self._places[before]
-        del left[bisect_left(left, place)]
-        if not left:
-            del self._places[before]
-        insort(self._places.setdefault(now, array("L")), place)
+        bit = 1 << place
+        self._masks[before] ^= bit
+        if not self._masks[before]:
+            del self._masks[before]
+        self._masks[now] = self._masks.get(now, 0) | bit
 
     def one_by_one(self, fleet: Fleet, places: Iterable[int]) -> dict[Answer, Places]:
         """Some hosts by their answer, every one looked at."""
-        found: dict[Answer, array[int]] = {}
-        for place in places:
-            found.setdefault(self._answer(fleet[place]), array("L")).append(place)
-        return dict(found)
+        masks = _masks((place, self._answer(fleet[place])) for place in places)
+        return self._narrowed(fleet, masks, union(masks.values()))
 
     def _answer(self, state: HostState) -> Answer:
-        for one, sees in zip(self.filters, self._sees, strict=True):
+        for one, sees in self._per_host:
             reason = self._asked(one, sees, state)
             if reason is not None:
                 return self._refusals.setdefault((one.name, reason), Answer(one.name, reason, None))
@@ -114,11 +128,18 @@ class Question:
     def _asked(self, one: HostFilter, sees: Sees | None, state: HostState) -> Reason | None:
         seen = None if sees is None else sees(state)
         if seen is None:
-            return one.check(state, self._spec)
+            return one.check(state, self.spec)
         key = one.name, seen
         if key not in self._parts:
-            self._parts[key] = one.check(state, self._spec)
+            self._parts[key] = one.check(state, self.spec)
         return self._parts[key]
+
+
+def _masks(answers: Iterable[tuple[int, Answer]]) -> dict[Answer, int]:
+    places: dict[Answer, list[int]] = {}
+    for place, answer in answers:
+        places.setdefault(answer, []).append(place)
+    return {answer: mask_of(group) for answer, group in places.items()}
 
 
 class Memo:
@@ -142,6 +163,7 @@ class Memo:
         if key not in self._questions:
             self._questions[key] = Question(self._filters, spec, packing=self._packing)
         self._questions.move_to_end(key)
+        self._questions[key].spec = spec  # uncached filters read the project and the constraints
         return self._questions[key]
 
     def __len__(self) -> int:
@@ -162,7 +184,7 @@ def asked(spec: RequestSpec) -> Hashable:
         tuple(_asked_devices(request) for request in spec.pci_requests),
         None if spec.numa_topology is None else json.dumps(guest_topology_to_json(spec.numa_topology)),
         spec.availability_zone,
-        frozenset(spec.hints.items()),
+        frozenset(hint for hint in spec.hints.items() if hint[0] not in AFFINITY_HINTS),
         spec.networks,
     )
 

@@ -6,9 +6,7 @@ import logging
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from heapq import merge
-from itertools import chain, islice
-from operator import itemgetter
+from itertools import islice
 from typing import Any, Protocol
 
 from jetbridge.model.context import RequestContext
@@ -23,9 +21,11 @@ from jetbridge.reasons import OTHER_DEVICES, Reason, counted
 from jetbridge.scheduler.consume import consumed, fitted_on
 from jetbridge.scheduler.explain import summary
 from jetbridge.scheduler.filters.base import HostFilter
+from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Answer, Memo, Places, Question
-from jetbridge.scheduler.weighers import Score, advantage, scores
+from jetbridge.scheduler.memo import Answer, Memo, Question
+from jetbridge.scheduler.places import Places, mask_of, union
+from jetbridge.scheduler.weighers import EQUAL, Multipliers, Score, Weight, advantage, group_preference, scores
 
 logger = logging.getLogger(__name__)
 
@@ -70,6 +70,7 @@ class Choosing:
     host_subset_size: int = 1
     shuffle_best: bool = False
     packing: bool = False
+    multipliers: Multipliers = EQUAL
 
 
 @dataclass(frozen=True)
@@ -108,6 +109,8 @@ def select_destinations(
     selections: list[tuple[Selection, ...]] = []
     verdicts: dict[str, tuple[VerdictGroup, ...]] = {}
     for number, spec in enumerate(specs, start=1):
+        if spec.constraints.hosts:
+            spec = replace(spec, constraints=spec.constraints.with_pending(fleet.pending))
         judged = filter_hosts(context, fleet, spec, memo.question(spec), exclude_hosts)
         ordered = in_order(judged, spec, choosing)
         place = _selection if placer is None else placer(spec)
@@ -215,39 +218,40 @@ def filter_hosts(
     exclude_hosts: Collection[str] = (),
 ) -> Judged:
     """Every host's answer. With a forced host only that one is looked at."""
-    tried = fleet.named(exclude_hosts)
+    tried = mask_of(fleet.named(exclude_hosts))
     if spec.force_host is None:
         answers = question.answers(fleet)
     else:
         answers = question.one_by_one(fleet, sorted(fleet.named([spec.force_host])))
-        tried &= set(chain.from_iterable(answers.values()))
+        tried &= union(places.mask for places in answers.values())
     if tried:
-        answers = _without(answers, tried) | {_TRIED: sorted(tried)}
-    judged = Judged(fleet, dict(sorted(answers.items(), key=lambda answered: answered[1][0])))
+        answers = _without(answers, tried) | {_TRIED: Places(tried)}
+    judged = Judged(fleet, dict(sorted(answers.items(), key=lambda answered: answered[1].first)))
     if context is not None:
-        names = [one.name for one in question.filters]
+        refusing = {answer.filter for answer in answers}
+        names = [one.name for one in question.filters if one.name in refusing or not isinstance(one, SubsetFilter)]
         _log(context, spec, [TRIED, *names] if exclude_hosts else names, judged)
     return judged
 
 
-def _without(answers: Mapping[Answer, Places], tried: Collection[int]) -> dict[Answer, Places]:
-    left = {answer: [place for place in places if place not in tried] for answer, places in answers.items()}
-    return {answer: places for answer, places in left.items() if places}
+def _without(answers: Mapping[Answer, Places], hosts: int) -> dict[Answer, Places]:
+    return {answer: Places(left) for answer, places in answers.items() if (left := places.mask & ~hosts)}
 
 
 def grouped(judged: Judged) -> tuple[VerdictGroup, ...]:
     """By identical answer; in order of first appearance, hosts in the order given."""
-    found: dict[_Decision, list[Places]] = {}
+    found: dict[_Decision, int] = {}
     for answer, places in judged.answers.items():
-        found.setdefault((answer.filter, answer.reason), []).append(places)
+        decision = answer.filter, answer.reason
+        found[decision] = found.get(decision, 0) | places.mask
     return tuple(
-        VerdictGroup(filter, reason, sum(map(len, groups)), _names(judged.fleet, groups))
-        for (filter, reason), groups in found.items()
+        VerdictGroup(filter, reason, mask.bit_count(), _names(judged.fleet, mask))
+        for (filter, reason), mask in found.items()
     )
 
 
-def _names(fleet: Fleet, groups: Collection[Places]) -> tuple[str, ...]:
-    return tuple(fleet[place].host for place in islice(merge(*groups), MOST_HOSTS_NAMED))
+def _names(fleet: Fleet, mask: int) -> tuple[str, ...]:
+    return tuple(fleet[place].host for place in islice(Places(mask), MOST_HOSTS_NAMED))
 
 
 def _choice(chosen: HostState, selection: Selection, spec: RequestSpec, packing: bool) -> str:
@@ -299,43 +303,48 @@ def with_refusals(groups: Sequence[VerdictGroup], refused: Mapping[str, Reason])
 
 
 def in_order(judged: Judged, spec: RequestSpec, choosing: Choosing) -> Iterator[tuple[Score, int]]:
-    """The scores and places of the hosts that passed, the best first. Equal ones keep their order, unless the best are to be shuffled. Few are wanted of
-    many, so only the best are sorted until more are asked for."""
-    weights = {answer: answer.weight for answer in judged.answers if answer.weight is not None}
+    """Yield the score and place of each host that passed, best first. Equal hosts keep their order unless shuffled."""
+    weighed = _weighed(judged, spec)
     values = scores(
-        list(weights.values()),
+        [weight for weight, _ in weighed],
         with_devices=bool(spec.pci_requests),
         pci_weight_multiplier=choosing.pci_weight_multiplier,
+        multipliers=choosing.multipliers,
     )
-    score_of = dict(zip(weights, values, strict=True))
-    if not score_of:
-        return
-    enough = max(1 + choosing.alternates, choosing.host_subset_size)
-    best: set[Answer] = set()
-    hosts = 0
-    last: Score | None = None
-    for answer in sorted(score_of, key=score_of.__getitem__, reverse=True):
-        if hosts >= enough and score_of[answer] != last:
-            break
-        best.add(answer)
-        hosts += len(judged.answers[answer])
-        last = score_of[answer]
-    first = _sorted(judged, score_of, best)
-    if choosing.shuffle_best:
-        equal = [place for score, place in first if score == first[0][0]]
-        choosing.random.shuffle(equal)
-        first[: len(equal)] = [(first[0][0], place) for place in equal]
+    masks: dict[Score, int] = {}
+    for score, (_, mask) in zip(values, weighed, strict=True):
+        masks[score] = masks[score] | mask if score in masks else mask
+    ranked = ((score, place) for score in sorted(masks, reverse=True) for place in Places(masks[score]))
+    first: list[tuple[Score, int]] = []
+    if choosing.shuffle_best and masks:
+        first += islice(ranked, masks[max(masks)].bit_count())
+        choosing.random.shuffle(first)
+    first += islice(ranked, max(choosing.host_subset_size - len(first), 0))
     subset = min(choosing.host_subset_size, len(first))
     if subset > 1:
         first.insert(0, first.pop(choosing.random.randrange(subset)))
     yield from first
-    yield from _sorted(judged, score_of, score_of.keys() - best)
+    yield from ranked
 
 
-def _sorted(judged: Judged, score_of: Mapping[Answer, Score], wanted: Collection[Answer]) -> list[tuple[Score, int]]:
-    found = [(score_of[answer], place) for answer in wanted for place in judged.answers[answer]]
-    found.sort(key=itemgetter(1))
-    return sorted(found, key=itemgetter(0), reverse=True)
+def _weighed(judged: Judged, spec: RequestSpec) -> list[tuple[Weight, int]]:
+    """Return each weight with the mask of its hosts, including the preference of the server's group."""
+    weighed = [(answer.weight, places.mask) for answer, places in judged.answers.items() if answer.weight is not None]
+    group, members = spec.constraints.group, spec.constraints.members_by_host
+    if group is None:
+        return weighed
+    by_count = {
+        count: mask_of(judged.fleet.named(host for host in members if members[host] == count))
+        for count in set(members.values())
+    }
+    reserve = bool(spec.pci_requests) and not members
+    by_count[0] = judged.fleet.all ^ union(by_count.values())
+    return [
+        (replace(weight, preference=group_preference(group.policy, count, weight, reserve=reserve)), mask & hosts)
+        for weight, mask in weighed
+        for count, hosts in by_count.items()
+        if mask & hosts
+    ]
 
 
 def _log(context: RequestContext, spec: RequestSpec, filters: Sequence[str], judged: Judged) -> None:

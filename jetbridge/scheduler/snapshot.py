@@ -9,13 +9,14 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime
 
-from jetbridge.db import compute_nodes, generations, networks, pools
+from jetbridge.db import aggregates, compute_nodes, generations, networks, pools
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import Usage
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.generations import Generations
-from jetbridge.db.host_states import host_state
+from jetbridge.db.host_states import host_state, io_ops
+from jetbridge.model.aggregate import NO_AGGREGATES
 from jetbridge.model.host_state import HostState, Look
 from jetbridge.numa.topology import HostTopology
 from jetbridge.scheduler.agents import Agents, AgentWatch
@@ -35,7 +36,7 @@ class SnapshotCache:
     """The hosts of one database. ``with_pools``: a filter that is enabled needs the devices; without it they are never read.
 
     Asking costs two statements (generations, services; on a server a tally of the generations comes first) and, when hosts moved, a grouped
-    one for each of: hosts, usage, fitted topologies (where there are any), networks and pools. Safe to use from several threads.
+    one for each of: hosts, usage, fitted topologies (where there are any), networks, aggregates and pools. Safe to use from several threads.
     """
 
     def __init__(
@@ -47,11 +48,14 @@ class SnapshotCache:
         full_reload_seconds: float = FULL_RELOAD_SECONDS,
         monotonic: Callable[[], float] = time.monotonic,
         now: Callable[[], datetime] = utcnow,
+        with_io_ops: bool = False,
     ) -> None:
         self._database = database
         self._agents = AgentWatch(service_down_time)
         self._known_agents: Agents | None = None
         self._with_pools = with_pools
+        self._with_io_ops = with_io_ops
+        self._io_ops: Mapping[int, int] = {}
         self._full_reload_seconds = full_reload_seconds
         self._monotonic = monotonic
         self._now = now
@@ -77,6 +81,8 @@ class SnapshotCache:
             if agents is not self._known_agents:
                 rest = {state.compute_node_id: self._with_agent(state, agents) for state in self._fleet}
                 loaded = rest | loaded
+            if self._with_io_ops:
+                loaded = self._with_io_counts(loaded, io_ops(conn))
             fresh = {node: self._shared(state) for node, state in loaded.items()}
             if now.ids != self._generations.ids:
                 known = {state.compute_node_id: state for state in self._fleet} | fresh
@@ -85,6 +91,13 @@ class SnapshotCache:
                 self._fleet = self._fleet.changed(self._places(fresh))
             self._generations, self._known_agents = now, agents
             return self._fleet
+
+    def _with_io_counts(self, loaded: Mapping[int, HostState], counts: Mapping[int, int]) -> dict[int, HostState]:
+        """Return the loaded hosts, and those whose count changed, with their current ``io_ops``."""
+        changed = {node for node, _ in counts.items() ^ self._io_ops.items()}
+        self._io_ops = counts
+        cached = {node: self._fleet[place] for node in changed if (place := self._fleet.place_of(node)) is not None}
+        return {node: replace(state, io_ops=counts.get(node, 0)) for node, state in {**cached, **loaded}.items()}
 
     def _places(self, states: Mapping[int, HostState]) -> dict[int, HostState]:
         """Those that are others than before, by their places."""
@@ -111,6 +124,7 @@ class SnapshotCache:
         guests = compute_nodes.guest_topologies(conn, which) if fitted else {}
         names = networks.by_node(conn, which)
         devices = pools.by_node(conn, which) if self._with_pools else None
+        memberships = aggregates.memberships(conn, which)
         loaded = {}
         for node in compute_nodes.listing(conn, which):
             if node.id in moved:
@@ -121,6 +135,7 @@ class SnapshotCache:
                     names.get(node.id, frozenset()),
                     None if devices is None else devices.get(node.id, ()),
                     agents.of(node.host),
+                    memberships.get(node.id, NO_AGGREGATES),
                 )
         logger.debug("Loaded %d of the hosts from the database", len(loaded))
         return loaded

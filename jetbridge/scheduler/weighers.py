@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server_group import GroupPolicy
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.pci.fit import effect
 from jetbridge.pci.pool import Pool, free_cards
@@ -22,6 +24,20 @@ MOST_COUNTED = 99
 Score = tuple[float, ...]
 
 
+class Multipliers(NamedTuple):
+    """The fields have the names of the options and of the aggregate properties that override them."""
+
+    ram_weight_multiplier: float = 1.0
+    cpu_weight_multiplier: float = 1.0
+    disk_weight_multiplier: float = 1.0
+
+    def overridden(self, overrides: Sequence[tuple[str, float]]) -> Multipliers:
+        return self._replace(**{name: value for name, value in overrides if name in self._fields})
+
+
+EQUAL = Multipliers()
+
+
 @dataclass(frozen=True, slots=True)
 class Weight:
     """What counts of a host: how many devices would not be on the guest's nodes, how far apart those of a request would be (the sum over the
@@ -35,6 +51,10 @@ class Weight:
     devices: int
     parts: float
     memory_mb: int
+    vcpus: float = 0.0  # free
+    disk_gb: float = 0.0  # free
+    overrides: tuple[tuple[str, float], ...] = ()  # from the host's aggregates
+    preference: float = 0.0  # of the server's group
 
 
 class Weigher:
@@ -56,10 +76,12 @@ class Weigher:
         if seen not in self._known:
             self._known[seen] = self._judged(state, state.pools or ())
         free_mb = int((state.memory_mb - state.reserved_memory_mb) * state.ram_allocation_ratio) - state.memory_mb_used
-        return Weight(*self._known[seen], free_mb)
+        vcpus = state.vcpus * state.cpu_allocation_ratio - state.vcpus_used
+        disk_gb = (state.disk_gb - state.reserved_disk_gb) * state.disk_allocation_ratio - state.disk_gb_used
+        return Weight(*self._known[seen], free_mb, max(vcpus, 0), max(disk_gb, 0), state.aggregates.overrides)
 
     def _judged(self, state: HostState, pools: Sequence[Pool]) -> tuple[int, int, int, int, int, float]:
-        """All of a ``Weight`` but the memory."""
+        """Return the device fields of a ``Weight``."""
         users = [self._users(pool) for pool in pools]
         counted = [pool for pool, mine in zip(pools, users, strict=True) if mine] if self._requests else pools
         devices, parts = free_cards(counted)
@@ -96,43 +118,89 @@ class Weigher:
         return frozenset(at for at in users if (classes := self._classes[at]) is None or name in classes)
 
 
-def scores(weights: Sequence[Weight], *, with_devices: bool, pci_weight_multiplier: float) -> list[Score]:
-    """A score per weight; the higher, the better.
+def group_preference(policy: GroupPolicy, members: int, weight: Weight, *, reserve: bool) -> float:
+    """Return how well a host with this many ``members`` suits a group.
 
-    A server without devices is drawn to free memory and away from devices: the two are added, and devices decide between equals. A server with devices goes
+    ``reserve``: the server needs devices, and no member has a host yet.
+    """
+    if policy is GroupPolicy.SOFT_ANTI_AFFINITY:
+        return -members
+    if policy is GroupPolicy.ANTI_AFFINITY:
+        return 0
+    # Packing would put the first member on the host with the fewest devices left for the others.
+    return weight.devices + weight.parts if reserve else members
+
+
+def _free_capacity(weights: Sequence[Weight], multipliers: Multipliers) -> list[float]:
+    """Sum free memory, vCPUs and disk as Nova does: each as a share of the largest value, times its multiplier.
+
+    The sum is scaled to the largest multiplier, so that by default it cannot outweigh the device weight.
+    """
+    if not weights:
+        return []
+    factors = {overrides: multipliers.overridden(overrides) for overrides in {one.overrides for one in weights}}
+    memory = max([one.memory_mb for one in weights]) or 1
+    vcpus = max([one.vcpus for one in weights]) or 1
+    disk = max([one.disk_gb for one in weights]) or 1
+    sums = []
+    for one in weights:
+        of_ram, of_cpu, of_disk = factors[one.overrides]
+        sums.append(of_ram * one.memory_mb / memory + of_cpu * one.vcpus / vcpus + of_disk * one.disk_gb / disk)
+    scale = max(abs(factor) for three in factors.values() for factor in three)
+    return [scale * value for value in normalised(sums)]
+
+
+def scores(
+    weights: Sequence[Weight], *, with_devices: bool, pci_weight_multiplier: float, multipliers: Multipliers = EQUAL
+) -> list[Score]:
+    """A score per weight; the higher, the better. The preference of a server group outranks everything else.
+
+    A server without devices is drawn to free capacity and away from devices: the two are added, and devices decide between equals. A server with devices goes
     where most of them are on the guest's nodes, of such hosts to where they are nearest to each other, then to where it breaks the
     fewest whole groups, and then to where the fewest of their kind are free, so that pairs, nodes and hosts stay whole for servers that want many;
-    free memory decides only between equals, or else it would undo that. Functions count after whole devices, and a card's together as one device: a
+    free capacity decides only between equals, or else it would undo that. Functions count after whole devices, and a card's together as one device: a
     NIC's many must not decide where GPUs go.
     """
-    memory = normalised([float(one.memory_mb) for one in weights])
+    capacity = _free_capacity(weights, multipliers)
     if not with_devices:
         few = normalised([-(one.devices + one.parts) for one in weights])
         away = [pci_weight_multiplier * device for device in few]
-        return [(device + free, device) for device, free in zip(away, memory, strict=True)]
+        return [
+            (one.preference, device + free, device) for one, device, free in zip(weights, away, capacity, strict=True)
+        ]
     devices = normalised([float(-one.devices) for one in weights])
     parts = normalised([-one.parts for one in weights])
     return [
         (
+            one.preference,
             -one.far,
             -one.distance,
-            *(pci_weight_multiplier * value for value in (-one.broken, -one.broken_parts, device, part)),
+            pci_weight_multiplier * -one.broken,
+            pci_weight_multiplier * -one.broken_parts,
+            pci_weight_multiplier * device,
+            pci_weight_multiplier * part,
             free,
         )
-        for one, device, part, free in zip(weights, devices, parts, memory, strict=True)
+        for one, device, part, free in zip(weights, devices, parts, capacity, strict=True)
     ]
 
 
+_WORSE_FOR_GROUP = "suits the server group less"
 _WORSE_WITH_DEVICES = (
+    _WORSE_FOR_GROUP,
     "would give it fewer devices on its own NUMA nodes",
     "would give it devices that are further apart",
     "would have to break a whole group of devices",
     "would have to break a whole card",
     "has more free devices of the kind, which stay together",
     "has more free functions, counted in whole cards",
-    "has less free memory",
+    "ranks lower by free memory, CPUs and disk",
 )
-_WORSE = ("has less free memory or more free devices", "has more free devices")
+_WORSE = (
+    _WORSE_FOR_GROUP,
+    "ranks lower by free memory, CPUs and disk, or has more free devices",
+    "has more free devices",
+)
 
 
 def advantage(chosen: Score, other: Score, *, with_devices: bool) -> str:

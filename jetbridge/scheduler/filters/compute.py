@@ -7,21 +7,32 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
 
 
-class ComputeFilter:
-    """The agent is enabled and alive; the host is in the wanted availability zone."""
+class AvailabilityZoneFilter:
+    """The host is in the requested availability zone."""
 
-    name = "ComputeFilter"
+    name = "AvailabilityZoneFilter"
 
     def sees(self, state: HostState) -> None:
         return None
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        if spec.availability_zone not in (None, state.availability_zone):
-            return Reason(
-                "availability_zone",
-                f"not in the availability zone {spec.availability_zone}",
-                hint=f"the host is in the availability zone {state.availability_zone}",
-            )
+        if spec.availability_zone in (None, state.availability_zone):
+            return None
+        return Reason(
+            "availability_zone",
+            f"not in the availability zone {spec.availability_zone}",
+            hint=f"the host is in the availability zone {state.availability_zone}",
+        )
+
+
+class ComputeFilter(AvailabilityZoneFilter):
+    """The agent is enabled and alive; the host is in the wanted availability zone."""
+
+    name = "ComputeFilter"
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        if (elsewhere := super().check(state, spec)) is not None:
+            return elsewhere
         if not state.enabled:
             return Reason(
                 "service.disabled",

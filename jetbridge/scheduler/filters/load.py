@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from importlib.metadata import entry_points
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.model.aggregate import TENANT_KEY
 from jetbridge.pci.words import nearest
+from jetbridge.scheduler.filters import affinity, aggregate, counts, hypervisor
 from jetbridge.scheduler.filters.base import FilterFactory, HostFilter
-from jetbridge.scheduler.filters.compute import ComputeFilter
+from jetbridge.scheduler.filters.compute import AvailabilityZoneFilter, ComputeFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
 from jetbridge.scheduler.filters.pci import PciPassthroughFilter
 from jetbridge.scheduler.filters.resource import ResourceFilter
@@ -23,37 +25,40 @@ OWN: Mapping[str, FilterFactory] = {
     "ComputeFilter": lambda settings: ComputeFilter(),
     "PciPassthroughFilter": lambda settings: PciPassthroughFilter(),
     "NUMATopologyFilter": lambda settings: NUMATopologyFilter(settings.packing_host_numa_cells_allocation_strategy),
+    "AvailabilityZoneFilter": lambda settings: AvailabilityZoneFilter(),
+    "ComputeCapabilitiesFilter": lambda settings: hypervisor.ComputeCapabilitiesFilter(),
+    "ImagePropertiesFilter": lambda settings: hypervisor.ImagePropertiesFilter(),
+    "ServerGroupAffinityFilter": lambda settings: affinity.ServerGroupAffinityFilter(),
+    "ServerGroupAntiAffinityFilter": lambda settings: affinity.ServerGroupAntiAffinityFilter(),
+    "SameHostFilter": lambda settings: affinity.SameHostFilter(),
+    "DifferentHostFilter": lambda settings: affinity.DifferentHostFilter(),
+    "AggregateInstanceExtraSpecsFilter": lambda settings: aggregate.AggregateInstanceExtraSpecsFilter(),
+    "AggregateImagePropertiesIsolation": lambda settings: aggregate.AggregateImagePropertiesIsolation(),
+    "AggregateMultiTenancyIsolation": lambda settings: aggregate.AggregateMultiTenancyIsolation(),
+    "AggregateTypeAffinityFilter": lambda settings: aggregate.AggregateTypeAffinityFilter(),
+    "NumInstancesFilter": counts.num_instances_filter,
+    "AggregateNumInstancesFilter": lambda settings: counts.num_instances_filter(settings).per_aggregate(),
+    "IoOpsFilter": counts.io_ops_filter,
+    "AggregateIoOpsFilter": lambda settings: counts.io_ops_filter(settings).per_aggregate(),
 }
 
 NEED_POOLS = frozenset({"PciPassthroughFilter", "NUMATopologyFilter"})
 """Device pools are read when one of these is enabled, or devices are scheduled by Placement."""
 
 # Filters that people's nova.conf names and that have no counterpart here: left out, not an error.
-OTHERS = frozenset(
-    {
-        "AggregateImagePropertiesIsolation",
-        "AggregateInstanceExtraSpecsFilter",
-        "AggregateIoOpsFilter",
-        "AggregateMultiTenancyIsolation",
-        "AggregateNumInstancesFilter",
-        "AggregateTypeAffinityFilter",
-        "AllHostsFilter",
-        "AvailabilityZoneFilter",
-        "ComputeCapabilitiesFilter",
-        "DifferentHostFilter",
-        "ImagePropertiesFilter",
-        "IoOpsFilter",
-        "IsolatedHostsFilter",
-        "JsonFilter",
-        "MetricsFilter",
-        "NumInstancesFilter",
-        "RetryFilter",
-        "SameHostFilter",
-        "ServerGroupAffinityFilter",
-        "ServerGroupAntiAffinityFilter",
-        "SimpleCIDRAffinityFilter",
-    }
-)
+OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
+
+BUILT_IN = frozenset({ResourceFilter.name, "RetryFilter", "AllHostsFilter"})
+"""Names that change nothing when listed: the scheduler always behaves this way."""
+
+_READERS = {
+    TENANT_KEY: ("AggregateMultiTenancyIsolation", "TenantAggregatePrefilter"),
+    "instance_type": ("AggregateTypeAffinityFilter",),
+    "max_instances_per_host": ("AggregateNumInstancesFilter",),
+    "max_io_ops_per_host": ("AggregateIoOpsFilter",),
+    "trait:": ("[scheduler]enable_isolated_aggregate_filtering", "IsolatedAggregatePrefilter"),
+}
+"""By prefix of an aggregate property: the filters that read it. The first entry is the one to recommend."""
 
 
 def installed_filters() -> dict[str, FilterFactory]:
@@ -81,7 +86,7 @@ def load_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> 
             filters.append(known[name](settings))
         elif name in OTHERS:
             logger.warning("[filter_scheduler]enabled_filters: %s does not exist in Jetbridge and is left out", name)
-        elif name != ResourceFilter.name:
+        elif name not in BUILT_IN:
             near = nearest(name, sorted(known))
             logger.warning(
                 "[filter_scheduler]enabled_filters: unknown filter %r is left out; %s",
@@ -93,3 +98,53 @@ def load_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> 
 
 def needs_pools(settings: Settings) -> bool:
     return settings.pci_in_placement or not NEED_POOLS.isdisjoint(settings.enabled_filters)
+
+
+def needs_io_ops(settings: Settings) -> bool:
+    return not {"IoOpsFilter", "AggregateIoOpsFilter"}.isdisjoint(settings.enabled_filters)
+
+
+def prefilters(settings: Settings) -> list[HostFilter]:
+    """Return the filters that the ``[scheduler]`` options enable."""
+    found: list[HostFilter] = []
+    if settings.limit_tenants_to_placement_aggregate:
+        found.append(aggregate.TenantAggregatePrefilter(required=settings.placement_aggregate_required_for_tenants))
+    if settings.enable_isolated_aggregate_filtering:
+        found.append(aggregate.IsolatedAggregatePrefilter())
+    return found
+
+
+def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
+    """Return the prefilters, the implied filters and the enabled filters, in that order.
+
+    An implied filter acts only on an explicit demand of a flavor, image or hint. It runs even if it is not listed, so
+    that the demand is never ignored.
+    """
+    implied: list[HostFilter] = [
+        aggregate.AggregateInstanceExtraSpecsFilter(unscoped=False),
+        hypervisor.ComputeCapabilitiesFilter(unscoped=False),
+        hypervisor.ImagePropertiesFilter(),
+        affinity.ServerGroupAntiAffinityFilter(),
+        affinity.ServerGroupAffinityFilter(),
+        affinity.SameHostFilter(),
+        affinity.DifferentHostFilter(),
+    ]
+    if ComputeFilter.name not in settings.enabled_filters:
+        implied.append(AvailabilityZoneFilter())
+    unlisted = (one for one in implied if one.name not in settings.enabled_filters)
+    return (*prefilters(settings), *unlisted, *load_filters(settings, installed))
+
+
+def skipped_filters(settings: Settings, installed: Collection[str]) -> list[str]:
+    """Return the enabled filters that do not exist."""
+    return sorted(set(settings.enabled_filters) - {"", *OWN, *BUILT_IN, *installed})
+
+
+def ignored_properties(keys: Collection[str], active: Collection[str]) -> dict[str, str]:
+    """Return the aggregate properties that no active filter reads, each with the filter or option to enable."""
+    return {
+        key: readers[0]
+        for prefix, readers in _READERS.items()
+        for key in sorted(keys)
+        if key.startswith(prefix) and set(readers).isdisjoint(active)
+    }

@@ -162,6 +162,8 @@ def test_the_default_filters_in_order_resources_first() -> None:
     assert [one.name for one in load_filters(Settings(), {})] == [
         "ResourceFilter",
         "ComputeFilter",
+        "AggregateMultiTenancyIsolation",
+        "AggregateTypeAffinityFilter",
         "PciPassthroughFilter",
         "NUMATopologyFilter",
     ]
@@ -169,15 +171,15 @@ def test_the_default_filters_in_order_resources_first() -> None:
 
 
 def test_names_of_others_are_warned_about_and_left_out(caplog: pytest.LogCaptureFixture) -> None:
-    names = ("ComputeFilter", "ImagePropertiesFilter", "PciPasthroughFilter", "Zzz", "ImagePropertiesFilter")
+    names = ("ComputeFilter", "JsonFilter", "PciPasthroughFilter", "Zzz", "JsonFilter")
     with caplog.at_level(logging.WARNING):
         loaded = load_filters(Settings(enabled_filters=names), {})
     assert [one.name for one in loaded] == ["ResourceFilter", "ComputeFilter"]
     texts = [record.getMessage() for record in caplog.records]
     assert len(texts) == 3
-    assert "ImagePropertiesFilter does not exist in Jetbridge" in texts[0]
+    assert "JsonFilter does not exist in Jetbridge" in texts[0]
     assert "did you mean PciPassthroughFilter?" in texts[1]
-    assert "known are ComputeFilter, NUMATopologyFilter, PciPassthroughFilter" in texts[2]
+    assert f"known are {', '.join(sorted(OWN))}" in texts[2]
 
 
 class OddHosts:

@@ -11,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from jetbridge.config.settings import Settings
+from jetbridge.model.aggregate import Membership
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.request import NumaPolicy
@@ -54,7 +55,7 @@ def told(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
 
 # --- what hosts look like ----------------------------------------------------------------------
 
-IDENTITY = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid"}
+IDENTITY = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid", "pending"}
 OTHER: dict[str, Any] = {
     "numa": host(host_cell(0, shared=4)),
     "pools": gpus(1),
@@ -65,17 +66,18 @@ OTHER: dict[str, Any] = {
     "enabled": False,
     "alive": False,
     "reported": False,
+    "aggregates": Membership(frozenset({("gpu", "t4")})),
 }
 
 
 @pytest.mark.parametrize("field", [field.name for field in fields(HostState)])
 def test_everything_but_who_the_host_is_shows_in_its_look(field: str) -> None:
-    """A new field of the state has to be in the look, or else hosts that differ in it get one answer."""
+    """A new field of the state has to be in the look or the profile, or else hosts that differ in it get one answer."""
     one = state()
     value = getattr(one, field)
     changed = OTHER.get(field, value + 1 if isinstance(value, int | float) else f"{value}!")
     other = replace(one, **{field: changed})
-    assert (other.look == one.look) == (field in IDENTITY)
+    assert ((other.look, other.profile) == (one.look, one.profile)) == (field in IDENTITY)
 
 
 def test_a_look_shows_pools_but_not_which_provider_stands_for_them() -> None:

@@ -226,8 +226,8 @@ def test_the_verdict_of_the_chosen_host_tells_its_devices_and_why() -> None:
     ("other", "wanted", "words"),
     [
         ({"pools": (*PAIR, *gpus(1, 8))}, 2, "has more free devices of the kind, which stay together"),
-        ({"pools": PAIR, "memory_mb": 32768}, 1, "has less free memory"),
-        ({"pools": PAIR, "memory_mb": 32768}, 0, "has less free memory or more free devices"),
+        ({"pools": PAIR, "memory_mb": 32768}, 1, "ranks lower by free memory, CPUs and disk"),
+        ({"pools": PAIR, "memory_mb": 32768}, 0, "ranks lower by free memory, CPUs and disk, or has more free devices"),
         ({"pools": gpus(2)}, 2, "would give it devices that are further apart"),
         ({"pools": PAIR}, 2, "is as good"),
     ],
@@ -316,7 +316,7 @@ def test_one_of_a_subset_of_the_best() -> None:
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
         told.setdefault(hosts(outcome)[0][0], set()).add(why.text)
-    less = "chosen; the next best host has less free memory or more free devices"
+    less = "chosen; the next best host ranks lower by free memory, CPUs and disk, or has more free devices"
     turns = "chosen; the next best host is better, but several of the best take turns"
     assert told == {"h0": {less}, "h1": {turns}, "h2": {turns}}
     (order,) = hosts(choose(states, [spec()], host_subset_size=99, alternates=9))
@@ -339,8 +339,9 @@ def test_one_line_per_filter_with_request_and_server(caplog: pytest.LogCaptureFi
 def test_filters_that_pass_say_so_too(caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"):
         choose([state("h1", 1, pools=gpus(1))], [spec(request())])
+    always_logged = "ResourceFilter", "ComputeFilter", "PciPassthroughFilter", "NUMATopologyFilter"
     assert [text.split(" Filter ")[1] for text in caplog.messages] == [
-        f"{one.name} returned 1 hosts" for one in FILTERS
+        f"{name} returned 1 hosts" for name in always_logged
     ]
 
 

@@ -70,7 +70,14 @@ def test_one_grouped_statement_each_however_many_hosts_moved(cloud: Cloud) -> No
     snapshot = cache(cloud)
     first, _ = statements(cloud, snapshot.hosts)
     looked = ["compute_nodes", "services"]  # what has moved, who is well
-    moved = [*looked, "instances", "host_networks", "pci_devices", "compute_nodes"]  # no guest has a topology
+    moved = [
+        *looked,
+        "instances",
+        "host_networks",
+        "aggregate_hosts",
+        "pci_devices",
+        "compute_nodes",
+    ]  # no guest has a topology
     assert sorted(first) == sorted([*moved, "services"])  # who they are, at the first look
     for node in nodes[:4]:
         cloud.take_devices(node, "somebody", 1)

@@ -1,0 +1,38 @@
+"""Facts about other servers and aggregates that restrict where a server can go. They are read before each decision."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+
+from jetbridge.model.server_group import ServerGroup
+
+
+@dataclass(frozen=True)
+class Constraints:
+    """``members`` are the group's other servers. ``hosts`` maps them, and the servers named in hints, to their hosts.
+
+    A server has no host before its claim, and two during a move.
+    """
+
+    group: ServerGroup | None = None
+    members: frozenset[str] = frozenset()
+    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    project_has_aggregate: bool = False
+
+    @cached_property
+    def members_by_host(self) -> Mapping[str, int]:
+        return self.count_by_host(self.members)
+
+    def count_by_host(self, servers: Iterable[str]) -> Mapping[str, int]:
+        return Counter(host for server in servers for host in self.hosts.get(server, ()))
+
+    def with_pending(self, pending: Mapping[str, str]) -> Constraints:
+        """Also count servers that were sent to a host and have not claimed it yet."""
+        sent = {server: self.hosts[server] | {host} for server, host in pending.items() if server in self.hosts}
+        return replace(self, hosts={**self.hosts, **sent})
+
+
+UNCONSTRAINED = Constraints()

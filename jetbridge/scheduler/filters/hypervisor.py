@@ -1,0 +1,128 @@
+"""Filters that compare a flavor's ``capabilities:`` keys and an image's properties with the hypervisor."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Hashable, Mapping
+from functools import lru_cache
+from operator import attrgetter
+from typing import Any
+
+from jetbridge.model.host_state import HostState
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.reasons import Reason
+from jetbridge.scheduler.filters.conditions import satisfies
+from jetbridge.scheduler.filters.subset import ProfileFilter, Refusals
+from jetbridge.scheduler.fleet import Fleet
+
+SCOPE = "capabilities:"
+
+
+@lru_cache(maxsize=256)
+def _cpu_info(text: str | None) -> Mapping[str, Any]:
+    return dict(json.loads(text or "{}"))
+
+
+_OF_PROFILE: Mapping[str, Callable[[HostState], object]] = {
+    "cpu_info": lambda host: _cpu_info(host.hypervisor.cpu_info),
+    "hypervisor_type": attrgetter("hypervisor.type"),
+    "hypervisor_version": attrgetter("hypervisor.version"),
+}
+_OF_HOST: Mapping[str, Callable[[HostState], object]] = {
+    "host": attrgetter("host"),
+    "nodename": attrgetter("hypervisor_hostname"),
+    "hypervisor_hostname": attrgetter("hypervisor_hostname"),
+    "vcpus_total": attrgetter("vcpus"),
+    "vcpus_used": attrgetter("vcpus_used"),
+    "total_usable_ram_mb": attrgetter("memory_mb"),
+    "total_usable_disk_gb": attrgetter("disk_gb"),
+    "free_ram_mb": lambda host: host.memory_mb - host.reserved_memory_mb - host.memory_mb_used,
+    "free_disk_mb": lambda host: 1024 * (host.disk_gb - host.reserved_disk_gb - host.disk_gb_used),
+    "num_instances": attrgetter("running_servers"),
+    "num_io_ops": attrgetter("io_ops"),
+}
+_CAPABILITIES = {**_OF_PROFILE, **_OF_HOST}
+
+
+class ComputeCapabilitiesFilter(ProfileFilter):
+    """With ``unscoped``, an extra spec that is exactly the name of a capability counts too."""
+
+    def __init__(self, *, unscoped: bool = True) -> None:
+        super().__init__()
+        self._unscoped = unscoped
+
+    def reads(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
+        return tuple(
+            (key.removeprefix(SCOPE), condition)
+            for key, condition in spec.flavor.extra_specs.items()
+            if key.startswith(SCOPE) or (self._unscoped and key in _CAPABILITIES)
+        )
+
+    def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
+        if any(path in _OF_HOST for path, _ in self.reads(spec)):
+            return self.check_groups(fleet, spec, (1 << place for place in range(len(fleet))))
+        return super().refusals(fleet, spec)
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        for path, condition in self.reads(spec):
+            name, *parts = path.split(":")
+            value = _CAPABILITIES[name](state) if name in _CAPABILITIES else None
+            for part in parts:
+                value = value.get(part) if isinstance(value, dict) else None
+            if value is None:
+                return Reason("capability", f"the host does not report {SCOPE}{path}", hint="correct the flavor's key")
+            if not satisfies(str(value), condition):
+                actual = f"its {path} is {value}" if name in _OF_PROFILE and isinstance(value, str | int) else None
+                return Reason("capability", f"the host does not match {SCOPE}{path}={condition}", hint=actual)
+        return None
+
+
+_OLD_NAMES = {
+    "hw_architecture": "architecture",
+    "img_hv_type": "hypervisor_type",
+    "hw_vm_mode": "vm_mode",
+    "img_hv_requested_version": "hypervisor_version_requires",
+}
+_SYNONYMS = {"amd64": "x86_64", "arm64": "aarch64", "i386": "i686", "i486": "i686", "i586": "i686", "hv": "hvm"}
+
+
+def _image_requirements(spec: RequestSpec) -> dict[str, str]:
+    given = spec.image_properties
+    return {name: value for name, old in _OLD_NAMES.items() if (value := given.get(name) or given.get(old))}
+
+
+class ImagePropertiesFilter(ProfileFilter):
+    """Requires the image's architecture, hypervisor type, VM mode and hypervisor version. No CPU is emulated."""
+
+    def reads(self, spec: RequestSpec) -> Hashable:
+        return tuple(_image_requirements(spec).items())
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        required = _image_requirements(spec)
+        arch = _cpu_info(state.hypervisor.cpu_info).get("arch") or "x86_64"
+        supported = {
+            "hw_architecture": (arch, "i686") if arch == "x86_64" else (arch,),
+            "img_hv_type": ("qemu", "kvm"),
+            "hw_vm_mode": ("hvm",),
+        }
+        for name, values in supported.items():
+            value = required.get(name, "").lower()
+            if value and _SYNONYMS.get(value, value) not in values:
+                text = f"the image needs {name}={required[name]}, and the host supports {' and '.join(values)}"
+                return Reason("image.properties", text, hint="use another image, or correct its property")
+        return _version_refusal(state.hypervisor.version, required.get("img_hv_requested_version"))
+
+
+def _version_refusal(version: int, condition: str | None) -> Reason | None:
+    if not version or not condition:
+        return None
+    from oslo_utils import versionutils
+
+    actual = versionutils.convert_version_to_str(version)
+    try:
+        if versionutils.VersionPredicate(condition).satisfied_by(actual):
+            return None
+    except ValueError:
+        text = f"the image's img_hv_requested_version={condition} is invalid"
+        return Reason("image.properties", text, hint="write a condition such as >=8.0")
+    return Reason("image.properties", f"the image needs hypervisor version {condition}, and the host has {actual}")
