@@ -115,7 +115,6 @@ def up(
         base_url = service.start()
     try:
         memory.settle()
-        service.settle_down()
         if settings.auth_strategy == "http_basic":
             note(f"clients need OS_USERNAME and OS_PASSWORD too, of a user in {settings.http_basic_auth_user_file}")
         typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(str(folder / 'clouds.yaml'))} OS_CLOUD=jetbridge")

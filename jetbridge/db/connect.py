@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import sqlalchemy as sa
-from sqlalchemy import PoolProxiedConnection, event
+from sqlalchemy import event
 from sqlalchemy.engine import URL, Engine
 
 from jetbridge.db.connection import WRITES
@@ -38,13 +38,12 @@ def sqlite_engine(url: URL, *, writes: bool) -> Engine:
         raise DatabaseUnusable(url=str(url), reason=f"the folder {folder} does not exist")
     try:
         engine = sa.create_engine(
-            url, poolclass=sa.NullPool, execution_options={WRITES: writes}
-        )  # ``sqlite`` keeps them
+            url, pool_size=20, max_overflow=-1, pool_use_lifo=True, execution_options={WRITES: writes}
+        )
     except (TypeError, ValueError) as error:
         raise url_unusable(str(url), error) from error
     event.listen(engine, "connect", _set_up_sqlite)
-    # Not by its event "begin": an engine with listeners prepares every statement for them.
-    engine.dialect.do_begin = _begin_immediate if writes else _begin  # type: ignore[method-assign]
+    event.listen(engine, "begin", _begin_immediate if writes else _begin)
     return engine
 
 
@@ -116,10 +115,10 @@ def _set_up_sqlite(connection: sqlite3.Connection, record: object) -> None:
         cursor.close()
 
 
-def _begin(dbapi_connection: PoolProxiedConnection) -> None:
-    dbapi_connection.cursor().execute("BEGIN")
+def _begin(connection: sa.Connection) -> None:
+    connection.connection.cursor().execute("BEGIN")
 
 
-def _begin_immediate(dbapi_connection: PoolProxiedConnection) -> None:
+def _begin_immediate(connection: sa.Connection) -> None:
     # It takes the write lock at once: a reader that turns writer half-way could only be refused.
-    dbapi_connection.cursor().execute("BEGIN IMMEDIATE")
+    connection.connection.cursor().execute("BEGIN IMMEDIATE")

@@ -28,9 +28,7 @@ from sqlalchemy.exc import DBAPIError, IntegrityError
 from jetbridge.db import commits
 from jetbridge.db.connect import mariadb_engine, postgresql_engine, sqlite_engine
 from jetbridge.db.migrations.head import is_at_head
-from jetbridge.db.prepared import Statements
 from jetbridge.db.retry import Failure, Patience, failure_of, persistently
-from jetbridge.db.sqlite import Transactions
 from jetbridge.db.url import parse, shown
 from jetbridge.errors import DatabaseUnusable
 
@@ -98,10 +96,6 @@ class Database:
         self._latest: float | None = None
         self.engine, self._reader = _engines(self.url)
         self._writer = FairLock() if self.is_sqlite else None
-        self._statements = Statements(self.engine.dialect)
-        # Of an SQLite file only.
-        self._writes = Transactions(self.engine, self._statements, writes=True)
-        self._reads = Transactions(self._reader, self._statements, writes=False)
         self._writing = threading.local()
 
     @cached_property
@@ -125,8 +119,6 @@ class Database:
             self._latest = time.monotonic() + seconds
 
     def close(self) -> None:
-        self._writes.close()
-        self._reads.close()
         self.engine.dispose()
         self._reader.dispose()
 
@@ -135,7 +127,7 @@ class Database:
         """A connection that sees one state of the database throughout, and whose changes are refused or thrown away. Only when the server
         was lost in between, later statements may see a later state. Raises ``DatabaseAway``."""
         if self.is_sqlite:
-            with self._reads.begin() as connection:
+            with self._reader.connect() as connection:
                 yield connection
             return
         reader = persistently(lambda: _ReadingConnection(self._reader, self._patience), self._patience())
@@ -171,7 +163,7 @@ class Database:
         if self._writer is None:
             with self.engine.connect() as connection:
                 return self._write_on_server(connection, work)
-        with self._writer, self._writes.begin() as connection:
+        with self._writer, self.engine.begin() as connection:
             return work.fn(connection)
 
     def _write_on_server(self, connection: Connection, work: _Work[T]) -> T:
@@ -237,14 +229,12 @@ class Database:
         ) -> None:
             callback(statement)
 
-        self._statements.listeners.append(callback)
         engines = (self.engine, self._reader)
         for engine in engines:
             event.listen(engine, "before_cursor_execute", listener)
         try:
             yield
         finally:
-            self._statements.listeners.remove(callback)
             for engine in engines:
                 event.remove(engine, "before_cursor_execute", listener)
 

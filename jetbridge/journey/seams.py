@@ -12,11 +12,10 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from types import TracebackType
-from typing import Protocol
 
 from opentelemetry import context as otel_context
 from opentelemetry import trace
-from opentelemetry.trace import NoOpTracer, Span, SpanKind, Status, StatusCode
+from opentelemetry.trace import NoOpTracer, Span, SpanKind, Status, StatusCode, Tracer
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 from jetbridge.errors import JetbridgeError
@@ -27,14 +26,6 @@ logger = logging.getLogger(__name__)
 
 CLIENT = "client"
 """Where requests come from that knock at the front door."""
-
-
-class Tracer(Protocol):
-    """What is used of OpenTelemetry's."""
-
-    def start_span(self, name: str, *, kind: SpanKind, start_time: int) -> Span:
-        """Below the current span, if there is one. ``start_time`` in nanoseconds since the epoch."""
-        ...
 
 
 _TRACEPARENT = "traceparent"
@@ -91,8 +82,9 @@ class Crossing:
         """For a message that is sent on the way; None when nothing is recorded."""
         if not self.span.is_recording():
             return None
-        own = self.span.get_span_context()
-        return f"00-{own.trace_id:032x}-{own.span_id:016x}-{own.trace_flags:02x}"
+        carrier: dict[str, str] = {}
+        _PROPAGATOR.inject(carrier, trace.set_span_in_context(self.span))
+        return carrier[_TRACEPARENT]
 
     def fail(self, error: str, message: str = "") -> None:
         """``error``: of which class it is, or another short word."""

@@ -58,10 +58,7 @@ class SpanStore(SpanProcessor):
         return self._dropped
 
     def on_start(self, span: LiveSpan, parent_context: Context | None = None) -> None:
-        self.led_on(trace.get_current_span(parent_context))
-
-    def led_on(self, parent: trace.Span) -> None:
-        """A span begins below ``parent``."""
+        parent = trace.get_current_span(parent_context)
         if parent.is_recording():  # one of a message's sender isn't: it may have ended
             with self._guard:
                 self._parents.add(parent.get_span_context().span_id)

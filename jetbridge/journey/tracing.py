@@ -1,19 +1,16 @@
-"""Who makes the spans of one process: OpenTelemetry's SDK where a collector wants them too, else what suffices for the database."""
+"""Configures the OpenTelemetry SDK for one process."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from urllib.parse import urlsplit
 
 from opentelemetry.sdk.resources import Resource
-from opentelemetry.sdk.trace import SpanProcessor, TracerProvider
+from opentelemetry.sdk.trace import SpanLimits, SpanProcessor, TracerProvider
 from opentelemetry.sdk.trace.export import BatchSpanProcessor
 from opentelemetry.sdk.trace.sampling import ALWAYS_ON
 
 from jetbridge import __version__
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.journey.recorder import Recorder
-from jetbridge.journey.seams import Tracer
 from jetbridge.journey.store import SpanStore, Write
 
 OTLP_SECONDS = 3
@@ -28,17 +25,15 @@ class Tracing:
     """
 
     def __init__(self, write: Write, service: str, instance: str, otlp_endpoint: str | None = None) -> None:
+        collectors = [] if otlp_endpoint is None else [_collector(otlp_endpoint)]
         self.store = SpanStore(write)
-        self.tracer: Tracer = Recorder(self.store)
-        self._shutdown: Callable[[], None] = self.store.shutdown
-        if otlp_endpoint is not None:
-            collector = _collector(otlp_endpoint)
-            named = {"service.name": service, "service.instance.id": instance, "service.version": __version__}
-            # Everything explicit: OTEL_* variables of the environment are meant for other programs.
-            provider = TracerProvider(sampler=ALWAYS_ON, resource=Resource(named), shutdown_on_exit=False)
-            provider.add_span_processor(self.store)
-            provider.add_span_processor(collector)
-            self.tracer, self._shutdown = provider.get_tracer("jetbridge", __version__), provider.shutdown
+        named = {"service.name": service, "service.instance.id": instance, "service.version": __version__}
+        # Explicit values override the OTEL_* variables, which are meant for other programs.
+        limits = SpanLimits(max_span_attributes=SpanLimits.UNSET, max_span_attribute_length=65536)
+        self._provider = TracerProvider(ALWAYS_ON, Resource(named), shutdown_on_exit=False, span_limits=limits)
+        for processor in (self.store, *collectors):
+            self._provider.add_span_processor(processor)
+        self.tracer = self._provider.get_tracer("jetbridge", __version__)
 
     def flush(self) -> None:
         """Returns when what has ended is in the database (or lost)."""
@@ -46,7 +41,7 @@ class Tracing:
 
     def stop(self) -> None:
         """Give away what waits, and end the threads."""
-        self._shutdown()
+        self._provider.shutdown()
 
 
 def otlp_url(endpoint: str) -> str:

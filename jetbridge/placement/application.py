@@ -11,17 +11,12 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from jsonschema.validators import validator_for  # type: ignore[import-untyped]
 from oslo_config import cfg
 from placement import conf as placement_conf
-from placement import db_api, deploy, handler
-from placement.db.sqlalchemy import migration, models
+from placement import db_api, deploy
+from placement.db.sqlalchemy import migration
 
 from jetbridge.db.sqlite_file import prepare, tune_engine, url_of
-from jetbridge.placement.aliases import alias_once
-from jetbridge.placement.own_tree import narrow_to_the_tree
-from jetbridge.placement.schemas import check_once
-from jetbridge.placement.transactions import in_one_transaction
 
 logger = logging.getLogger(__name__)
 
@@ -60,17 +55,5 @@ def load_application(database: Path) -> Application:
         migration.stamp("head")
     else:
         migration.upgrade("head")
-    do_less()
     application: Application = deploy.loadapp(config)
     return application
-
-
-def do_less() -> None:
-    """Have Placement answer as it does, with less work. It serves one request at a time from now on."""
-    check_once(validator_for({}))
-    narrow_to_the_tree()
-    for table in models.BASE.metadata.tables.values():
-        alias_once(table)
-    of_a_consumer = handler.ROUTE_DECLARATIONS["/allocations/{consumer_uuid}"]
-    for method in ("PUT", "DELETE"):
-        of_a_consumer[method] = in_one_transaction(of_a_consumer[method], db_api.placement_context_manager.writer.using)

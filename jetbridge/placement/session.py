@@ -8,7 +8,6 @@ from keystoneauth1 import adapter, session, token_endpoint
 from keystoneauth1.plugin import BaseAuthPlugin
 
 from jetbridge.config.settings import Settings
-from jetbridge.placement.direct import DirectAdapter
 from jetbridge.sessions import (
     TIMEOUT_SECONDS,
     basic_auth,
@@ -32,11 +31,19 @@ class Endpoint:
     own_token: str
 
 
-def placement_adapter(settings: Settings, embedded: Endpoint | None = None) -> adapter.Adapter | DirectAdapter:
+def placement_adapter(settings: Settings, embedded: Endpoint | None = None) -> adapter.Adapter:
     """``embedded`` None: the one of the options ``[placement]``. Raises ``InvalidConfiguration`` naming what they lack."""
     if embedded is not None:
-        version = f"placement {MICROVERSION}"
-        return DirectAdapter(embedded.url, {"X-Auth-Token": embedded.own_token, "OpenStack-API-Version": version})
+        connection = pooled_connection()
+        connection.trust_env = False  # an HTTP proxy must not see the token
+        auth = token_endpoint.Token(embedded.url, embedded.own_token)
+        return adapter.Adapter(
+            session.Session(auth=auth, session=connection, timeout=TIMEOUT_SECONDS),
+            service_type="placement",
+            endpoint_override=embedded.url,
+            default_microversion=MICROVERSION,
+            raise_exc=False,
+        )
     made = adapter.Adapter(
         session.Session(
             auth=_auth(settings), session=pooled_connection(), verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS

@@ -20,7 +20,6 @@ from jetbridge.errors import PlacementUnavailable
 from jetbridge.journey.seams import Seams
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import Seam
-from jetbridge.placement.direct import DirectAdapter, Reply
 
 logger = logging.getLogger(__name__)
 
@@ -53,10 +52,10 @@ class Answer:
     request: str
     status_code: int
     body: Any
-    response: Response | Reply = field(repr=False)
+    response: Response = field(repr=False)
 
     @classmethod
-    def of(cls, response: Response | Reply, url: str) -> Answer:
+    def of(cls, response: Response, url: str) -> Answer:
         path = str(response.request.path_url).partition("?")[0]
         try:
             body = response.json()
@@ -97,7 +96,7 @@ class Transport:
     who takes no connections is tried again; ``timeout``: how many an answer may take, None: as long as the adapter's session lets it. Once ``stopping`` is set
     nobody is tried again."""
 
-    adapter: Adapter | DirectAdapter
+    adapter: Adapter
     seams: Seams = field(default_factory=Seams)
     monotonic: Callable[[], float] = time.monotonic
     pause: Callable[[float], None] = time.sleep
@@ -139,7 +138,7 @@ class Transport:
         limit = self.monotonic() + self.patience
         while True:
             try:
-                response: Response | Reply = self.adapter.request(
+                response: Response = self.adapter.request(
                     target,
                     method,
                     data=None if body is None else json.dumps(body),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import os
 from pathlib import Path
 
 from jetbridge.api.middleware.auth import Authenticator
@@ -23,7 +22,6 @@ from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.service.conducting import Conducting
 from jetbridge.service.front import open_front
 from jetbridge.service.http import HttpServer
-from jetbridge.service.one_core import SECONDS, OneCore
 from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
 from jetbridge.sessions import is_configured
@@ -58,9 +56,7 @@ class AllInOne(Process):
         self._spawn = spawn
 
     def settle_down(self) -> None:
-        """Once it is ready, in a process of its own. Not where guests are real: what disks are made by would be kept on our core."""
-        if self._fleet is not None:
-            self.ticker.add("core", SECONDS, OneCore(os.sched_getaffinity(0)).follow, after=1)
+        """Do nothing. Kept for programs written against the first release."""
 
     def _start(self) -> str:
         settings = self.settings

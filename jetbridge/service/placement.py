@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import os
 import secrets
 import socket
 import subprocess
@@ -66,7 +65,6 @@ class EmbeddedPlacement:
             listen=listen,
             users=None if authenticator.users is None else tuple(user.line for user in authenticator.users.values()),
             own_token=self.own_token,
-            cores=tuple(os.sched_getaffinity(0)),
         )
         self._log = log
         self._spawn = spawn

@@ -30,7 +30,6 @@ CONNECTIONS = 1000
 
 def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
     """Until ``lifeline``, a file descriptor, ends. SQLite keeps what was committed, so that nothing has to be wound up then."""
-    os.sched_setaffinity(0, config.cores)
     threading.Thread(target=_follow, args=(lifeline,), name="lifeline", daemon=True).start()
     # What is typed at a terminal is for the parent, which stops us when it has no more use for us.
     signal.signal(signal.SIGINT, signal.SIG_IGN)

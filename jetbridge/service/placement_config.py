@@ -9,14 +9,13 @@ from dataclasses import asdict, dataclass
 @dataclass(frozen=True)
 class ChildConfig:
     """``database``: the SQLite file; ``listen``: the address that the socket is bound to; ``users``: lines as in a password file, None: everybody
-    is admin; ``own_token``: by which Jetbridge's own services are known; ``cores``: those it may use, wherever its parent is by then.
+    is admin; ``own_token``: by which Jetbridge's own services are known.
     Files of the operator are read by the parent, which can refuse to start."""
 
     database: str
     listen: str
     users: tuple[str, ...] | None
     own_token: str
-    cores: tuple[int, ...]
 
     def to_json(self) -> str:
         return json.dumps(asdict(self))

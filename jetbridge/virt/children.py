@@ -4,12 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from jetbridge.virt.connection import HostFiles
-
-if TYPE_CHECKING:
-    from jetbridge.virt.nodedev import NodeDevice
+from jetbridge.virt.nodedev_types import NodeDevice
 
 PCI_DEVICES = "/sys/bus/pci/devices"
 _ADDRESS = re.compile(r"[0-9a-f]{4,8}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]")

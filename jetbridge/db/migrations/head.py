@@ -4,14 +4,11 @@ takes longer to import than all else that a start has to do."""
 from __future__ import annotations
 
 import sqlite3
-from typing import TYPE_CHECKING
 
 import sqlalchemy as sa
 
+from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.schema import metadata
-
-if TYPE_CHECKING:
-    from jetbridge.db.engine import Database
 
 HEAD = "0015"
 """The last of ``versions/``."""
@@ -19,7 +16,7 @@ HEAD = "0015"
 VERSION_TABLE = "alembic_version"
 
 
-def is_at_head(database: Database) -> bool:
+def is_at_head(database: MigrationTarget) -> bool:
     """False also when it can't be told: the runner says what is the matter then. Another program may have a revision of that name: tables
     of ours tell."""
     try:

@@ -6,7 +6,7 @@ import logging
 import sqlite3
 from contextlib import ExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import sqlalchemy as sa
 from alembic.config import Config
@@ -18,14 +18,12 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.connect import url_unusable
 from jetbridge.db.migrations.head import VERSION_TABLE
+from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.retry import Failure, failure_of, first_line
 from jetbridge.db.schema import metadata
 from jetbridge.db.types import MARIADB_COLLATION
 from jetbridge.errors import DatabaseUnusable
 from jetbridge.reasons import some
-
-if TYPE_CHECKING:
-    from jetbridge.db.engine import Database
 
 logger = logging.getLogger(__name__)
 
@@ -34,7 +32,7 @@ class _Interrupted(DatabaseUnusable):
     """There are tables and no revision, or they change while somebody reads: MariaDB commits every change of the schema by itself."""
 
 
-def upgrade(database: Database) -> bool:
+def upgrade(database: MigrationTarget) -> bool:
     """True when anything had to be done. Raises ``DatabaseUnusable``."""
     scripts = _scripts()
     head = scripts.get_current_head()
@@ -65,7 +63,7 @@ def upgrade(database: Database) -> bool:
         ) from error
 
 
-def check(database: Database) -> None:
+def check(database: MigrationTarget) -> None:
     """Raises ``DatabaseUnusable`` unless the schema is at the newest revision."""
     scripts = _scripts()
     head = scripts.get_current_head()
@@ -82,7 +80,7 @@ def _scripts() -> ScriptDirectory:
     return ScriptDirectory.from_config(config)
 
 
-def _stored_revision(database: Database, scripts: ScriptDirectory) -> str | None:
+def _stored_revision(database: MigrationTarget, scripts: ScriptDirectory) -> str | None:
     try:
         # Without the patience of ``Database.read``: whoever starts the program should hear at once that the database is not there.
         with ExitStack() as stack:
@@ -94,14 +92,14 @@ def _stored_revision(database: Database, scripts: ScriptDirectory) -> str | None
         raise DatabaseUnusable(url=database.shown_url, reason=first_line(error)) from error
 
 
-def _connected(database: Database, stack: ExitStack) -> Connection:
+def _connected(database: MigrationTarget, stack: ExitStack) -> Connection:
     try:
         return stack.enter_context(database.read_once())
     except (TypeError, ValueError, OSError) as error:
         raise url_unusable(database.shown_url, error) from error
 
 
-def _revision(database: Database, connection: Connection, scripts: ScriptDirectory) -> str | None:
+def _revision(database: MigrationTarget, connection: Connection, scripts: ScriptDirectory) -> str | None:
     tables = set(sa.inspect(connection).get_table_names())
     if not tables:
         return None

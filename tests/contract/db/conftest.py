@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.db import prepared
 from jetbridge.db.engine import Database
 from tests.conftest import DatabaseServers
 from tests.schema import empty, new_database
@@ -40,11 +39,8 @@ def kind(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture
-def database(
-    kind: str, migrated_url: Callable[[str], str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> Iterator[Database]:
+def database(kind: str, migrated_url: Callable[[str], str], tmp_path: Path) -> Iterator[Database]:
     if kind == SQLITE:
-        monkeypatch.setattr(prepared, "AT_FIRST_RUN", True)  # or else hardly a test would see one
         opened = new_database(tmp_path / "jetbridge.sqlite3")
         yield opened
         opened.close()
