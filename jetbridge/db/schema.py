@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
-from jetbridge.db import tables_accelerator, tables_holdings, tables_providers, tables_sharing, tables_vgpu
+from jetbridge.db import (
+    tables_accelerator,
+    tables_access,
+    tables_holdings,
+    tables_providers,
+    tables_sharing,
+    tables_vgpu,
+)
 from jetbridge.db.tables import metadata
 
-MODULES = (tables_accelerator, tables_holdings, tables_providers, tables_sharing, tables_vgpu)
+MODULES = (tables_access, tables_accelerator, tables_holdings, tables_providers, tables_sharing, tables_vgpu)
 """Beside ``tables``: importing them puts their tables into ``metadata``."""
 
 __all__ = ["MODULES", "metadata"]

@@ -187,6 +187,7 @@ instances = Table(
     Column("launch_index", Integer, nullable=False, default=0),
     Column("locked", Boolean, nullable=False, default=False),
     Column("locked_reason", short_text(255)),
+    Column("locked_by", short_text(16)),  # owner, admin
     Column("request_id", short_text(64)),
     Column("launched_at", moment()),
     Column("terminated_at", moment()),

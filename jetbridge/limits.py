@@ -1,0 +1,39 @@
+"""Fixed limits on the size of requests and files. Quotas limit what a project holds; these bound one input."""
+
+from __future__ import annotations
+
+from collections.abc import Sized
+from dataclasses import dataclass
+from typing import TypeVar
+
+from jetbridge.errors import Invalid
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True)
+class Limit:
+    subject: str
+    maximum: int
+
+    def check(self, value: T) -> T:
+        """Return the value. Raises ``Invalid`` for a collection that is too large."""
+        if isinstance(value, Sized) and not isinstance(value, str) and len(value) > self.maximum:
+            raise Invalid(f"Too many {self.subject}: {len(value)} given, but at most {self.maximum} are allowed.")
+        return value
+
+
+SERVERS = Limit("servers per request", 1000)
+METADATA = Limit("metadata items per server", 1024)
+SERVER_TAGS = Limit("tags per server", 50)
+NICS = Limit("networks and ports per server", 128)
+FIXED_IPS = Limit("fixed IPs per port", 256)
+FILTER_VALUES = Limit("values per list filter", 500)
+NAME_PATTERN = Limit("characters per name filter", 255)
+USER_DATA = Limit("bytes of base64 user data", 65535)
+EXTRA_SPECS = Limit("extra specs per request", 1024)
+IMAGE_PROPERTIES = Limit("properties per image", 128)
+IMAGE_TAGS = Limit("tags per image", 128)
+IMAGE_BYTES = Limit("bytes per image", 1 << 40)
+BODY_BYTES = Limit("bytes per request body", 1 << 20)
+FLEET_HOSTS = Limit("hosts per fleet", 100_000)
