@@ -58,12 +58,14 @@ class ServerBindings:
             raise AcceleratorRequestOpFailed(op="reach", reason=self.why_none)
         return self.client
 
-    def create(self, server: str, build_id: int, project: str, wanted: Sequence[Wanted]) -> tuple[ServerArq, ...]:
+    def create(
+        self, server: str, build_id: int, project: str, wanted: Sequence[Wanted], claim_uuid: str | None = None
+    ) -> tuple[ServerArq, ...]:
         """Requests for what the server asks. Raises ``AcceleratorRequestOpFailed``."""
         client = self.asking()
         made: list[ServerArq] = []
         for each in wanted:
-            intent = ServerArq(server, build_id, each.profile, project, port_id=each.port_id)
+            intent = ServerArq(server, build_id, each.profile, project, port_id=each.port_id, claim_uuid=claim_uuid)
             self.database.write(lambda conn, intent=intent: server_arqs.insert(conn, [intent], now=self.now()))  # type: ignore[misc]
             arqs = client.create(each.profile)
             rows = [_row(intent, arq) for arq in arqs]
@@ -199,4 +201,5 @@ def _row(intent: ServerArq, arq: BoundArq) -> ServerArq:
         requester_id=requester_of(arq.group_id, intent.port_id),
         port_id=intent.port_id,
         arq_uuid=arq.uuid,
+        claim_uuid=intent.claim_uuid,
     )

@@ -1,37 +1,35 @@
-"""The agent of one host: what it answers on the bus, and what it does by itself."""
+"""The agent of one host: its message handlers and its periodic pass."""
 
 from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 
-from jetbridge.compute import cleaning, ownership
+from jetbridge.compute import ownership, store
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.glance import Glances
+from jetbridge.compute.devices.base import FollowUp
+from jetbridge.compute.devices.pci import cleaning
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.nics import tell_changed_ports
+from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import interface as interfaces
 from jetbridge.compute.operations import power
 from jetbridge.compute.operations.build import build_server
 from jetbridge.compute.operations.delete import DeleteContext, begin_delete, finish_delete
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.record import action_event
-from jetbridge.compute.reported_host import FleetProviders, ReportedHost
-from jetbridge.compute.reporting.provider_source import ProviderSource
+from jetbridge.compute.reporting.allocations import reconcile_allocations
 from jetbridge.compute.reporting.providers import ProviderReport
 from jetbridge.compute.reporting.report_queue import ReportQueue
-from jetbridge.db import actions, compute_nodes, pci_devices, servers
+from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, ServerInvalidState, ServerNotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
 from jetbridge.network.nics import Wish
-from jetbridge.pci.device import Condition, PciDevice
-from jetbridge.placement.pci_tree import CLEANED, MARK, USED
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.scan import scan
@@ -52,19 +50,14 @@ class ComputeAgent:
         host: AgentHost,
         background: Background,
         of_process: Mapping[str, Handler] | None = None,
-        sources: Sequence[ProviderSource] = (),
         reports: ReportQueue | None = None,
         cleaning: Background | None = None,
-        fleet: FleetProviders | None = None,
     ) -> None:
-        """``of_process``: what its process answers in the name of any of its hosts; ``sources``: the models whose devices are reported
-        to Placement; ``reports``: where reports queue up, the process's; ``cleaning``: where cleaners run; ``fleet``: where the process
-        reads the providers of all its hosts."""
+        """``of_process`` are extra handlers that the process serves for each host. ``cleaning`` runs the device cleaners."""
         self.host = host
         self._of_process = of_process or {}
-        self.providers = ProviderReport(host, sources)
-        self._reported = ReportedHost(host, self.providers, fleet)
-        self._glances = Glances(host)
+        self.providers = ProviderReport(host)
+        self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._background = background
         self._cleaning = cleaning or background
         self._reports = reports or ReportQueue(background)
@@ -87,11 +80,16 @@ class ComputeAgent:
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
         self._clean()
         self._ask_report(self.providers.run)
-        self._background(lambda: tell_changed_ports(self.host))  # a Network service that is slow delays no start
+        self._background(self._run_start_checks)
+
+    def _run_start_checks(self) -> None:
+        for driver in self.host.drivers:
+            driver.started()
 
     def inventory(self, *, starting: bool = False) -> None:
         """One inventory pass, as ``take_inventory``."""
-        self._glances.inventory(starting=starting)
+        with self._inventory_lock:
+            take_inventory(self.host, starting=starting)
 
     def hand_over(self) -> None:
         """Do nothing by itself any more, and answer until a successor does."""
@@ -107,13 +105,8 @@ class ComputeAgent:
         self.host.bus.withdraw(TOPIC, server=self.host.name)
 
     def periodic(self, gone_owners: Callable[[], Collection[str]] = tuple) -> None:
-        """One pass of inventory and reconciliation, as far as there is anything to look at. Says what fails and raises nothing: the next
-        pass comes."""
+        """Run inventory, reconciliation and the Placement report. Errors are logged; the next pass retries."""
         try:
-            since = self._glances.unchanged()
-            if since is not None:
-                self._ask_report(lambda: self._reported.glance(since))
-                return
             self.inventory()
             gone = gone_owners()
             cleaning.resume(self.host, gone, starting=False)
@@ -127,7 +120,8 @@ class ComputeAgent:
 
     def report(self) -> None:
         """One look at the host in Placement: what servers have of it, and its providers. Raises ``JetbridgeError``."""
-        self._reported.look()
+        reconcile_allocations(self.host)  # first: a provider can be deleted only when it has no allocations
+        self.providers.run()
 
     def renew(self) -> None:
         """Placement knows from now on what the host has now. Raises ``JetbridgeError``."""
@@ -140,9 +134,9 @@ class ComputeAgent:
 
     def _clean(self) -> None:
         """Start the cleaner for devices that were given back."""
-        cleaning.clean_waiting(self.host, self._cleaning, self._cleaned)
+        cleaning.clean_waiting(self.host, self._cleaning, self._report_providers)
 
-    def _cleaned(self) -> None:
+    def _report_providers(self) -> None:
         self._ask_report(self.providers.run)
 
     def handlers(self) -> Mapping[str, Handler]:
@@ -174,10 +168,8 @@ class ComputeAgent:
         uuid = payload["server_uuid"]
         with self.host.locks.hold(uuid):
             selection = Selection.from_message(payload["selection"])
-            received = build_server(self.host, context, payload["build_id"], uuid, selection, self.renew)
-        self._follow_devices(None if received is None else received.devices)
-        if received is not None and received.vgpus:
-            self._follow_vgpus()
+            build_server(self.host, context, payload["build_id"], uuid, selection, self.renew)
+        self._follow_up()
         self._catch_up(uuid)
 
     def _delete_server(self, context: RequestContext, payload: Payload) -> None:
@@ -186,8 +178,8 @@ class ComputeAgent:
             begun = self.host.database.write(lambda conn: self._begin_delete(conn, context, uuid))
             if isinstance(begun, DeleteContext):
                 with self._ending(begun.server.domain_name):
-                    devices = finish_delete(replace(begun, report=self.providers.run))
-                self._follow_devices(devices)
+                    finish_delete(replace(begun, report=self.providers.run))
+                self._follow_up()
                 return
         if begun is not None:
             self.host.bus.cast(context, TOPIC, "delete_server", payload, source=self.host.source, server=begun)
@@ -199,8 +191,7 @@ class ComputeAgent:
             return None
         if server.host not in (None, self.host.name):
             return server.host
-        node_id = server.compute_node_id or compute_nodes.of_host(conn, self.host.name).id
-        return begin_delete(conn, self.host, context, server, node_id)
+        return begin_delete(conn, self.host, context, server)
 
     @contextmanager
     def _ending(self, domain: str) -> Iterator[None]:
@@ -241,8 +232,8 @@ class ComputeAgent:
         """``wanted``: the tasks of a server that wants this. With another one the message came twice, or so late that the task was
         given up: then the server may be in use again."""
         with self.host.locks.hold(uuid):
-            server = self._server(uuid)
-            if server is None or server.task_state not in wanted or server.compute_node_id != self._node_id():
+            server = store.server(self.host, uuid)
+            if server is None or server.task_state not in wanted or server.host != self.host.name:
                 message = f"Server {uuid} is not on host {self.host.name} any more, or does not wait for this any more"
                 logger.info("%s", message, extra=about(context, uuid))
                 self.host.database.write(
@@ -260,7 +251,7 @@ class ComputeAgent:
         wish = Wish(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
         with self._change_nics(context, uuid, interfaces.ATTACH_EVENT):
             nic = interfaces.attach_interface(self.host, context, self._present(uuid, "attach_interface"), wish)
-        self._follow_accelerators()
+        self._follow_up()
         self._catch_up(uuid)
         return {"port_id": nic.port_id}
 
@@ -278,7 +269,7 @@ class ComputeAgent:
                 error,
                 extra=about(context, uuid),
             )
-        self._follow_accelerators()
+        self._follow_up()
         self._catch_up(uuid)
 
     @contextmanager
@@ -294,7 +285,7 @@ class ComputeAgent:
     def _present(self, uuid: str, action: str) -> Server:
         """Raises ``ServerInvalidState`` when the server isn't on this host (any more)."""
         server = self._existing(uuid)
-        if server.compute_node_id != self._node_id():
+        if server.host != self.host.name:
             raise ServerInvalidState(action=action, server=uuid, attr="host", state=str(server.host))
         return server
 
@@ -305,7 +296,7 @@ class ComputeAgent:
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
         with self.host.library(context, "console_log", server.uuid):
-            text = self.host.connection.console_log(server.domain_name).decode("utf-8", "replace")
+            text = self.host.connection.console_log(server.folder).decode("utf-8", "replace")
         length = payload.get("length")
         if length is not None:
             lines = text.splitlines(keepends=True)
@@ -331,38 +322,25 @@ class ComputeAgent:
         return {"functions": [function.to_json() for function in scan(documents, self.host.files)]}
 
     def _clean_device(self, context: RequestContext, payload: Payload) -> Payload:
-        state = cleaning.clean(self.host, payload["address"], self._cleaning, self._cleaned, by_hand=payload["by_hand"])
+        state = cleaning.clean(
+            self.host, payload["address"], self._cleaning, self._report_providers, by_hand=payload["by_hand"]
+        )
         return {"state": state}
 
     # --- devices between two servers ---
 
-    def _follow_devices(self, changed: Sequence[PciDevice] | None) -> None:
-        """A server got devices, or gave some back: what has to follow at once, and not only with the next pass. None: not known which."""
-        if changed is None or changed:
-            self._follow_accelerators()
-        cleaned = self.host.settings.pci_cleaner is not None
-        if changed is not None and not any(cleaned or one.one_time_use or MARK in one.extra_info for one in changed):
-            return
-        with self.host.database.read() as conn:
-            try:
-                node_id = compute_nodes.of_host(conn, self.host.name).id
-            except HostNotFound:
-                return  # it left the fleet meanwhile
-            devices = pci_devices.of_host(conn, node_id)
-        if any(device.condition is Condition.CLEANING for device in devices):
-            self._clean()
-        if any(device.extra_info.get(MARK) in (USED, CLEANED) for device in devices):
-            self._ask_report(self.providers.run)
-
-    def _follow_accelerators(self) -> None:
-        """While a server has a device, Placement gives away nothing of the same card for the accelerator service."""
-        if self.host.settings.accelerator_device_spec:
-            self._ask_report(self.providers.run)
-
-    def _follow_vgpus(self) -> None:
-        """A card may be full now with fewer vGPUs than its functions had promised."""
-        self._look_again()
-        self._ask_report(self.providers.run)
+    def _follow_up(self) -> None:
+        """Do the work that drivers requested during an operation."""
+        work = {
+            FollowUp.INVENTORY: self._look_again,
+            FollowUp.CLEAN: self._clean,
+            FollowUp.REPORT: self._report_providers,
+        }
+        for wanted, run in work.items():
+            if wanted in self.host.follow_ups:
+                self.host.follow_ups.discard(wanted)
+                with suppress(HostNotFound):  # the host was removed meanwhile
+                    run()
 
     # --- what the hypervisor tells ---
 
@@ -410,7 +388,7 @@ class ComputeAgent:
         with self._guard:
             if not self._stopped:
                 return
-        server = self._server(uuid)
+        server = store.server(self.host, uuid)
         if server is None:
             return
         with self._guard:
@@ -419,8 +397,8 @@ class ComputeAgent:
         with self.host.locks.hold(uuid):
             with self._guard:
                 self._stopped.discard(server.domain_name)
-            server = self._server(uuid)
-            if server is None or server.task_state is not None or server.compute_node_id != self._node_id():
+            server = store.server(self.host, uuid)
+            if server is None or server.task_state is not None or server.host != self.host.name:
                 return
             info = power.info_of(self.host, server)
             if power.record_state(self.host, server, info, task_ended=False):
@@ -434,16 +412,8 @@ class ComputeAgent:
 
     # --- rows ---
 
-    def _server(self, uuid: str) -> Server | None:
-        with self.host.database.read() as conn:
-            return servers.get_many(conn, [uuid]).get(uuid)
-
     def _existing(self, uuid: str) -> Server:
-        server = self._server(uuid)
+        server = store.server(self.host, uuid)
         if server is None:
             raise ServerNotFound(server=uuid)
         return server
-
-    def _node_id(self) -> int:
-        with self.host.database.read() as conn:
-            return compute_nodes.of_host(conn, self.host.name).id

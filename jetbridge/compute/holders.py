@@ -3,17 +3,12 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Mapping
 
-from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.one_time_use import after_release
-from jetbridge.db import compute_nodes, interfaces, pci_devices, servers
-from jetbridge.db.connection import Connection
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import servers
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import DomainNotFound, JetbridgeError
-from jetbridge.pci.device import Condition, PciDevice, Status
-from jetbridge.pci.port import VnicType
 from jetbridge.virt.children import paths_of
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import hostdevs_of, lent_paths, mdevs_of
@@ -24,7 +19,7 @@ logger = logging.getLogger(__name__)
 Holders = Mapping[str, DomainInfo]
 """The domain that uses each PCI address or mdev UUID."""
 
-_RUNNING = ("running", "paused")
+RUNNING = ("running", "paused")
 
 
 def known_servers(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
@@ -48,14 +43,14 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
 
     Raises ``HypervisorError``.
     """
-    stopped_servers = known_servers(host, (info.uuid for info in domains if info.state not in _RUNNING))
+    stopped_servers = known_servers(host, (info.uuid for info in domains if info.state not in RUNNING))
     return _devices_of(host, [info for info in domains if info.uuid not in stopped_servers])
 
 
 def _devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
     held: dict[str, DomainInfo] = {}
     lent: dict[str, DomainInfo] = {}
-    for info in sorted(domains, key=lambda info: info.state in _RUNNING):  # a running guest wins
+    for info in sorted(domains, key=lambda info: info.state in RUNNING):  # a running guest wins
         try:
             xml = host.connection.domain_xml(info.name)
         except DomainNotFound:
@@ -81,98 +76,5 @@ def stray_domains(
     return [info for info in strays if info.uuid in known]
 
 
-def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> None:
-    """Devices that run in a guest which isn't their owner's get the condition ``held``: they are offered to nobody until that guest
-    has let go of them, and freed by nobody. ``starting``: say again what was known before."""
-    with host.database.read() as conn:
-        generation = compute_nodes.get(conn, node_id).generation
-        devices = pci_devices.of_host(conn, node_id)
-    if not devices:
-        return
-    domains = host.connection.domains()
-    held = holders_of(host, domains)
-    # A device that an unknown guest releases is cleaned like one that a server releases.
-    cleaner, in_placement = host.settings.pci_cleaner is not None, host.settings.pci_in_placement
-    marked = [after_release(device, cleaner=cleaner, in_placement=in_placement) for device in marks(devices, held)]
-
-    def write(conn: Connection) -> bool:
-        # What was read before the hypervisor was asked still counts: no claim and no free came between.
-        if compute_nodes.next_generation(conn, node_id) != generation + 1:
-            return False
-        pci_devices.save(conn, marked, now=host.now())
-        return True
-
-    if marked and not host.database.write(write):
-        return  # the next pass looks again
-    news = {device.address: device for device in marked}
-    for device in devices:
-        now = news.get(device.address, device)
-        if now.condition is Condition.HELD and (device.address in news or starting):
-            _tell_held(host, now, held)
-        elif device.address in news:
-            logger.info("Device %s of host %s is let go, and can be given again", device.identity, host.name)
-    if not marked:
-        _tell_missing(host, devices, held, domains)
-
-
-def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
-    """The devices whose condition changes. A PF can't be given while a foreign guest runs with one of its VFs, nor the reverse."""
-    foreign = {device.address for device in devices if _is_foreign(device, held)}
-    cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
-    changed = []
-    for device in devices:
-        out_of_hand = device.address in foreign | cards or device.parent_addr in foreign
-        if out_of_hand and device.condition is Condition.OK:
-            changed.append(replace(device, condition=Condition.HELD))
-        elif not out_of_hand and device.condition is Condition.HELD:
-            changed.append(replace(device, condition=Condition.OK))
-    return tuple(changed)
-
-
-def _is_foreign(device: PciDevice, held: Holders) -> bool:
-    holder = held.get(device.address)
-    return holder is not None and holder.uuid != device.instance_uuid
-
-
-def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
-    holder = held.get(device.address)
-    owner = f"owned by server {device.instance_uuid}" if device.owned else "owned by nobody"
-    use = "its PF or one of its VFs is assigned to an unknown guest"
-    if holder is not None:
-        use = f"{'runs in' if holder.state in _RUNNING else 'is assigned to stopped'} domain {holder.name} ({holder.uuid})"
-    logger.error(
-        "Device %s of host %s is %s in the database, but %s. It is not offered. Remove it from that guest's definition,"
-        " or from [pci]device_spec",
-        device.identity,
-        host.name,
-        owner,
-        use,
-        extra=about(None, device.instance_uuid),
-    )
-
-
-def _tell_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
-    """A guest of ours that runs without a device it was given: somebody took it out. A VF behind a forwarder never is in the guest."""
-    running = {info.uuid: info for info in domains if info.state in _RUNNING}
-    missing = [
-        device
-        for device in devices
-        if device.status is Status.ALLOCATED and device.instance_uuid in running and device.address not in held
-    ]
-    if not missing:
-        return
-    with host.database.read() as conn:
-        nics = [nic for of_server in interfaces.of_host(conn, host.name).values() for nic in of_server]
-    forwarded = {nic.request_id for nic in nics if nic.vnic_type is VnicType.VIRTIO_FORWARDER}
-    for device in missing:
-        if device.request_id in forwarded:
-            continue
-        logger.error(
-            "Device %s of host %s is owned by server %s, whose domain %s runs without it: it stays the server's; reboot the server"
-            " hard to give it back",
-            device.identity,
-            host.name,
-            device.instance_uuid,
-            running[str(device.instance_uuid)].name,
-            extra=about(None, device.instance_uuid),
-        )
+def describe_use(holder: DomainInfo) -> str:
+    return f"domain {holder.name} {'is defined' if holder.state == 'shutoff' else 'runs'} with it"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -12,9 +12,9 @@ from functools import cached_property
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
+from jetbridge.compute.devices.base import DeviceDriver, FollowUp
 from jetbridge.compute.events import ExternalEvents
 from jetbridge.compute.locks import ServerLocks
-from jetbridge.compute.own_doings import OwnDoings
 from jetbridge.compute.specs import SpecReader
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
@@ -24,6 +24,7 @@ from jetbridge.image.client import ImageClient
 from jetbridge.image.files import FolderImages, ImageFiles
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.seams import Crossing, Seams
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import Seam
 from jetbridge.network.embedded import EmbeddedPorts
@@ -45,7 +46,6 @@ class AgentHost:
     guest may take to power off before the plug is pulled; ``random``
     gives so many random bytes. ``observe`` watches every step (tests kill processes there). ``neutron`` None: networks and ports are
     our own. ``unwritten_cleanings``: cleanings of this process that ended, which the database couldn't be told.
-    ``moves`` are those of the host's generation, ``visits`` are of servers that left nothing, here or in Placement.
     ``stopping`` is set when the process stops: a cleaner, which may take minutes, is not waited for.
     """
 
@@ -61,6 +61,7 @@ class AgentHost:
     new_id: Callable[[], str]
     disk_gb: int
     random: Callable[[int], bytes]
+    driver_types: Sequence[Callable[[AgentHost], DeviceDriver]]
     seams: Seams = field(default_factory=Seams)
     observe: Observer = nobody
     shutdown_seconds: float = 60.0
@@ -68,11 +69,18 @@ class AgentHost:
     events: ExternalEvents = field(default_factory=ExternalEvents)
     placement: PlacementClient | None = None  # None: the host is in no Placement (tests of other things)
     locks: ServerLocks = field(default_factory=ServerLocks)
-    moves: OwnDoings = field(default_factory=OwnDoings)
-    visits: OwnDoings = field(default_factory=OwnDoings)
     neutron: Ports | None = None
     unwritten_cleanings: set[int] = field(default_factory=set)
     stopping: threading.Event = field(default_factory=threading.Event)
+    follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
+
+    @cached_property
+    def drivers(self) -> tuple[DeviceDriver, ...]:
+        return tuple(create(self) for create in self.driver_types)
+
+    def drivers_of(self, claim: Claim) -> tuple[DeviceDriver, ...]:
+        """Return the drivers that have devices for the claim."""
+        return tuple(driver for driver in self.drivers if driver.serves(claim))
 
     @cached_property
     def ports(self) -> Ports:

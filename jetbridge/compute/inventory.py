@@ -9,10 +9,11 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from jetbridge.compute.accelerators import check_owners, follow_accelerators
+from jetbridge.compute.devices.accelerator.inventory import check_owners
+from jetbridge.compute.devices.base import Scan
+from jetbridge.compute.devices.pci.one_time_use import returned
+from jetbridge.compute.devices.vgpu.cards import vgpu_claims
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.one_time_use import returned
-from jetbridge.compute.vgpu_cards import note_cards, vgpu_claims
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, compute_nodes, networks, pci_devices
 from jetbridge.db.compute_nodes import ComputeNode
@@ -73,8 +74,8 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     node, result = _unchanged(host, probe, specs) or host.database.write(
         lambda conn: _store(host, conn, probe, specs, starting)
     )
-    follow_accelerators(host, node, specs, probe.reports, starting=starting)
-    note_cards(host, node, probe.documents, starting=starting)
+    for driver in reversed(host.drivers):  # a card of the accelerator service carries no vGPUs
+        driver.discover(node, Scan(probe.documents, probe.reports), starting=starting)
     for warning in result.warnings:
         if warning.new or starting:
             logger.warning("Host %s: %s", host.name, warning.text, extra=about(None, warning.server))

@@ -70,7 +70,7 @@ def owns_folder(host: AgentHost, server: Server) -> bool:
 
     The first release recorded no owners. Such a folder is adopted if the server ran here and no other domain has its name.
     """
-    folders, name = host.connection.folders, server.domain_name
+    folders, name = host.connection.folders, server.folder
     ran_here = server.launched_at is not None and server.host == host.name
     if ran_here and folders.owner(name) is None and not _names_other_domain(host, name, server.uuid):
         folders.adopt(name, server.uuid)
@@ -83,7 +83,7 @@ def require_folder(host: AgentHost, server: Server) -> None:
         raise HypervisorError(
             operation=f"opening the files of server {server.uuid}",
             host=host.name,
-            reason=f"{host.connection.folders.path(server.domain_name)} is missing or belongs to another guest."
+            reason=f"{host.connection.folders.path(server.folder)} is missing or belongs to another guest."
             " Restore the folder, or delete the server",
         )
 
@@ -114,16 +114,11 @@ def undefine_domain(host: AgentHost, context: RequestContext | None, server_uuid
 def remove_files(host: AgentHost, context: RequestContext | None, server: Server) -> None:
     """Delete the server's folder, even if a crash kept its name from being stored."""
     if owns_folder(host, server):
-        names = [server.domain_name]
+        names = [server.folder]
+    elif server.launched_at is not None and not server.deleted:
+        names = [f".{server.uuid}"]  # only a half-deleted folder: the others may belong to another claim
     else:
         names = [name for name, owner in host.connection.folders.owners().items() if owner == server.uuid]
     for name in names:
         with host.library(context, "delete_guest_files", server.uuid, domain=name):
             host.connection.delete_guest_files(name)
-
-
-def remove_guest(host: AgentHost, context: RequestContext | None, server: Server) -> None:
-    """Remove the server's domain and files from this host."""
-    destroy_domain(host, context, server.uuid)
-    undefine_domain(host, context, server.uuid)
-    remove_files(host, context, server)

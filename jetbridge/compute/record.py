@@ -10,13 +10,11 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import actions, faults, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, in_words
-from jetbridge.model.context import RequestContext
-from jetbridge.model.server import TaskState, VmState
+from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.server import Server, VmState
+from jetbridge.model.states import NOT_DELETING
 
 logger = logging.getLogger(__name__)
-
-UNDELETED = (None, *(state for state in TaskState if state is not TaskState.DELETING))
-"""The tasks that end with the operation that they are of."""
 
 
 @contextmanager
@@ -66,7 +64,7 @@ def operation_failed(
 
     def write(conn: Connection) -> None:
         faults.add(conn, server_uuid, code, message, host=host.name, now=host.now())
-        states = None if of_delete else UNDELETED
+        states = None if of_delete else NOT_DELETING
         changes: servers.Changes = {"task_state": None}
         if to_error:
             changes["vm_state"] = VmState.ERROR
@@ -80,4 +78,14 @@ def operation_failed(
         message,
         extra=about(context, server_uuid),
         exc_info=None if isinstance(error, JetbridgeError) else error,
+    )
+
+
+def recovery_context(server: Server) -> RequestContext:
+    """Reconciliation acts for the owner, under the request that made the server."""
+    return RequestContext(
+        user=server.user_id,
+        project=server.project_id or ADMIN_ID,
+        roles=frozenset({"admin"}),
+        request_id=server.request_id or "req-reconcile",
     )

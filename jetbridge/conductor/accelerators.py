@@ -6,10 +6,10 @@ import logging
 from dataclasses import dataclass
 
 from jetbridge.accelerator.bindings import ServerBindings, Wanted, wanted_of
-from jetbridge.db import builds, compute_nodes, server_arqs, servers
-from jetbridge.db.builds import Build
+from jetbridge.db import compute_nodes, operations, server_arqs, servers
 from jetbridge.db.engine import Database
 from jetbridge.errors import BuildAborted
+from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.steps.runtime import Observer, Step, run_steps
@@ -56,7 +56,7 @@ STEP_NAMES = tuple(step.name for step in ACCELERATOR_STEPS)
 def accelerate(
     database: Database,
     bindings: ServerBindings,
-    build: Build,
+    build: Operation,
     spec: RequestSpec,
     selection: Selection,
     observe: Observer,
@@ -69,7 +69,7 @@ def accelerate(
         node = compute_nodes.get(conn, selection.compute_node_id).hypervisor_hostname
 
     def record(step: str) -> None:
-        if not database.write(lambda conn: builds.set_step(conn, build.id, step, now=bindings.now())):
+        if not database.write(lambda conn: operations.set_step(conn, build.id, step, now=bindings.now())):
             raise BuildAborted(server=build.instance_uuid, reason="its build was declared dead")
 
     start = Accelerating(bindings, build.instance_uuid, build.id, spec.project_id, wanted, node, selection)
@@ -83,7 +83,7 @@ def drop_strays(database: Database, bindings: ServerBindings) -> int:
         rows = server_arqs.everything(conn)
         if not rows:
             return 0
-        busy = {build.instance_uuid for build in builds.running(conn)}
+        busy = operations.busy_servers(conn)
         placed = servers.get_many(conn, {row.instance_uuid for row in rows})
         hosts = {node.hypervisor_hostname for node in compute_nodes.listing(conn)}
     strays = {row.instance_uuid for row in rows} - busy

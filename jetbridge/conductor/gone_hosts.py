@@ -10,15 +10,16 @@ import logging
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 
-from jetbridge.conductor.manager import EVENT
+from jetbridge.conductor.operations.build import EVENT
 from jetbridge.conductor.outcome import context_of, server_failed
-from jetbridge.db import actions, builds, faults, servers, services
-from jetbridge.db.builds import RETURNED, Build
+from jetbridge.db import actions, faults, operations, servers, services
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
+from jetbridge.db.operations import RETURNED
 from jetbridge.db.servers import ServerFilter
 from jetbridge.db.services import Service
 from jetbridge.errors import NotFound
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState, VmState
 
 logger = logging.getLogger(__name__)
@@ -32,7 +33,7 @@ def answer_for_gone_hosts(database: Database, *, now: Callable[[], datetime], se
     silent = now() - timedelta(seconds=service_down_time)
     with database.read() as conn:
         agents = services.computes(conn)
-        dead = builds.dead(conn, now=now(), service_down_time=service_down_time)
+        dead = operations.dead(conn, now=now(), service_down_time=service_down_time)
         waiting = servers.find(conn, ServerFilter(task_states=UNDER_WAY))
         forgotten = actions.forgotten(conn, before=silent)
     ended = 0
@@ -58,7 +59,7 @@ def _is_gone(agents: Mapping[str, Service], host: str | None, silent: datetime) 
     return seen is None or seen < silent
 
 
-def _end_build(database: Database, known: Build, silent: datetime, now: Callable[[], datetime]) -> int:
+def _end_build(database: Database, known: Operation, silent: datetime, now: Callable[[], datetime]) -> int:
     uuid, host = known.instance_uuid, known.host
     message = (
         f"The build stopped in step {known.step} on host {host}, which does not answer; it is undone there when the host is back."
@@ -72,7 +73,7 @@ def _end_build(database: Database, known: Build, silent: datetime, now: Callable
     def write(conn: Connection) -> bool:
         server = servers.get_many(conn, [uuid]).get(uuid)  # held until the end, so that of two conductors one does this
         try:
-            build = builds.get(conn, known.id)
+            build = operations.get(conn, known.id)
         except NotFound:
             return False
         if build.state != "running" or (build.host, build.step) != (host, known.step) or build.heartbeat >= silent:
@@ -126,7 +127,7 @@ def _answer(database: Database, uuid: str, host: str | None, now: Callable[[], d
         server = servers.get_many(conn, [uuid]).get(uuid)
         if server is None or server.host != host or server.task_state is not None:
             return False
-        if builds.running(conn, instance_uuid=uuid):
+        if operations.running(conn, instance_uuid=uuid):
             return False  # its host ends that, and with it the request
         actions.finish_all(conn, uuid, error=_ask_again(host), now=now())
         return True

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.db import actions, builds, consumers, faults, servers
-from jetbridge.db.builds import Build
+from jetbridge.db import actions, consumers, faults, operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.pci.port import ACCELERATOR_VNICS
 
@@ -20,7 +20,7 @@ from jetbridge.pci.port import ACCELERATOR_VNICS
 class Started:
     """``accelerated``: its server may want accelerators."""
 
-    build: Build
+    build: Operation
     accelerated: bool
 
 
@@ -40,12 +40,12 @@ def start_builds(
         started = {}
         for uuid, server in servers.get_many(conn, uuids).items():
             # Its row is held since it was read: of two conductors that got the message, one sees the other's build.
-            if not _is_waiting(server) or builds.has_any(conn, uuid):
+            if not _is_waiting(server) or operations.has_any(conn, uuid):
                 continue
             if server.task_state is None:
                 servers.update(conn, uuid, task_state=TaskState.SCHEDULING, now=now)
             consumers.note(conn, uuid, now=now)
-            started[uuid] = Started(builds.start(conn, uuid, owner, now=now), _may_want_accelerators(server))
+            started[uuid] = Started(operations.start(conn, uuid, owner, now=now), _may_want_accelerators(server))
             actions.start_event(conn, uuid, context.request_id, event, now=now)
         return started
 
@@ -73,7 +73,7 @@ def server_failed(
 ) -> bool:
     """The server is in ERROR and says why; False: its build was over already, and nothing is changed. One that is being
     deleted keeps its task."""
-    if build_id is not None and not builds.fail(conn, build_id, message, now=now):
+    if build_id is not None and not operations.fail(conn, build_id, message, now=now):
         return False
     failed = servers.update(
         conn,

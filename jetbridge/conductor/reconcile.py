@@ -8,9 +8,9 @@ from datetime import datetime, timedelta
 
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.conductor.accelerators import STEP_NAMES, drop_strays
-from jetbridge.conductor.manager import EVENT
+from jetbridge.conductor.operations.build import EVENT
 from jetbridge.conductor.outcome import context_of, server_failed
-from jetbridge.db import builds, servers
+from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.servers import ServerFilter
@@ -33,7 +33,7 @@ def reconcile_unplaced(
     """End what nobody works on any more; how many servers that were. ``starting``: no other process serves this database, so
     whatever is unfinished is. ``bindings``: the accelerator requests that nobody's server has any more are deleted."""
     with database.read() as conn:
-        dead = builds.dead(conn, now=now(), service_down_time=service_down_time, gone_owners=gone_owners)
+        dead = operations.dead(conn, now=now(), service_down_time=service_down_time, gone_owners=gone_owners)
         unbegun = [
             build
             for build in dead
@@ -51,7 +51,7 @@ def reconcile_unplaced(
     with database.read() as conn:  # only now: a build that was just ended must not hold back the delete of its server
         building = servers.find(conn, ServerFilter(vm_states=frozenset({VmState.BUILDING})))
         deleting = servers.find(conn, ServerFilter(task_states=frozenset({TaskState.DELETING})))
-        running = {build.instance_uuid for build in builds.running(conn)}
+        running = operations.busy_servers(conn)
     for server in building:
         if server.task_state is not TaskState.DELETING and forgotten(server):
             ended += _fail(database, server.uuid, None, "the request was lost before it was scheduled", now)
@@ -69,7 +69,7 @@ def _fail(database: Database, uuid: str, build_id: int | None, why: str, now: Ca
     def write(conn: Connection) -> bool:
         server = servers.get_many(conn, [uuid]).get(uuid)  # held until the end
         if build_id is None and (
-            server is None or server.vm_state is not VmState.BUILDING or builds.running(conn, instance_uuid=uuid)
+            server is None or server.vm_state is not VmState.BUILDING or operations.running(conn, instance_uuid=uuid)
         ):
             return False  # a conductor began it since the look, and its host may even have ended it
         return server_failed(conn, context_of(server), uuid, build_id, message, EVENT, now())

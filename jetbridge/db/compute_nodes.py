@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
@@ -13,12 +13,14 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import Narrowed
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
-from jetbridge.db.tables import compute_nodes, instance_extra, instances
+from jetbridge.db.tables import claims, compute_nodes
 from jetbridge.errors import HostNotFound
+from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.numa.topology import GuestTopology, HostTopology
 
 _t = compute_nodes.c
-_i = instances.c
+_c = claims.c
+_LIVE = _c.role.in_([role.value for role in LIVE_ROLES])
 
 _THIS = _t.id == sa.bindparam("node")
 _NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(generation=_t.generation + 1)
@@ -28,24 +30,20 @@ _OF_HOST = sa.select(compute_nodes).where(_t.host == sa.bindparam("host"), _t.de
 _LISTED = Narrowed(sa.select(compute_nodes).where(_t.deleted == 0).order_by(_t.id), _t.id)
 _USAGE = Narrowed(
     sa.select(
-        _i.compute_node_id,
-        sa.func.sum(_i.vcpus).label("vcpus"),
-        sa.func.sum(_i.memory_mb).label("memory_mb"),
-        sa.func.sum(_i.root_gb + _i.ephemeral_gb + (_i.swap_mb + 1023) // 1024).label("disk_gb"),
-        sa.func.count().label("servers"),
-        sa.func.count(instance_extra.c.numa_topology).label("fitted"),
+        _c.compute_node_id,
+        sa.func.sum(_c.vcpus).label("vcpus"),
+        sa.func.sum(_c.memory_mb).label("memory_mb"),
+        sa.func.sum(_c.disk_gb).label("disk_gb"),
+        sa.func.count(_c.instance_uuid.distinct()).label("servers"),
+        sa.func.count(_c.numa_topology).label("fitted"),
     )
-    .join(instance_extra, instance_extra.c.instance_uuid == _i.uuid)
-    .where(_i.compute_node_id.is_not(None), _i.deleted == 0)
-    .group_by(_i.compute_node_id),
-    _i.compute_node_id,
+    .where(_LIVE)
+    .group_by(_c.compute_node_id),
+    _c.compute_node_id,
 )
 _GUESTS = Narrowed(
-    sa.select(_i.compute_node_id, _i.uuid, instance_extra.c.numa_topology)
-    .join(instance_extra, instance_extra.c.instance_uuid == _i.uuid)
-    .where(_i.compute_node_id.is_not(None), _i.deleted == 0, instance_extra.c.numa_topology.is_not(None))
-    .order_by(_i.id),
-    _i.compute_node_id,
+    sa.select(_c.compute_node_id, _c.numa_topology).where(_LIVE, _c.numa_topology.is_not(None)).order_by(_c.id),
+    _c.compute_node_id,
 )
 
 
@@ -201,23 +199,14 @@ def usage(conn: Connection, compute_node_ids: Collection[int] | None = None) -> 
 def guest_topologies(
     conn: Connection, compute_node_ids: Collection[int] | None = None
 ) -> dict[int, tuple[GuestTopology, ...]]:
-    """The fitted topologies of the servers of each host, in one statement; hosts without any are left out."""
-    by_server = guest_topologies_by_server(conn, compute_node_ids)
-    return {node: tuple(servers.values()) for node, servers in by_server.items()}
-
-
-def guest_topologies_by_server(
-    conn: Connection, compute_node_ids: Collection[int] | None = None
-) -> dict[int, Mapping[str, GuestTopology]]:
-    """As ``guest_topologies``, with the server's UUID as the key within a host."""
-    found: dict[int, dict[str, GuestTopology]] = {}
+    """Return the fitted topologies of each host's claims. Hosts without any are omitted."""
+    found: dict[int, list[GuestTopology]] = {}
     for row in _GUESTS.rows(conn, compute_node_ids):
-        if compute_node_ids is not None and row.compute_node_id not in compute_node_ids:
-            continue
-        topology = guest_topology_from_text(row.numa_topology)
-        assert topology is not None
-        found.setdefault(row.compute_node_id, {})[row.uuid] = topology
-    return dict(found)
+        if compute_node_ids is None or row.compute_node_id in compute_node_ids:
+            topology = guest_topology_from_text(row.numa_topology)
+            assert topology is not None
+            found.setdefault(row.compute_node_id, []).append(topology)
+    return {node: tuple(topologies) for node, topologies in found.items()}
 
 
 def _columns(node: ComputeNode) -> dict[str, Any]:

@@ -11,8 +11,9 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import builds, instances
+from jetbridge.db.tables import builds, claims, instances
 from jetbridge.db.tables_providers import placement_consumers
+from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.server import TaskState
 
 _c = placement_consumers.c
@@ -25,6 +26,12 @@ def note(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -
 
 def forget(conn: Connection, instance_uuid: str) -> None:
     conn.execute(_FORGET, {"server": instance_uuid})
+
+
+def among(conn: Connection, uuids: Collection[str]) -> frozenset[str]:
+    """Return those of the consumers that are noted."""
+    query = sa.select(_c.instance_uuid).where(_c.instance_uuid.in_(list(uuids)))
+    return frozenset(conn.execute(query).scalars() if uuids else ())
 
 
 def forget_unless_building(conn: Connection, instance_uuid: str) -> None:
@@ -41,7 +48,11 @@ def entitled(conn: Connection, instance_uuids: Collection[str]) -> frozenset[str
 
 def abandoned(conn: Connection) -> tuple[str, ...]:
     """Servers that may have an allocation and have no right to one, those noted first first."""
-    query = sa.select(_c.instance_uuid).where(_c.instance_uuid.not_in(_living())).order_by(_c.created_at)
+    query = (
+        sa.select(_c.instance_uuid)
+        .where(_c.instance_uuid.not_in(_living()), _c.instance_uuid.not_in(_LIVE_CLAIMS))
+        .order_by(_c.created_at)
+    )
     return tuple(conn.execute(query).scalars())
 
 
@@ -83,4 +94,5 @@ _LEAVING = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
 _LEFT = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     instances.c.deleted_at >= _SINCE, instances.c.compute_node_id.is_not(None)
 )
+_LIVE_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_(LIVE_ROLES))
 _ENTITLED = Rows(_living(), instances.c.uuid)

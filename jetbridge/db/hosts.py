@@ -2,39 +2,38 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 import sqlalchemy as sa
 
-from jetbridge.db import accelerators, builds, compute_nodes, pci_devices, servers, services, vgpu_cards, vgpus
-from jetbridge.db.builds import RETURNED
+from jetbridge.db import (
+    accelerators,
+    claims,
+    compute_nodes,
+    operations,
+    pci_devices,
+    servers,
+    services,
+    vgpu_cards,
+    vgpus,
+)
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
+from jetbridge.db.operations import RETURNED
 from jetbridge.db.services import COMPUTE
 from jetbridge.db.tables import builds as _builds
-from jetbridge.db.tables import compute_nodes as _nodes
+from jetbridge.db.tables import claims as _claims
 from jetbridge.db.tables import instances, virtual_interfaces
 from jetbridge.db.tables import pci_devices as _devices
 from jetbridge.db.tables_accelerator import server_arqs
 from jetbridge.db.tables_vgpu import vgpus as _vgpus
 from jetbridge.errors import HostInUse, HostNotFound, NotFound
-from jetbridge.pci.device import OWNED, Condition, Status
+from jetbridge.pci.device import OWNED, Condition
 from jetbridge.reasons import some
 
 NAMED = 5
 """How many servers a refusal names."""
-
-
-@dataclass(frozen=True)
-class Standing:
-    """``idle``: nobody has anything of the host or is about to, and all its devices are there and can be given away; ``devices``: how
-    many those are. A host that is gone has the generation -1."""
-
-    generation: int
-    idle: bool
-    devices: int
 
 
 _NODE: sa.BindParameter[int] = sa.bindparam("node")
@@ -46,6 +45,7 @@ _IN_USE = sa.select(
             sa.exists().where(*conditions)
             for conditions in (
                 (instances.c.compute_node_id == _NODE, instances.c.deleted == 0),
+                (_claims.c.compute_node_id == _NODE,),
                 (
                     _taken.compute_node_id == _NODE,
                     _taken.deleted == 0,
@@ -62,28 +62,12 @@ _IN_USE = sa.select(
         )
     )
 )
-_MINE = (_taken.compute_node_id == _NODE, _taken.deleted == 0)
-_STANDING = sa.select(
-    _nodes.c.generation,
-    _IN_USE.scalar_subquery().label("in_use"),
-    sa.exists()
-    .where(*_MINE, sa.or_(_taken.status != Status.AVAILABLE.value, _taken.condition != Condition.OK.value))
-    .label("out_of_reach"),
-    sa.select(sa.func.count()).where(*_MINE).scalar_subquery().label("devices"),
-).where(_nodes.c.id == _NODE, _nodes.c.deleted == 0)
 
 
 def holds_nothing(conn: Connection, node: ComputeNode) -> bool:
     """Whether our tables know of nobody who has anything of a host, or is about to: no server, build, NIC or accelerator request, no vGPU,
     and no device that isn't free."""
     return not conn.execute(_IN_USE, _parameters(node)).scalar()
-
-
-def standing(conn: Connection, node: ComputeNode) -> Standing:
-    row = conn.execute(_STANDING, _parameters(node)).first()
-    if row is None:
-        return Standing(-1, idle=False, devices=0)
-    return Standing(row.generation, not row.in_use and not row.out_of_reach, row.devices)
 
 
 def _parameters(node: ComputeNode) -> dict[str, Any]:
@@ -103,15 +87,16 @@ def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None 
         node = None
     held = {server.uuid for server in servers.of_host(conn, host)}
     if node is not None:
-        held |= {server.uuid for server in servers.of_node(conn, node.id)}
-    begun = [build for build in builds.running(conn, host=host) if build.step not in (None, RETURNED, unclaimed)]
+        held |= {claim.server.uuid for claim in claims.of_node(conn, node.id) if claim.live}
+    begun = [build for build in operations.running(conn, host=host) if build.step not in (None, RETURNED, unclaimed)]
     held |= set(servers.get_many(conn, [build.instance_uuid for build in begun]))
     if held:
         raise HostInUse(host=host, servers=some(held, NAMED))
     for build in begun:
         # Of servers that are deleted: the host undoes them no more, and they would keep their allocations.
-        builds.fail(conn, build.id, f"host {host} was removed", now=now)
+        operations.fail(conn, build.id, f"host {host} was removed", now=now)
     if node is not None:
+        claims.forget_node(conn, node.id)
         accelerators.remove_host(conn, node.id)
         vgpus.forget_node(conn, node.id)
         vgpu_cards.replace(conn, node.id, ())

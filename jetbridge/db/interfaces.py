@@ -19,6 +19,9 @@ from jetbridge.pci.port import VnicType
 
 _t = virtual_interfaces.c
 
+UNBOUND = ""
+"""The ``host`` of a NIC whose port belongs to the server but is bound to no host."""
+
 _OF_SERVERS = Rows(sa.select(virtual_interfaces).order_by(_t.id), _t.instance_uuid)
 _OF_HOST = sa.select(virtual_interfaces).where(_t.host == sa.bindparam("at")).order_by(_t.id)
 _FORGET = virtual_interfaces.delete().where(_t.instance_uuid == sa.bindparam("server"), _t.host.is_(None))
@@ -32,6 +35,7 @@ class Changes(TypedDict, total=False):
     mac: str
     host: str | None
     task: Literal["attach", "detach"] | None
+    claim_uuid: str | None
 
 
 _COLUMNS = {"port_id": "uuid", "mac": "address"}
@@ -134,4 +138,5 @@ def _nic(row: Row[Any]) -> NetworkRequest:
         host=row.host,
         task=row.task,
         id=row.id,
+        claim_uuid=row.claim_uuid,
     )

@@ -16,6 +16,7 @@ from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, instances, pci_devices
+from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from jetbridge.pci.existing import Existing
 
@@ -84,6 +85,11 @@ def of_host(conn: Connection, compute_node_id: int) -> list[PciDevice]:
 def of_instance(conn: Connection, instance_uuid: str) -> list[PciDevice]:
     """The devices a server owns, by address."""
     return [_device(row) for row in conn.execute(_OF_INSTANCE, {"server": instance_uuid})]
+
+
+def of_claim(conn: Connection, claim: Claim) -> list[PciDevice]:
+    """Return the claim's devices, by address."""
+    return [device for device in of_instance(conn, claim.server.uuid) if device.claim_uuid == claim.uuid]
 
 
 def with_relatives(conn: Connection, compute_node_id: int, instance_uuid: str) -> list[PciDevice]:
@@ -173,6 +179,7 @@ def _gone(at: datetime) -> dict[str, Any]:
         "status": Status.DELETED.value,
         "instance_uuid": None,
         "request_id": None,
+        "claim_uuid": None,
     }
 
 
@@ -283,6 +290,7 @@ def _columns(device: PciDevice) -> dict[str, Any]:
         "parent_addr": device.parent_addr,
         "instance_uuid": device.instance_uuid,
         "request_id": device.request_id,
+        "claim_uuid": device.claim_uuid,
         "pool_tags": canonical(dict(device.pool_tags)),
         "resource_class": device.resource_class,
         "traits": device.traits,
@@ -312,6 +320,7 @@ def _device(row: Row[Any]) -> PciDevice:
         parent_addr=row.parent_addr,
         instance_uuid=row.instance_uuid,
         request_id=row.request_id,
+        claim_uuid=row.claim_uuid,
         extra_info=decoded(row.extra_info),
         pool_tags=decoded(row.pool_tags),
         resource_class=row.resource_class,

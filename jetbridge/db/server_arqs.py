@@ -35,6 +35,7 @@ def insert(conn: Connection, rows: Iterable[ServerArq], *, now: datetime | None 
                 arq_uuid=arq.arq_uuid,
                 hostname=arq.hostname,
                 rp_uuid=arq.rp_uuid,
+                claim_uuid=arq.claim_uuid,
                 attach_info=canonical(dict(arq.attach_info)),
                 created_at=at,
             )
@@ -45,6 +46,12 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[ServerArq, ...]:
     """In the order they were made, those about to be created included."""
     query = sa.select(server_arqs).where(_t.instance_uuid == instance_uuid).order_by(_t.id)
     return tuple(_arq(row) for row in conn.execute(query))
+
+
+def assign(conn: Connection, instance_uuid: str, claim_uuid: str) -> None:
+    """Give the claim the server's requests that have no claim yet."""
+    query = server_arqs.update().where(_t.instance_uuid == instance_uuid, _t.claim_uuid.is_(None))
+    conn.execute(query.values(claim_uuid=claim_uuid))
 
 
 def attached_to(conn: Connection, instance_uuids: Collection[str]) -> dict[str, list[ServerArq]]:
@@ -147,5 +154,6 @@ def _arq(row: Row[Any]) -> ServerArq:
         handle_uuid=row.handle_uuid,
         identity=row.identity,
         id=row.id,
+        claim_uuid=row.claim_uuid,
         created_at=row.created_at,
     )

@@ -30,9 +30,11 @@ from jetbridge.db.paging import EVERYTHING, Page, paged
 from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, refused_pattern
 from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
 from jetbridge.db.server_filter import ServerFilter as ServerFilter
-from jetbridge.db.tables import instance_extra, instances
+from jetbridge.db.tables import claims, instance_extra, instances
 from jetbridge.errors import ServerNotFound
+from jetbridge.model.claim import Role
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
+from jetbridge.model.states import BUILD
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
 
@@ -60,6 +62,8 @@ class Changes(TypedDict, total=False):
     locked: bool
     locked_reason: str | None
     instance_name: str | None
+    folder: str | None
+    progress: int
 
 
 def create(
@@ -246,7 +250,7 @@ def set_task_state(
 def place(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
-    """The claim: from now on the server's CPUs, memory and disk count on this host. The host must have been locked before."""
+    """Record the host of the server's current claim."""
     return update(conn, uuid, now=now, host=host, node=node, compute_node_id=compute_node_id)
 
 
@@ -255,7 +259,7 @@ def settle(
 ) -> bool:
     """As ``place`` of a server that is built and on no host, which spawns it from now on. False: it waits for none any more."""
     where = {"host": host, "node": node, "compute_node_id": compute_node_id}
-    spawning = {"task_state": TaskState.SPAWNING, "updated_at": now or utcnow()}
+    spawning = {"task_state": BUILD.task, "updated_at": now or utcnow()}
     return conn.execute(_SETTLE, {"of": uuid, **where, **spawning}).rowcount == 1
 
 
@@ -269,6 +273,7 @@ def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime
     locked before, since its usage ends here. ``nics`` False: it has none. Answers whether there was a living one."""
     at = now or utcnow()
     gone = conn.execute(_SOFT_DELETE, {"of": uuid, "at": at})
+    conn.execute(_RELEASE_CLAIMS, {"of": uuid})
     server_labels.replace_tags(conn, uuid, ())
     if nics:
         interfaces.forget(conn, uuid)
@@ -339,10 +344,15 @@ _SETTLE = instances.update().where(
     _t.uuid == sa.bindparam("of"),
     _t.deleted == 0,
     _t.compute_node_id.is_(None),
-    _t.vm_state == VmState.BUILDING.value,
-    in_task_states((None, TaskState.SCHEDULING, TaskState.SPAWNING)),
+    _t.vm_state.in_(BUILD.vm_states),
+    in_task_states(BUILD.task_states),
 )
 _AT: sa.BindParameter[datetime] = sa.bindparam("at", type_=sa.DateTime())
+_RELEASE_CLAIMS = (
+    claims.update()
+    .where(claims.c.instance_uuid == sa.bindparam("of"))
+    .values(role=Role.RELEASED.value, keep_disk=False)
+)
 _SOFT_DELETE = (
     instances.update()
     .where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
@@ -428,4 +438,6 @@ def _server(
         request_id=row.request_id,
         deleted=row.deleted,
         instance_name=row.instance_name,
+        folder_name=row.folder,
+        progress=row.progress or 0,
     )

@@ -113,6 +113,7 @@ pci_devices = Table(
     Column("stale_update", long_text()),
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
+    Column("claim_uuid", short_text(36)),
     *_times(),
     UniqueConstraint("compute_node_id", "address", "deleted"),
     Index("ix_pci_devices_node_status", "compute_node_id", "deleted", "status"),
@@ -173,7 +174,7 @@ instances = Table(
     Column("image_ref", short_text(255)),
     Column("host", short_text(255)),
     Column("node", short_text(255)),
-    Column("compute_node_id", Integer),  # set by the claim, cleared when it is undone: usage is summed over it
+    Column("compute_node_id", Integer),  # of the current claim
     Column("vcpus", Integer, nullable=False),
     Column("memory_mb", Integer, nullable=False),
     Column("root_gb", Integer, nullable=False),
@@ -194,6 +195,8 @@ instances = Table(
     Column("instance_name", short_text(255)),
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
+    Column("folder", short_text(255)),
+    Column("progress", Integer),
     *_times(),
     Index("ix_instances_project", "project_id", "deleted"),
     Index("ix_instances_created", "created_at", "id"),
@@ -279,6 +282,28 @@ request_specs = Table(
     *_times(),
 )
 
+claims = Table(
+    "claims",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("uuid", short_text(36), nullable=False),
+    Column("instance_uuid", short_text(36), nullable=False),
+    Column("role", short_text(16), nullable=False),
+    Column("host", short_text(255), nullable=False),
+    Column("compute_node_id", Integer, nullable=False),
+    Column("vcpus", Integer, nullable=False),
+    Column("memory_mb", Integer, nullable=False),
+    Column("disk_gb", Integer, nullable=False),
+    Column("numa_topology", long_text()),
+    Column("request_spec", long_text()),
+    Column("folder", short_text(255)),
+    Column("keep_disk", Boolean, nullable=False),
+    Column("created_at", moment()),
+    UniqueConstraint("uuid"),
+    Index("ix_claims_instance", "instance_uuid"),
+    Index("ix_claims_node", "compute_node_id"),
+)
+
 builds = Table(
     "builds",
     metadata,
@@ -287,13 +312,14 @@ builds = Table(
     Column("kind", short_text(32), nullable=False, default="build"),  # build, delete, ...
     Column("host", short_text(255)),
     Column("step", short_text(64)),
-    Column("state", short_text(16), nullable=False),  # running, done, failed
+    Column("state", short_text(16), nullable=False),  # running, queued, waiting, done, failed
     Column("owner", short_text(255), nullable=False),
     Column("heartbeat", moment(), nullable=False),
     Column("attempts", Integer, nullable=False, default=0),  # failures of hosts so far
     Column("tried_hosts", long_text(), nullable=False, default="[]"),
     Column("alternates", long_text(), nullable=False, default="[]"),
     Column("reason", long_text()),
+    Column("details", long_text()),
     *_times(),
     Index("ix_builds_state", "state", "host"),  # those under way are few, those that ended stay
 )
@@ -376,6 +402,7 @@ virtual_interfaces = Table(
     Column("fixed_ips", long_text(), nullable=False, default="[]"),
     Column("host", short_text(255), index=True),  # who has bound the port, or is about to
     Column("task", short_text(16)),  # attach, detach
+    Column("claim_uuid", short_text(36)),
     *_times(),
 )
 

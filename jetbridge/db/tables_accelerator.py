@@ -94,5 +94,6 @@ server_arqs = Table(
     Column("attach_info", long_text(), nullable=False, default="{}"),
     Column("handle_uuid", short_text(36)),
     Column("identity", short_text(64)),
+    Column("claim_uuid", short_text(36)),
     *_times(),
 )

@@ -20,6 +20,7 @@ vgpus = Table(
     Column("resource_class", short_text(255), nullable=False),
     Column("instance_uuid", short_text(36), index=True),  # None: free to be used again
     Column("state", short_text(16), nullable=False),
+    Column("claim_uuid", short_text(36)),
     Column("created_at", moment()),
     Column("updated_at", moment()),
 )

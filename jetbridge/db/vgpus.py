@@ -15,6 +15,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import compute_nodes, instances
 from jetbridge.db.tables_vgpu import vgpus
 from jetbridge.mdev.values import Kind, State, Vgpu
+from jetbridge.model.claim import Claim
 
 _t = vgpus.c
 
@@ -43,6 +44,11 @@ def of_node(conn: Connection, compute_node_id: int) -> tuple[Vgpu, ...]:
 def of_server(conn: Connection, server_uuid: str) -> tuple[Vgpu, ...]:
     """Those that a server has, in the order in which it got them: its guest sees them in that order."""
     return tuple(_vgpu(row) for row in conn.execute(_OF_SERVER, {"server": server_uuid}))
+
+
+def of_claim(conn: Connection, claim: Claim) -> tuple[Vgpu, ...]:
+    """Return the claim's vGPUs in the guest's order."""
+    return tuple(vgpu for vgpu in of_server(conn, claim.server.uuid) if vgpu.claim_uuid == claim.uuid)
 
 
 def of_servers(conn: Connection, server_uuids: Collection[str]) -> dict[str, list[Vgpu]]:
@@ -89,18 +95,22 @@ def set_state(
 
 
 def release(
-    conn: Connection, compute_node_id: int, server_uuid: str, *, now: datetime | None = None
+    conn: Connection,
+    compute_node_id: int,
+    server_uuid: str,
+    *,
+    now: datetime | None = None,
+    claim_uuid: str | None = None,
 ) -> tuple[Vgpu, ...]:
-    """The server has none any more; answers those that it had. What was taken down with it is forgotten, the others can be used
-    again. The host's row must have been locked before."""
-    held = [vgpu for vgpu in of_server(conn, server_uuid) if vgpu.server is not None]
+    """Free and return the vGPUs that the server holds under this claim. Rows of removed vGPUs are deleted. Lock the host first."""
+    held = tuple(vgpu for vgpu in of_server(conn, server_uuid) if vgpu.claim_uuid == claim_uuid)
     if not held:
         return ()
     delete(conn, [vgpu.uuid for vgpu in held if vgpu.state is State.REMOVED])
-    query = vgpus.update().where(_t.instance_uuid == server_uuid, _t.compute_node_id == compute_node_id)
-    conn.execute(query.values(instance_uuid=None, updated_at=now or utcnow()))
+    query = vgpus.update().where(_t.uuid.in_([vgpu.uuid for vgpu in held]), _t.compute_node_id == compute_node_id)
+    conn.execute(query.values(instance_uuid=None, claim_uuid=None, updated_at=now or utcnow()))
     holdings.sync_vgpus(conn, compute_node_id, now or utcnow())
-    return tuple(held)
+    return held
 
 
 def delete(conn: Connection, uuids: Collection[str]) -> None:
@@ -123,6 +133,7 @@ def _columns(vgpu: Vgpu) -> dict[str, Any]:
         "type": vgpu.type,
         "resource_class": vgpu.resource_class,
         "instance_uuid": vgpu.server,
+        "claim_uuid": vgpu.claim_uuid,
         "state": vgpu.state.value,
     }
 
@@ -137,4 +148,5 @@ def _vgpu(row: Row[Any]) -> Vgpu:
         resource_class=row.resource_class,
         server=row.instance_uuid,
         state=State(row.state),
+        claim_uuid=row.claim_uuid,
     )

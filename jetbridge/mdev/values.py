@@ -88,6 +88,7 @@ class Vgpu:
     resource_class: str
     server: str | None
     state: State = State.RESERVED
+    claim_uuid: str | None = None
 
     @property
     def address(self) -> str | None:

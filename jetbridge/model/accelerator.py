@@ -150,3 +150,4 @@ class ServerArq:
     identity: str | None = None
     id: int = 0
     created_at: datetime | None = None
+    claim_uuid: str | None = None

@@ -61,6 +61,7 @@ class NetworkRequest:
     host: str | None = None
     task: Literal["attach", "detach"] | None = None
     id: int = field(default=0, compare=False)
+    claim_uuid: str | None = None  # the claim that the port is bound for
 
 
 @dataclass(frozen=True)
@@ -100,6 +101,13 @@ class Server:
     request_id: str | None = None  # of the API request that made it
     deleted: int = 0
     instance_name: str | None = None  # set if the default domain name was taken
+    folder_name: str | None = None  # set once the server has been moved or rebuilt
+    progress: int = 0  # percent of the disk transfer under way
+
+    @property
+    def folder(self) -> str:
+        """The name of the folder that holds the guest's disks."""
+        return self.folder_name or self.domain_name
 
     @property
     def domain_name(self) -> str:

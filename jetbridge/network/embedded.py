@@ -175,7 +175,7 @@ class EmbeddedPorts:
 
         return self._database.write(write)
 
-    def release(self, port_id: str, server_uuid: str, *, delete: bool) -> None:
+    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
         def write(conn: Connection) -> None:
             try:
                 port = rows.get(conn, port_id)
@@ -195,8 +195,8 @@ class EmbeddedPorts:
                     mac=mac_address(port.id) if taken_over else port.mac,
                     profile=without_binding(port.profile),
                     host=None,
-                    device_id="",
-                    device_owner="",
+                    device_id=port.device_id if keep else "",
+                    device_owner=port.device_owner if keep else "",
                     vif_type="unbound",
                     vif_details={},
                 ),

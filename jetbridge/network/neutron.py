@@ -100,7 +100,7 @@ class NeutronPorts:
             # Of two servers that want the port one finds it changed.
             return _port(neutron.update_port(port_id, if_revision=found.revision_number, **changes))
 
-    def release(self, port_id: str, server_uuid: str, *, delete: bool) -> None:
+    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
         with self._asking() as neutron:
             try:
                 found = self._get(neutron, port_id)
@@ -113,8 +113,8 @@ class NeutronPorts:
                 return
             neutron.update_port(
                 port_id,
-                device_id="",
-                device_owner="",
+                device_id=server_uuid if keep else "",
+                device_owner=DEVICE_OWNER if keep else "",
                 binding_host_id=None,
                 binding_profile=without_binding(found.binding_profile or {}),
             )

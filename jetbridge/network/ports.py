@@ -44,9 +44,9 @@ class Ports(Protocol):
         ``NotFound``, ``PortBindingFailed``."""
         ...
 
-    def release(self, port_id: str, server_uuid: str, *, delete: bool) -> None:
+    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
         """The server has the port no more: what the binding wrote goes, with ``delete`` the port itself. A port that is gone, or
-        another server's by now: nothing happens."""
+        another server's by now: nothing happens. With ``keep``, only the host binding is removed."""
         ...
 
 

@@ -91,6 +91,7 @@ class PciDevice:
     serial: str | None = None
     condition: Condition = Condition.OK
     stale_update: Mapping[str, Any] | None = None
+    claim_uuid: str | None = None
 
     @property
     def identity(self) -> str:
@@ -210,7 +211,7 @@ def free(devices: Devices, address: str, instance_uuid: str | None = None) -> di
         child.status is not Status.AVAILABLE for child in children_of(devices, parent) if child.address != address
     ):
         moved.pop(parent.address, None)
-    moved[address] = replace(moved[address], instance_uuid=None, request_id=None)
+    moved[address] = replace(moved[address], instance_uuid=None, request_id=None, claim_uuid=None)
     return moved
 
 
@@ -220,7 +221,7 @@ def remove(devices: Devices, address: str) -> dict[str, PciDevice]:
     _check_status("remove", device)
     _check_owner(device, None)
     moved = _move("remove", devices, device)
-    moved[address] = replace(moved[address], instance_uuid=None, request_id=None)
+    moved[address] = replace(moved[address], instance_uuid=None, request_id=None, claim_uuid=None)
     return moved
 
 

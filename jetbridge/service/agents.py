@@ -17,11 +17,10 @@ from pathlib import Path
 
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.compute.agent import ComputeAgent
+from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.disks import prune_image_cache
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.locks import ServerLocks
-from jetbridge.compute.reported_host import FleetProviders
-from jetbridge.compute.reporting.provider_sources import SOURCES
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.config.settings import Settings
@@ -39,6 +38,9 @@ from jetbridge.steps.runtime import Observer
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 
 logger = logging.getLogger(__name__)
+
+MAX_PASSES_PER_SECOND = 3
+"""A process with many hosts stretches the interval between periodic passes to stay below this rate."""
 
 
 @dataclass(frozen=True)
@@ -92,6 +94,7 @@ class AgentKit:
             new_id=self.new_id,
             disk_gb=disk_gb,
             random=os.urandom,
+            driver_types=DRIVERS,
             seams=self.seams,
             observe=self.observe,
             locks=ServerLocks() if locks is None else locks,  # nobody holds one yet, so they are false
@@ -100,7 +103,7 @@ class AgentKit:
             stopping=self.stopping,
         )
         cleaning = partial(_submit, self.cleaning)
-        return ComputeAgent(host, self._background, of_process, SOURCES, self.reports, cleaning, self.fleet)
+        return ComputeAgent(host, self._background, of_process, self.reports, cleaning)
 
     @cached_property
     def unwritten_cleanings(self) -> set[int]:
@@ -110,10 +113,6 @@ class AgentKit:
     @cached_property
     def reports(self) -> ReportQueue:
         return ReportQueue(partial(_submit, self.reporting))
-
-    @cached_property
-    def fleet(self) -> FleetProviders:
-        return FleetProviders(self.placement.by("jetbridge"))
 
     def retire_gone_hosts(self) -> None:
         """Take hosts that are gone out of Placement, in the background."""
@@ -169,7 +168,7 @@ class Agents:
                 threads.shutdown(cancel_futures=True)
         self._agents.update(fresh)
         self._served.update(fresh)
-        interval = max(settings.update_resources_interval, 1)
+        interval = max(settings.update_resources_interval, 1, len(self._agents) / MAX_PASSES_PER_SECOND)
         for number, agent in enumerate(fresh.values()):
             # Spread over the interval, so that a thousand hosts don't all look at once.
             self._watch(agent, interval, after=interval * (number + 1) / len(fresh))

@@ -13,7 +13,7 @@ from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
 from jetbridge.compute.locks import ServerLocks
-from jetbridge.compute.operations.build import BUILD_STEPS
+from jetbridge.compute.operations.build import FIRST
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import OF_AGENTS, SETTINGS
 from jetbridge.config.origin import naming_origin
@@ -209,7 +209,7 @@ class FleetAgents:
         def forget(conn: Connection) -> bool:
             services.withdraw(conn, owner, [name])
             try:
-                hosts.forget(conn, name, now=now, unclaimed=BUILD_STEPS[0].name)
+                hosts.forget(conn, name, now=now, unclaimed=FIRST)
             except HostInUse:
                 logger.warning("Host %s left the fleet while it has servers: it counts as down", name)
                 return False

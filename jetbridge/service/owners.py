@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Collection
 from pathlib import Path
 
-from jetbridge.db import builds, services
+from jetbridge.db import operations, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.db.services import Service
@@ -38,7 +38,7 @@ def new_owner() -> str:
 def gone_owners(database: Database, owner: str, service_down_time: int) -> frozenset[str]:
     """Processes that have running builds and serve nothing any more."""
     with database.read() as conn:
-        others = {build.owner for build in builds.running(conn)} - {owner}
+        others = {build.owner for build in operations.running(conn)} - {owner}
         if not others:
             return frozenset()
         now = utcnow()

@@ -20,7 +20,7 @@ from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.reporting.report_queue import AT_ONCE
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
-from jetbridge.db import builds, commits, services, spans, verdicts
+from jetbridge.db import commits, operations, services, spans, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -127,7 +127,7 @@ class Process:
         self._hurry()
         try:
             with self.database.read() as conn:
-                return sum(build.owner == self._owner for build in builds.running(conn))
+                return sum(build.owner == self._owner for build in operations.running(conn))
         except DatabaseAway:
             return 0
 
@@ -304,7 +304,7 @@ class Process:
     def _heartbeat(self) -> None:
         def beat(conn: Connection) -> None:
             services.heartbeat(conn, self._owner, now=utcnow())
-            builds.heartbeat(conn, self._owner, now=utcnow())
+            operations.heartbeat(conn, self._owner, now=utcnow())
 
         self.database.write(beat)
 
@@ -313,7 +313,7 @@ class Process:
 
         def forget(conn: Connection) -> None:
             verdicts.purge(conn, limit)
-            builds.purge(conn, limit)
+            operations.purge(conn, limit)
             spans.purge(conn, limit)
             commits.purge(conn, utcnow() - timedelta(seconds=HOUR))
 

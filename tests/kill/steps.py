@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.compute.registry import FLOWS
+from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.steps.runtime import Moment, Step
 from tests.system.child import Death
 

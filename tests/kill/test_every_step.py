@@ -9,7 +9,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.compute.registry import FLOWS
+from jetbridge.compute.operations.registry import FLOWS
 from tests.kill.steps import deaths, is_done, recorded
 from tests.system import points
 from tests.system.child import SENT, Death, MortalCloud, dying

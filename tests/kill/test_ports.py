@@ -10,7 +10,7 @@ from typing import Any
 import httpx
 import pytest
 
-from jetbridge.compute.registry import FLOWS
+from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.runtime import Moment
 from tests.system.child import SENT, Death, MortalCloud

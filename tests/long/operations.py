@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from jetbridge.compute.registry import FLOWS
+from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.steps.runtime import Moment
 from tests.system.child import SENT, Death
 from tests.system.cloud import gpu, host

@@ -1,17 +1,13 @@
-"""Passes over hosts of which nobody has anything: what they ask, and that what changes is put right by the next one all the same."""
+"""The periodic pass over an idle host repairs whatever changed."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import httpx
 import pytest
 
-from jetbridge.compute import reported_host
 from jetbridge.compute.agent import ComputeAgent
-from jetbridge.compute.reported_host import FEW, FleetProviders
-from jetbridge.errors import PlacementUnavailable
 from tests.system.cloud import T4, gpu
 from tests.system.placement_bench import (
     ADMIN,
@@ -36,9 +32,7 @@ def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:
 def agent_of(bench: Bench, name: str) -> ComputeAgent:
     assert bench.cloud.service is not None
     assert bench.cloud.service.agents is not None
-    agent = bench.cloud.service.agents[name]
-    agent._glances._passes = 0  # no whole look is due
-    return agent
+    return bench.cloud.service.agents[name]
 
 
 def pass_over(bench: Bench, name: str) -> list[str]:
@@ -55,41 +49,18 @@ def pass_over(bench: Bench, name: str) -> list[str]:
 def idle(bench: Bench, name: str, *, report: bool = True) -> None:
     """The host is there, and passes over it find nothing to do. ``report``: its devices are in Placement."""
     bench.host(name, [gpu(0x17), gpu(0x18)], [T4], report=report)
-    agent_of(bench, name)._reported._fleet = None  # what others ask is no matter here
     for _ in range(3):
         pass_over(bench, name)
 
 
-def test_a_pass_over_an_idle_host_asks_placement_once_and_the_tables_once(bench: Bench) -> None:
+def test_a_pass_over_an_idle_host_makes_two_reads_in_placement(bench: Bench) -> None:
     idle(bench, "quiet")
-    assert pass_over(bench, "quiet") == ["GET /resource_providers"]
-    agent, asked = agent_of(bench, "quiet"), list[str]()
-    assert agent._glances.unchanged() is not None
-    agent_of(bench, "quiet").periodic(lambda: asked.append("gone owners") or asked)  # type: ignore[func-returns-value]
-    assert asked == []
-
-
-def visit(bench: Bench, name: str) -> None:
-    """A server comes, goes, and its host is done with it."""
-    visits = agent_of(bench, name).host.visits
-    before = visits.done()
-    assert before is not None
-    bench.delete(bench.boot(name, "GPU"))
-    bench.cloud.until(lambda: visits.done() == before + 1, "the delete is over")
-
-
-def test_a_server_that_came_and_went_is_no_news(bench: Bench) -> None:
-    """Its device had another driver and is back at its own, and its allocation moved the generation of the host's provider."""
-    idle(bench, "visited", report=False)
-    for _ in range(2):
-        visit(bench, "visited")
-        assert agent_of(bench, "visited")._glances.unchanged() is not None
-        assert pass_over(bench, "visited") == ["GET /resource_providers"]
+    assert [request.split()[0] for request in pass_over(bench, "quiet")] == ["GET", "GET"]
 
 
 def test_what_somebody_changed_while_a_server_came_and_went_is_put_right_by_the_next_pass(bench: Bench) -> None:
     idle(bench, "both", report=False)
-    visit(bench, "both")
+    bench.delete(bench.boot("both", "GPU"))
     root = bench.providers.tree("both")["both"]
     before = bench.providers.inventory(root)
     bench.providers.ok("resource", "provider", "inventory", "delete", root)
@@ -122,7 +93,7 @@ def test_an_allocation_that_nobody_has_a_right_to_is_taken_back_by_the_next_pass
     bench.delete(server)
     for _ in range(3):
         pass_over(bench, name)
-    assert len(pass_over(bench, name)) == 1
+    assert len(pass_over(bench, name)) == 2
     if not of_root:
         del stale["allocations"][bench.providers.tree(name)[name]]
     write_allocation(bench, server, {**stale, "consumer_generation": None})
@@ -182,70 +153,3 @@ def test_a_host_of_which_somebody_unknown_has_something_is_looked_at_whole_each_
     assert answer.status_code == 204, answer.text
     for _ in range(3):
         assert len(pass_over(bench, "unknown")) >= 2
-
-
-def test_many_hosts_read_all_providers_once(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
-    idle(bench, "many")
-    client, now = agent_of(bench, "many").host.placement, [0.0]
-    assert client is not None
-    providers = FleetProviders(client.by("fleet"), lambda: now[0])
-    bench.cloud.events.clear()
-    for _ in range(FEW):
-        assert providers.generations(15) is None, "nobody knows yet whether there are many"
-    now[0] = 15
-    listing = providers.generations(15)
-    assert listing is not None
-    assert bench.providers.tree("many")["many_0000:17:00.0"] in listing
-    for _ in range(FEW):
-        assert providers.generations(15) is listing
-    assert len([event for event in bench.cloud.events if event.source == "fleet"]) == 1
-    now[0] = 30
-    again = providers.generations(15)
-    assert again is not None
-    assert again is not listing, "read again"
-    now[0] = 45
-    assert providers.generations(15) is None, "few asked"
-    monkeypatch.setattr(reported_host, "WORTH", 0.01)
-    for _ in range(FEW):
-        assert providers.generations(15) is None
-    now[0] = 60
-    assert providers.generations(15) is None, "there are more providers than so many questions are worth"
-
-
-def test_a_fleet_sees_in_the_listing_what_somebody_changed(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(reported_host, "FEW", 2)
-    names = ["one", "two", "three"]
-    for name in names:
-        idle(bench, name)
-    provider = bench.providers.tree("two")["two_0000:17:00.0"]
-    agents = [agent_of(bench, name) for name in names]
-    now = [0.0]
-    client = agents[0].host.placement
-    assert client is not None
-    fleet = FleetProviders(client.by("fleet"), lambda: now[0])
-    for agent in agents:
-        agent._reported._fleet = fleet
-    assert [len(pass_over(bench, name)) for name in names] == [1, 1, 1]
-    now[0] = 100
-    assert [pass_over(bench, name) for name in names] == [[], [], []]
-    answer = httpx.delete(f"{placement_url(bench)}/resource_providers/{provider}/inventories", headers=ADMIN)
-    assert answer.status_code == 204
-    now[0] = 200
-    for name in names:
-        pass_over(bench, name)
-    assert bench.providers.inventory(provider) == {T4_CLASS: (1, 0)}
-
-
-def test_no_listing_is_no_answer(tmp_path: Path) -> None:
-    with open_bench(tmp_path) as bench:
-        client, now = agent_of(bench, "plain").host.placement, [0.0]
-        assert client is not None
-        fleet = FleetProviders(client.by("fleet"), lambda: now[0])
-        for _ in range(FEW):
-            fleet.generations(15)
-        client.transport.stopping.set()
-        bench.cloud.stop()
-        now[0] = 20
-        with pytest.raises(PlacementUnavailable):
-            fleet.generations(15)
-        assert fleet.generations(15) is None, "each asks for its own, and says what is wrong"

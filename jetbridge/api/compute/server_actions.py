@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Body, Response
@@ -32,41 +31,14 @@ from jetbridge.errors import (
     ForbiddenWithAccelerators,
     HypervisorError,
     Invalid,
-    ServerInvalidState,
     ServiceUnavailable,
 )
-from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.model.server import Server, VmState
+from jetbridge.model.states import HARD_REBOOT, SOFT_REBOOT, START, STOP, Transition
 from jetbridge.pci.port import ACCELERATOR_VNICS
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
-
-
-@dataclass(frozen=True)
-class Transition:
-    """From which states an action may start, the task it sets, and the call to the host's agent.
-
-    ``name`` is the action's name in messages and in the server's history."""
-
-    name: str
-    vm_states: frozenset[VmState]
-    task_states: frozenset[TaskState | None]
-    task: TaskState
-    method: str
-
-
-_IDLE: frozenset[TaskState | None] = frozenset({None})
-START = Transition("start", frozenset({VmState.STOPPED}), _IDLE, TaskState.POWERING_ON, "start_server")
-STOP = Transition("stop", frozenset({VmState.ACTIVE, VmState.ERROR}), _IDLE, TaskState.POWERING_OFF, "stop_server")
-SOFT_REBOOT = Transition("reboot", frozenset({VmState.ACTIVE}), _IDLE, TaskState.REBOOTING, "reboot_server")
-HARD_REBOOT = Transition(
-    "reboot",
-    frozenset({VmState.ACTIVE, VmState.STOPPED, VmState.ERROR}),
-    # A hard reboot is the way out when a soft one hangs.
-    frozenset({None, TaskState.REBOOTING, TaskState.REBOOTING_HARD}),
-    TaskState.REBOOTING_HARD,
-    "reboot_server",
-)
 
 
 class Reboot(fields.Body):
@@ -112,15 +84,8 @@ def _begin(call: Call, server_id: str, transition: Transition) -> Server:
         refuse_locked(call, server)
         if server.host is None and server.vm_state is VmState.ERROR:
             raise Conflict(f"Instance {server.uuid} was never placed on a host: it can only be deleted.")
-        matched = db.update(
-            conn,
-            server.uuid,
-            expected_vm_states=transition.vm_states,
-            expected_task_states=transition.task_states,
-            task_state=transition.task,
-        )
-        if not matched:
-            raise wrong_state(server, transition)
+        transition.check(server)
+        db.update(conn, server.uuid, task_state=transition.task)
         actions.start(
             conn,
             server.uuid,
@@ -134,14 +99,6 @@ def _begin(call: Call, server_id: str, transition: Transition) -> Server:
     return call.services.database.write(write)
 
 
-def wrong_state(server: Server, transition: Transition) -> ServerInvalidState:
-    if server.vm_state not in transition.vm_states:
-        attr, state = "vm_state", str(server.vm_state)
-    else:
-        attr, state = "task_state", str(server.task_state)
-    return ServerInvalidState(action=transition.name, server=server.uuid, attr=attr, state=state)
-
-
 def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> Response:
     server = _begin(call, server_id, transition)
     assert server.host is not None
@@ -150,7 +107,7 @@ def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> 
         call.services.bus.cast(
             call.context,
             "compute",
-            transition.method,
+            f"{transition.name}_server",
             {"server_uuid": server.uuid, **payload},
             source=SOURCE,
             server=server.host,

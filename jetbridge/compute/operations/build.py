@@ -1,18 +1,18 @@
-"""The build of a server on its host: the steps, and what is told when one fails."""
+"""Builds a server on its host, and undoes a build that failed or was interrupted."""
 
 from __future__ import annotations
 
 import logging
+from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, replace
-from pathlib import Path
 
-from jetbridge.accelerator.bindings import wanted_of
-from jetbridge.compute import domain, nics, ownership, tracker, vgpus
-from jetbridge.compute.arqs import attach_accelerators, drop_accelerators
+from jetbridge.compute import claims, domain, ownership, store
+from jetbridge.compute.devices.base import DeviceDriver
 from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.record import recovery_context
 from jetbridge.compute.reporting.outdated import Renew, is_put_right
-from jetbridge.compute.tracker import Claim
-from jetbridge.db import actions, builds, faults, interfaces, servers
+from jetbridge.db import actions, faults, operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     BuildAborted,
@@ -27,99 +27,79 @@ from jetbridge.errors import (
     ServiceUnavailable,
     in_words,
 )
-from jetbridge.mdev.values import Vgpu
+from jetbridge.model import states
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.pci.device import PciDevice
-from jetbridge.steps.runtime import Step, StepFailed, run_steps
-from jetbridge.virt.guest import GuestNic
+from jetbridge.steps.runtime import Step, StepFailed, begun_steps, run_steps, undo_steps
 
 logger = logging.getLogger(__name__)
 
 EVENT = "compute__do_build_and_run_instance"
 
 
+FIRST = "claim"
+"""The step that is recorded when the host accepts a build."""
+START = "start"
+
+
 @dataclass(frozen=True)
 class BuildContext:
-    """What the steps of one build know. After a crash it is made again without files and NICs: undos don't need them."""
+    """``claim`` is stored by the first step. ``drivers`` are those that have devices for it."""
 
     host: AgentHost
     context: RequestContext
-    server: Server
+    claim: Claim
     selection: Selection
     build_id: int
-    claim: Claim | None = None
-    root_disk: Path | None = None
-    config_drive: Path | None = None
-    nics: tuple[GuestNic, ...] = ()
+    drivers: tuple[DeviceDriver, ...] = ()
+
+    @property
+    def server(self) -> Server:
+        return self.claim.server
 
 
-def _claim(build: BuildContext) -> BuildContext:
-    reserve = vgpus.reservation(build.host, build.context, build.server.uuid, build.selection)
-    claim = tracker.claim(build.host, build.context, build.server.uuid, build.selection, reserve)
-    node = claim.node
-    placed = replace(build.server, host=node.host, node=node.hypervisor_hostname, compute_node_id=node.id)
-    return replace(build, claim=claim, server=placed)
+def _reserve(build: BuildContext) -> BuildContext:
+    claim = claims.reserve(build.host, build.context, build.claim, build.selection)
+    return replace(build, claim=claim, drivers=build.host.drivers_of(claim))
 
 
 def _release(build: BuildContext) -> None:
-    tracker.release(build.host, build.context, build.server.uuid, build.selection.compute_node_id)
+    with suppress(HostNotFound):  # a host can be removed only while it has no claims
+        claims.release(build.host, build.context, build.claim)
 
 
-def _claimed(build: BuildContext) -> Claim:
-    assert build.claim is not None, "the claim is the first step"
-    return build.claim
+def _device_step(name: str) -> Step[BuildContext]:
+    def drivers(build: BuildContext) -> list[DeviceDriver]:
+        return [driver for driver in build.drivers if driver.step == name]
 
+    def prepare(build: BuildContext) -> BuildContext:
+        for driver in drivers(build):
+            driver.prepare(build.context, build.claim, lambda: _check_still_wanted(build))
+        return build
 
-def _has_vgpus(build: BuildContext) -> bool:
-    return bool(_claimed(build).vgpus)
+    def teardown(build: BuildContext) -> None:
+        for driver in drivers(build):
+            driver.teardown(build.context, build.claim)
 
-
-def _wants_accelerators(build: BuildContext) -> bool:
-    return bool(wanted_of(_claimed(build).spec))
-
-
-def _attach_accelerators(build: BuildContext) -> BuildContext:
-    attach_accelerators(build.host, build.context, build.server, lambda: _check_still_wanted(build))
-    return build
-
-
-def _drop_accelerators(build: BuildContext) -> None:
-    drop_accelerators(build.host, build.context, build.server.uuid)
-
-
-def _bind_ports(build: BuildContext) -> BuildContext:
-    host, uuid = build.host, build.server.uuid
-    bound = nics.bind_ports(host, build.context, build.server)
-    with host.database.read() as conn:
-        networks = interfaces.of_servers(conn, [uuid]).get(uuid, ())
-    return replace(build, nics=bound, server=replace(build.server, networks=networks))
-
-
-def _release_ports(build: BuildContext) -> None:
-    nics.release_ports(build.host, build.context, build.server.uuid)
-
-
-def _make_vgpus(build: BuildContext) -> BuildContext:
-    vgpus.make_new(build.host, build.context, build.server.uuid)
-    return build
-
-
-def _unmake_vgpus(build: BuildContext) -> None:
-    vgpus.unmake(build.host, build.context, build.server.uuid)
+    return Step(name, prepare, teardown, needed=lambda build: bool(drivers(build)))
 
 
 def _make_folder(build: BuildContext) -> BuildContext:
-    return replace(build, server=ownership.reserve_name(build.host, build.context, build.server))
+    server = ownership.reserve_name(build.host, build.context, build.server)
+    return replace(build, claim=replace(build.claim, server=server))
 
 
 def _make_root_disk(build: BuildContext) -> BuildContext:
-    return replace(build, root_disk=domain.make_root_disk(build.host, build.context, build.server))
+    domain.make_root_disk(build.host, build.context, build.server)
+    return build
 
 
 def _make_config_drive(build: BuildContext) -> BuildContext:
-    return replace(build, config_drive=domain.make_config_drive(build.host, build.context, build.server))
+    domain.make_config_drive(build.host, build.context, build.server)
+    return build
 
 
 def _remove_files(build: BuildContext) -> None:
@@ -127,18 +107,8 @@ def _remove_files(build: BuildContext) -> None:
 
 
 def _define(build: BuildContext) -> BuildContext:
-    host, context, server, has = build.host, build.context, build.server, _given(build)
-    domain.verify_devices(host, context, server, has.devices, has.arqs)
-    domain.define_domain(host, context, server, has, build.root_disk, build.config_drive, build.nics)
+    domain.define_domain(build.host, build.context, build.claim, build.drivers)
     return build
-
-
-def _given(build: BuildContext) -> domain.Given:
-    """The claim knows it, but what came of vGPUs and accelerators after it stands in the tables."""
-    if _has_vgpus(build) or _wants_accelerators(build):
-        return domain.given(build.host, build.server)
-    claim = _claimed(build)
-    return domain.Given(claim.node, claim.spec, claim.devices, claim.topology)
 
 
 def _undefine(build: BuildContext) -> None:
@@ -146,7 +116,7 @@ def _undefine(build: BuildContext) -> None:
 
 
 def _start(build: BuildContext) -> BuildContext:
-    domain.start_domain(build.host, build.context, build.server)
+    domain.start_domain(build.host, build.context, build.claim)
     return build
 
 
@@ -163,7 +133,7 @@ def _activate(build: BuildContext) -> BuildContext:
         active = servers.update(
             conn,
             uuid,
-            expected_task_states=(TaskState.SPAWNING,),
+            expected_task_states=(states.BUILD.task,),
             vm_state=VmState.ACTIVE,
             task_state=None,
             power_state=PowerState.RUNNING,
@@ -174,40 +144,26 @@ def _activate(build: BuildContext) -> BuildContext:
             raise BuildAborted(
                 server=uuid, reason=_why_unwanted(*servers.states(conn, uuid)) or "it is in another task"
             )
-        if not builds.finish(conn, build.build_id, now=now):
+        if not operations.finish(conn, build.build_id, now=now):
             raise BuildAborted(server=uuid, reason="its build was declared dead")
         actions.finish_event(conn, uuid, build.context.request_id, EVENT, now=now)
         actions.finish(conn, uuid, build.context.request_id, now=now)
 
-    if _claimed(build).devices:
-        tracker.allocate(host, build.context, uuid, build.selection.compute_node_id, beside=write)
-    else:
-        host.database.write(write)
+    claims.activate(host, build.context, build.claim, build.drivers, write)
     return build
 
 
-BUILD_STEPS: tuple[Step[BuildContext], ...] = (
-    Step("claim", _claim, _release),
-    Step("vgpus", _make_vgpus, _unmake_vgpus, needed=_has_vgpus),
-    Step("accelerators", _attach_accelerators, _drop_accelerators, needed=_wants_accelerators),
-    Step("ports", _bind_ports, _release_ports, needed=lambda build: bool(build.server.networks)),
-    Step("folder", _make_folder, _remove_files),
-    Step("root-disk", _make_root_disk, needed=lambda build: domain.wants_root_disk(build.server)),
-    Step("config-drive", _make_config_drive, needed=lambda build: domain.wants_config_drive(build.server)),
-    Step("define", _define, _undefine),
-    Step("start", _start, _stop, holds=True),  # a guest that can't be stopped runs on with all of it
-    Step("activate", _activate),  # its undo is the claim's, after the guest is gone
-)
-FIRST = BUILD_STEPS[0].name
-"""Recorded with the beginning of the build."""
-
-
-@dataclass(frozen=True)
-class Received:
-    """What a server was given of the host."""
-
-    devices: tuple[PciDevice, ...] = ()
-    vgpus: tuple[Vgpu, ...] = ()
+def build_steps(device_steps: Iterable[str | None]) -> tuple[Step[BuildContext], ...]:
+    return (
+        Step(FIRST, _reserve, _release),
+        *(_device_step(name) for name in device_steps if name),
+        Step("folder", _make_folder, _remove_files),
+        Step("root-disk", _make_root_disk, needed=lambda build: domain.wants_root_disk(build.server)),
+        Step("config-drive", _make_config_drive, needed=lambda build: domain.wants_config_drive(build.server)),
+        Step("define", _define, _undefine),
+        Step(START, _start, _stop, holds=True),  # a guest that cannot be stopped keeps its resources
+        Step("activate", _activate),
+    )
 
 
 @dataclass(frozen=True)
@@ -221,40 +177,35 @@ class Sent:
 
 def build_server(
     host: AgentHost, context: RequestContext, build_id: int, uuid: str, selection: Selection, renew: Renew
-) -> Received | None:
-    """Run the build's steps; what fails is undone and told to the conductor. The server's lock is held by the caller. Answers what the
-    server was given, None when there is no saying: it failed. ``renew`` tells Placement what the host has, where that was wrong."""
+) -> None:
+    """Run the build under the server's lock. A failure is undone and returned to the conductor."""
     begun, server = _begin(host, context, build_id, uuid)
     if not begun:
         logger.info("A build message for server %s came late or twice", uuid, extra=about(context, uuid))
-        return Received()
+        return
     sent = Sent(build_id, uuid, selection)
     if server is None:
         logger.info("Build %d of server %s is over already", build_id, uuid, extra=about(context, uuid))
-        _give_back(host, context, sent, "aborted", "it was deleted", FIRST)
-        return Received()
+        _return_to_conductor(host, context, sent, "aborted", "it was deleted", FIRST)
+        return
     unwanted = _why_unwanted(server.vm_state, server.task_state)
     if unwanted is not None:
-        _tell(host, context, sent, StepFailed(FIRST, BuildAborted(server=uuid, reason=unwanted), ()), renew)
-        return Received()
+        _report_failure(host, context, sent, StepFailed(FIRST, BuildAborted(server=uuid, reason=unwanted), ()), renew)
+        return
     logger.info("Building server %s on host %s", uuid, host.name, extra=about(context, uuid))
-    start = BuildContext(host, context, server, selection, build_id)
+    start = BuildContext(host, context, claims.draft(host, server, selection.compute_node_id), selection, build_id)
     try:
-        built = run_steps(
-            BUILD_STEPS,
+        run_steps(
+            build_steps(driver.step for driver in host.drivers),
             start,
             record=lambda step: _record(host, build_id, uuid, step),
             recorded=FIRST,
             observe=host.observe,
         )
     except StepFailed as failed:
-        _tell(host, context, sent, failed, renew)
-        return None
+        _report_failure(host, context, sent, failed, renew)
+        return
     logger.info("Server %s is active on host %s", uuid, host.name, extra=about(context, uuid))
-    return Received(_claimed(built).devices, _claimed(built).vgpus)
-
-
-HOLDING = next(step.name for step in BUILD_STEPS if step.holds)
 
 
 def failure_kind(cause: Exception) -> str:
@@ -275,7 +226,7 @@ def _begin(host: AgentHost, context: RequestContext, build_id: int, uuid: str) -
     def write(conn: Connection) -> tuple[bool, Server | None]:
         # With its first step: from here on the build is this host's to end, whatever happens to this process.
         # A conductor that waited too long for this may be taking the build away at this moment: one of the two gets it.
-        if not builds.begin(conn, build_id, host.name, host.owner, FIRST, now=host.now()):
+        if not operations.begin(conn, build_id, host.name, host.owner, FIRST, now=host.now()):
             return False, None
         try:
             server = servers.get(conn, uuid)
@@ -291,7 +242,7 @@ def _record(host: AgentHost, build_id: int, uuid: str, step: str) -> None:
     """In one transaction with the question whether anybody still wants the server."""
 
     def write(conn: Connection) -> None:
-        if not builds.go_on(conn, build_id, step, now=host.now()):
+        if not operations.go_on(conn, build_id, step, now=host.now()):
             _check_wanted(conn, uuid)
             raise BuildAborted(server=uuid, reason="its build was declared dead")
 
@@ -320,10 +271,10 @@ def _why_unwanted(vm_state: VmState, task_state: TaskState | None) -> str | None
     return None
 
 
-def _tell(host: AgentHost, context: RequestContext, sent: Sent, failed: StepFailed, renew: Renew) -> None:
+def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed: StepFailed, renew: Renew) -> None:
     uuid, cause = sent.server, failed.cause
     kind, reason = failure_kind(cause), in_words(cause)
-    runs_on = next((left.error for left in failed.left if left.step == HOLDING), None)
+    runs_on = next((left.error for left in failed.left if left.step == START), None)
     if runs_on is not None:
         # Not to another host: the server would run twice. Its owner's delete tries again.
         kind = "aborted"
@@ -342,18 +293,20 @@ def _tell(host: AgentHost, context: RequestContext, sent: Sent, failed: StepFail
         extra=about(context, uuid),
         exc_info=None if isinstance(cause, JetbridgeError) else cause,
     )
-    _give_back(host, context, sent, kind, reason, failed.step)
+    _return_to_conductor(host, context, sent, kind, reason, failed.step)
 
 
-def _give_back(host: AgentHost, context: RequestContext, sent: Sent, kind: str, reason: str, step: str) -> None:
-    """The conductor's again, who knows what comes next; nothing of it is left here."""
+def _return_to_conductor(
+    host: AgentHost, context: RequestContext, sent: Sent, kind: str, reason: str, step: str
+) -> None:
+    """Return the failed build for rescheduling. Local changes are already rolled back."""
     uuid = sent.server
 
     def write(conn: Connection) -> bool:
         # Back to SCHEDULING unless somebody deletes it: the next host begins as this one did.
         servers.set_task_state(conn, uuid, (TaskState.SPAWNING,), TaskState.SCHEDULING, now=host.now())
         actions.finish_event(conn, uuid, context.request_id, EVENT, result="Error", details=reason, now=host.now())
-        return builds.give_back(conn, sent.build_id, host.name, now=host.now())
+        return operations.give_back(conn, sent.build_id, host.name, now=host.now())
 
     if not host.database.write(write):
         return  # declared dead meanwhile: whoever did so told the owner
@@ -377,9 +330,9 @@ def end_build(host: AgentHost, context: RequestContext, build_id: int, uuid: str
     """A build that nobody goes on with: the server is in ERROR and says why. False: it was over already."""
 
     def write(conn: Connection) -> bool:
-        if not builds.fail(conn, build_id, message, now=host.now()):
+        if not operations.fail(conn, build_id, message, now=host.now()):
             return False
-        give_error(host, conn, context, uuid, message)
+        _set_error(host, conn, context, uuid, message)
         return True
 
     ended = host.database.write(write)
@@ -388,7 +341,39 @@ def end_build(host: AgentHost, context: RequestContext, build_id: int, uuid: str
     return ended
 
 
-def give_error(host: AgentHost, conn: Connection, context: RequestContext, uuid: str, message: str) -> None:
+def _set_error(host: AgentHost, conn: Connection, context: RequestContext, uuid: str, message: str) -> None:
     """The server is in ERROR, unless somebody deletes it. One that was given up while this host was silent has its reason."""
     faults.end_building(conn, uuid, message, host=host.name, now=host.now())
     actions.finish(conn, uuid, context.request_id, error=message, now=host.now())
+
+
+def recover(host: AgentHost, build: Operation) -> None:
+    """Undo a build whose process died, and put its server into ERROR."""
+    server = store.server(host, build.instance_uuid, deleted_too=True)
+    if server is None:
+        host.database.write(lambda conn: operations.fail(conn, build.id, "the server is unknown", now=host.now()))
+        return
+    undone = (
+        "what it had done is undone" if _undo(host, server, build.step) else "some of what it had done is undone later"
+    )
+    why = "the process that worked on it is gone"
+    if build.owner == host.owner:
+        why = "the conductor did not answer" if build.step == operations.RETURNED else "the database was away"
+    message = f"The build stopped in step {build.step} on host {host.name}: {why}, {undone}. Delete the server and create it again."
+    end_build(host, recovery_context(server), build.id, server.uuid, message)
+
+
+def recover_unrecorded(host: AgentHost, server: Server) -> None:
+    """Undo a build that has no operation record."""
+    _undo(host, server, START)
+    message = f"The build on host {host.name} was lost. Delete the server and create it again."
+    host.database.write(lambda conn: _set_error(host, conn, recovery_context(server), server.uuid, message))
+    logger.warning("Server %s is in ERROR: %s", server.uuid, message, extra=about(None, server.uuid))
+
+
+def _undo(host: AgentHost, server: Server, last_step: str | None) -> bool:
+    """Return whether every undo succeeded."""
+    node_id = store.node(host).id
+    claim = next(iter(store.local_claims(host, server.uuid)), None) or claims.draft(host, server, node_id)
+    build = BuildContext(host, recovery_context(server), claim, Selection(host.name, node_id, 0), 0, host.drivers)
+    return not undo_steps(begun_steps(build_steps(driver.step for driver in host.drivers), last_step), build)

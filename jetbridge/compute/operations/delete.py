@@ -1,22 +1,24 @@
-"""The end of a server on its host. Its steps may run again from the first one, so they have no undo."""
+"""Deletes a server from its host. Every step is idempotent, so an interrupted delete starts again."""
 
 from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from jetbridge.compute import nics, ownership, tracker, vgpus
-from jetbridge.compute.arqs import drop_accelerators
+from jetbridge.compute import claims, ownership, store
+from jetbridge.compute.devices.base import DeviceDriver, FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.record import event_begins, event_failed, operation_failed
-from jetbridge.db import actions, belongings, builds
-from jetbridge.db.belongings import Belongings
+from jetbridge.compute.record import event_begins, event_failed, operation_failed, recovery_context
+from jetbridge.db import actions, consumers, operations, servers
+from jetbridge.db import claims as claim_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, PlacementUnavailable
+from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
-from jetbridge.pci.device import PciDevice
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server, TaskState
 from jetbridge.steps.runtime import Step, StepFailed, run_steps
 
 logger = logging.getLogger(__name__)
@@ -24,23 +26,25 @@ logger = logging.getLogger(__name__)
 EVENT = "compute_terminate_instance"
 
 
-def _nobody_told() -> None:
-    """Whoever takes up what another process began is followed by a pass that reports the host."""
+FIRST = "stop"
 
 
 @dataclass(frozen=True)
 class DeleteContext:
-    """``report`` tells Placement what the host's providers have; it raises ``JetbridgeError``."""
+    """``claim`` is the current one, if there is one. The hosts of ``other_claims`` remove those after the delete.
+
+    ``report`` updates the host's providers in Placement.
+    """
 
     host: AgentHost
     context: RequestContext
     server: Server
-    compute_node_id: int
-    build_id: int
-    has: Belongings
+    operation_id: int
+    claim: Claim | None
+    other_claims: tuple[Claim, ...]
+    drivers: tuple[DeviceDriver, ...] = ()
     deallocated: bool = False
-    freed: tuple[PciDevice, ...] = ()
-    report: Callable[[], None] = _nobody_told
+    report: Callable[[], None] | None = None
 
 
 def _stop(delete: DeleteContext) -> DeleteContext:
@@ -58,42 +62,42 @@ def _remove_files(delete: DeleteContext) -> DeleteContext:
     return delete
 
 
-def _release_ports(delete: DeleteContext) -> DeleteContext:
-    nics.release_ports(delete.host, delete.context, delete.server.uuid)
-    return delete
+def _device_step(name: str) -> Step[DeleteContext]:
+    def teardown(delete: DeleteContext) -> DeleteContext:
+        assert delete.claim is not None
+        for driver in delete.drivers:
+            if driver.step == name:
+                driver.teardown(delete.context, delete.claim)
+        return delete
+
+    return Step(name, teardown, needed=lambda delete: any(driver.step == name for driver in delete.drivers))
 
 
-def _let_go_vgpus(delete: DeleteContext) -> DeleteContext:
-    vgpus.let_go(delete.host, delete.context, delete.server.uuid, delete.compute_node_id)
-    return delete
+def _release_early(delete: DeleteContext) -> DeleteContext:
+    claim, uuid = delete.claim, delete.server.uuid
+    assert claim is not None
 
+    def write(tx: HostTransaction) -> bool:
+        for driver in delete.drivers:
+            if driver.releases_early():
+                driver.release(tx, claim)
+        return FollowUp.REPORT in tx.follow_ups
 
-def _drop_accelerators(delete: DeleteContext) -> DeleteContext:
-    drop_accelerators(delete.host, delete.context, delete.server.uuid)
-    return delete
-
-
-def _shares_cards(delete: DeleteContext) -> bool:
-    return bool(delete.host.settings.accelerator_device_spec)
-
-
-def _free_devices(delete: DeleteContext) -> DeleteContext:
-    """Of a card that the accelerator service gives away in parts these are reserved in Placement until the card is free, and nothing but a
-    report lowers that."""
-    host, uuid = delete.host, delete.server.uuid
-    freed = tracker.free_devices(host, delete.context, uuid, delete.compute_node_id)
-    if freed:
+    if store.locked(delete.host, delete.context, claim.compute_node_id, write) and delete.report is not None:
         try:
             delete.report()
         except JetbridgeError as error:
             logger.warning(
-                "What server %s had is offered again later: %s", uuid, error, extra=about(delete.context, uuid)
+                "Could not update Placement after freeing the devices of server %s; will retry: %s",
+                uuid,
+                error,
+                extra=about(delete.context, uuid),
             )
-    return replace(delete, freed=freed)
+    return delete
 
 
 def _deallocate(delete: DeleteContext) -> DeleteContext:
-    """A Placement that is away holds nobody up: the server stays noted, and its allocation is taken back later."""
+    """Remove the allocation. If Placement is unreachable, the conductor removes it later."""
     host, uuid = delete.host, delete.server.uuid
     if host.placement is None:
         return delete
@@ -107,80 +111,90 @@ def _deallocate(delete: DeleteContext) -> DeleteContext:
     return replace(delete, deallocated=True)
 
 
-def _leave(delete: DeleteContext) -> DeleteContext:
-    """With the answer to the request, and the end of the record: nobody else would write them of a server that is gone."""
+def _finish(delete: DeleteContext) -> DeleteContext:
+    """Release the claim, delete the server and end the operation, in one transaction."""
     host, uuid = delete.host, delete.server.uuid
 
-    def answer(conn: Connection) -> None:
-        # Its action ends with all others of the server.
+    def write(conn: Connection) -> None:
         actions.finish_event(conn, uuid, delete.context.request_id, EVENT, now=host.now())
-        builds.finish(conn, delete.build_id, now=host.now())
+        operations.finish(conn, delete.operation_id, now=host.now())
+        servers.soft_delete(conn, uuid, now=host.now())
+        if delete.deallocated:
+            consumers.forget(conn, uuid)
 
-    freed = tracker.leave(
-        host,
-        delete.context,
-        uuid,
-        delete.compute_node_id,
-        has=delete.has,
-        deallocated=delete.deallocated,
-        beside=answer,
+    if delete.claim is None:
+        host.database.write(write)
+    else:
+        claims.release(host, delete.context, delete.claim, write)
+    return delete
+
+
+def delete_steps(device_steps: Sequence[str | None]) -> tuple[Step[DeleteContext], ...]:
+    return (
+        Step(FIRST, _stop),
+        Step("undefine", _undefine),
+        Step("files", _remove_files),
+        *(_device_step(name) for name in reversed(device_steps) if name),
+        # A user who sees the server disappear must be able to boot on its resources at once.
+        Step("devices", _release_early, needed=lambda delete: any(each.releases_early() for each in delete.drivers)),
+        Step("deallocate", _deallocate),
+        Step("leave", _finish),
     )
-    return replace(delete, freed=(*delete.freed, *freed))
 
 
-DELETE_STEPS: tuple[Step[DeleteContext], ...] = (
-    Step("stop", _stop),
-    Step("undefine", _undefine),
-    Step("files", _remove_files),
-    Step("ports", _release_ports, needed=lambda delete: delete.has.nics),
-    Step("vgpus", _let_go_vgpus, needed=lambda delete: delete.has.vgpus),
-    # What can't be given back now is by reconciliation.
-    Step("accelerators", _drop_accelerators, needed=lambda delete: delete.has.arqs),
-    # These two before the server is seen to be gone: who boots then must find room.
-    Step("devices", _free_devices, needed=_shares_cards),
-    Step("deallocate", _deallocate),
-    Step("leave", _leave),  # only now: a device whose guest may still run is nobody else's
-)
+def begin_delete(conn: Connection, host: AgentHost, context: RequestContext, server: Server) -> DeleteContext:
+    """Record the delete, so that this host finishes it even after a crash."""
+    operation = operations.start(
+        conn, server.uuid, host.owner, kind="delete", host=host.name, step=FIRST, now=host.now()
+    )
+    event_begins(host, conn, context, server.uuid, EVENT)
+    held = claim_rows.of_server(conn, server)
+    current = next((claim for claim in held if claim.role is Role.CURRENT), None)
+    return DeleteContext(
+        host, context, server, operation.id, current, tuple(each for each in held if each is not current)
+    )
 
 
-def delete_server(
-    host: AgentHost, context: RequestContext, server: Server, compute_node_id: int
-) -> Sequence[PciDevice] | None:
-    """Leave nothing of the server on the host. As ``finish_delete``."""
-    return finish_delete(host.database.write(lambda conn: begin_delete(conn, host, context, server, compute_node_id)))
-
-
-def begin_delete(
-    conn: Connection, host: AgentHost, context: RequestContext, server: Server, compute_node_id: int
-) -> DeleteContext:
-    """From here on the delete is this host's to end, whatever happens to this process."""
-    uuid, first = server.uuid, DELETE_STEPS[0].name
-    build = builds.start(conn, uuid, host.owner, kind="delete", host=host.name, step=first, now=host.now())
-    event_begins(host, conn, context, uuid, EVENT)
-    return DeleteContext(host, context, server, compute_node_id, build.id, belongings.of_server(conn, uuid))
-
-
-def finish_delete(start: DeleteContext) -> Sequence[PciDevice] | None:
-    """A failure leaves the server in ERROR, to be deleted again. Its lock is held by the caller. Answers the devices that it gave back, as
-    they were, None when there is no saying: it failed."""
+def finish_delete(start: DeleteContext) -> None:
+    """Run the steps under the server's lock. A failure leaves the server in ERROR, to be deleted again."""
     host, context, uuid = start.host, start.context, start.server.uuid
     logger.info("Deleting server %s from host %s", uuid, host.name, extra=about(context, uuid))
-    left_nothing = False
-    host.visits.begin()
+    drivers = host.drivers_of(start.claim) if start.claim else ()
     try:
-        done = run_steps(DELETE_STEPS, start, observe=host.observe)
-        left_nothing = done.deallocated and start.server.compute_node_id is not None
+        run_steps(
+            delete_steps([each.step for each in host.drivers]), replace(start, drivers=drivers), observe=host.observe
+        )
     except StepFailed as failed:
         reason = str(failed)
 
         def fail(conn: Connection) -> None:
             event_failed(host, conn, context, uuid, EVENT, reason)
-            builds.fail(conn, start.build_id, reason, now=host.now())
+            operations.fail(conn, start.operation_id, reason, now=host.now())
 
         host.database.write(fail)
         operation_failed(host, context, uuid, failed.cause, to_error=True, of_delete=True)
-        return None
-    finally:
-        host.visits.end(counts=left_nothing)
+        return
     logger.info("Server %s is gone from host %s", uuid, host.name, extra=about(context, uuid))
-    return done.freed
+    for other in sorted({claim.host for claim in start.other_claims}):
+        with suppress(JetbridgeError):  # its next periodic pass does the same
+            host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)
+
+
+def resume(host: AgentHost, server: Server) -> None:
+    """Start a lost delete again, under the request that asked for it."""
+    with host.database.read() as conn:
+        pending = [
+            each for each in actions.of_server(conn, server.uuid) if each.action == "delete" and not each.finish_time
+        ]
+    context = recovery_context(server)
+    if pending:
+        context = replace(context, request_id=pending[0].request_id)
+    finish_delete(host.database.write(lambda conn: begin_delete(conn, host, context, server)))
+
+
+def recover(host: AgentHost, operation: Operation) -> None:
+    """Finish a delete whose process died."""
+    host.database.write(lambda conn: operations.fail(conn, operation.id, "the process is gone", now=host.now()))
+    server = store.server(host, operation.instance_uuid)
+    if server is not None and server.task_state is TaskState.DELETING:
+        resume(host, server)

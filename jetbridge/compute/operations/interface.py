@@ -11,9 +11,12 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from jetbridge.compute import nics, ownership, tracker
+from jetbridge.compute import ownership, store
+from jetbridge.compute.devices.base import HostTransaction, HostView
+from jetbridge.compute.devices.pci import assignment
+from jetbridge.compute.devices.port import binding
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import builds, compute_nodes, interfaces, pci_devices, request_specs, servers
+from jetbridge.db import actions, claims, interfaces, operations, pci_devices, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     AttachInterfaceNotSupported,
@@ -29,10 +32,11 @@ from jetbridge.errors import (
     in_words,
 )
 from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import NetworkRequest, Server, VmState
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import Chosen, Wish, check_mac, choose, nic_of, request_of
-from jetbridge.pci import device as life
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
@@ -98,15 +102,28 @@ def _release(work: NicContext) -> None:
     _check_unplugged(work)
     row = _row(work)
     if row is not None:
-        nics.release_ports(work.host, work.context, work.server.uuid, [row])
+        binding.release_ports(work.host, work.context, work.server.uuid, [row])
 
 
 def _forget(work: NicContext) -> None:
-    """Device, request and row of the NIC go."""
+    """Free the NIC's device, and delete its request and its row."""
     _check_unplugged(work)
-    if work.nic.request_id is not None:
-        tracker.free_request(work.host, work.context, work.server.uuid, work.node_id, work.nic.request_id)
-    work.host.database.write(lambda conn: interfaces.delete(conn, work.nic.id))
+    host, uuid, request_id = work.host, work.server.uuid, work.nic.request_id
+
+    def write(tx: HostTransaction) -> None:
+        if request_id is not None:
+            assignment.free(host, tx, work.node_id, uuid, lambda device: device.request_id == request_id)
+            spec = request_specs.get(tx.conn, uuid)
+            _set_requests(tx.conn, spec, tuple(each for each in spec.pci_requests if each.request_id != request_id))
+        interfaces.delete(tx.conn, work.nic.id)
+
+    store.locked(host, work.context, work.node_id, write)
+
+
+def _set_requests(conn: Connection, spec: RequestSpec, requests: tuple[PciRequest, ...]) -> None:
+    if requests != spec.pci_requests:
+        request_specs.save(conn, replace(spec, pci_requests=requests))
+        servers.set_pci_requests(conn, spec.instance_uuid, requests)
 
 
 def _step(name: str, action: Callable[[NicContext], None]) -> Step[NicContext]:
@@ -124,16 +141,16 @@ DETACH_STEPS = (_step("unplug", _unplug), _step("ports", _release), _step("free"
 
 
 def _claim(work: NicContext) -> NicContext:
-    if work.request is not None:
-        assert work.context is not None
-        tracker.claim_more(work.host, work.context, work.server.uuid, work.node_id, work.request)
-    return work
+    host, request, claim = work.host, work.request, store.current_claim(work.host, work.server.uuid)
+    if request is not None:
+        store.locked(host, work.context, work.node_id, lambda tx: assignment.claim_one_more(host, tx, claim, request))
+    return replace(work, nic=replace(work.nic, claim_uuid=claim.uuid))
 
 
 def _bind(work: NicContext) -> NicContext:
     device = _device(work)
-    function = nics.function_of(work.host, work.nic, device) if device else None
-    bound = nics.bind_port(work.host, work.context, work.server, work.nic, function)
+    function = binding.function_of(work.host, work.nic, device) if device else None
+    bound = binding.bind_port(work.host, work.context, work.server, work.nic, function)
     row = _row(work)
     assert row is not None
     return replace(work, nic=row, guest_nic=bound)
@@ -151,20 +168,16 @@ def _plug(work: NicContext) -> NicContext:
 
 
 def _keep(work: NicContext) -> NicContext:
-    """The device is allocated, the request the server's, the NIC one of its NICs."""
-    host, uuid, request = work.host, work.server.uuid, work.request
+    """Allocate the device, and add the request and the NIC to the server."""
+    host, claim = work.host, store.current_claim(work.host, work.server.uuid)
 
-    def write(conn: Connection) -> None:
-        compute_nodes.lock(conn, work.node_id)
-        if request is not None:
-            devices = {device.address: device for device in pci_devices.of_host(conn, work.node_id)}
-            device = next(each for each in devices.values() if each.request_id == request.request_id)
-            pci_devices.save(conn, life.allocate(devices, device.address, uuid).values(), now=host.now())
-            spec = request_specs.get(conn, uuid)
-            tracker.set_requests(conn, spec, (*spec.pci_requests, request))
-        interfaces.update(conn, work.nic.id, task=None, now=host.now())
+    def write(tx: HostTransaction) -> None:
+        if work.request is not None:
+            assignment.allocate(host, tx, claim)
+            _set_requests(tx.conn, claim.spec, (*claim.spec.pci_requests, work.request))
+        interfaces.update(tx.conn, work.nic.id, task=None, now=host.now())
 
-    host.database.write(write)
+    store.locked(host, work.context, work.node_id, write)
     return work
 
 
@@ -205,9 +218,9 @@ def attach_interface(host: AgentHost, context: RequestContext, server: Server, w
         )
     except StepFailed as failed:
         reason = str(failed)
-        host.database.write(lambda conn: builds.fail(conn, build, reason, now=host.now()))
+        host.database.write(lambda conn: operations.fail(conn, build, reason, now=host.now()))
         raise _as_asked(server, failed) from failed
-    host.database.write(lambda conn: builds.finish(conn, build, now=host.now()))
+    host.database.write(lambda conn: operations.finish(conn, build, now=host.now()))
     row = _row(start)
     assert row is not None
     logger.info(
@@ -232,16 +245,44 @@ def detach_interface(host: AgentHost, context: RequestContext, server: Server, p
         reason, stays = str(failed), failed.step == DETACH_STEPS[0].name
 
         def fail(conn: Connection) -> None:
-            builds.fail(conn, build, reason, now=host.now())
+            operations.fail(conn, build, reason, now=host.now())
             if stays:
                 interfaces.update(conn, nic.id, task=None, now=host.now())
 
         host.database.write(fail)
         raise failed.cause from failed
-    host.database.write(lambda conn: builds.finish(conn, build, now=host.now()))
+    host.database.write(lambda conn: operations.finish(conn, build, now=host.now()))
     logger.info(
         "Port %s is out of server %s on host %s", port_id, server.uuid, host.name, extra=about(context, server.uuid)
     )
+
+
+def recover(host: AgentHost, build: Operation) -> None:
+    """A NIC was being put in or taken out: what is left to do stands in its row."""
+    message = f"The {build.kind} of a NIC stopped in step {build.step}: the process that worked on it is gone."
+
+    def write(conn: Connection) -> None:
+        operations.fail(conn, build.id, message, now=host.now())
+        actions.finish_all(conn, build.instance_uuid, error=message, now=host.now())
+
+    host.database.write(write)
+
+
+def finish_interrupted(host: AgentHost, view: HostView) -> bool:
+    """Detach the NICs whose attach or detach was interrupted. Return whether there were any."""
+    found = False
+    with host.database.read() as conn:
+        unsettled = interfaces.unsettled(conn)
+    for uuid in sorted((unsettled & view.servers.keys()) - view.busy):
+        with host.locks.try_hold(uuid) as free:
+            server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
+            if server is None or server.compute_node_id != view.node.id:
+                continue
+            try:
+                found |= take_out_lost(host, server)
+            except JetbridgeError as error:
+                logger.error("A NIC of server %s can't be taken out yet: %s", uuid, error, extra=about(None, uuid))
+    return found
 
 
 def take_out_lost(host: AgentHost, server: Server) -> bool:
@@ -274,7 +315,7 @@ def _note_attach(host: AgentHost, server: Server, chosen: Chosen) -> tuple[Netwo
         request = request_of(chosen, policy, host.new_id)
         nic = replace(nic_of(chosen, mac_address(f"{server.uuid}-{host.new_id()}"), request), task="attach")
         (noted,) = interfaces.add(conn, server.uuid, [nic], now=host.now())
-        build = builds.start(
+        build = operations.start(
             conn, server.uuid, host.owner, kind="attach", host=host.name, step=ATTACH_STEPS[0].name, now=host.now()
         )
         return noted, request, build.id
@@ -289,7 +330,7 @@ def _note_detach(host: AgentHost, server: Server, port_id: str) -> tuple[Network
         if nic is None or nic.task is not None:
             raise NotFound(f"Port {port_id} is not a port of server {server.uuid}.")
         interfaces.update(conn, nic.id, task="detach", now=host.now())
-        build = builds.start(
+        build = operations.start(
             conn, server.uuid, host.owner, kind="detach", host=host.name, step=DETACH_STEPS[0].name, now=host.now()
         )
         return nic, build.id
@@ -306,7 +347,7 @@ def _check_idle(conn: Connection, server: Server, action: str) -> None:
 
 
 def _record(host: AgentHost, build_id: int, step: str) -> None:
-    host.database.write(lambda conn: builds.set_step(conn, build_id, step, now=host.now()))
+    host.database.write(lambda conn: operations.set_step(conn, build_id, step, now=host.now()))
 
 
 def _as_asked(server: Server, failed: StepFailed) -> JetbridgeError:
@@ -324,7 +365,8 @@ def _device(work: NicContext) -> PciDevice | None:
     if work.nic.request_id is None:
         return None
     with work.host.database.read() as conn:
-        devices = pci_devices.of_instance(conn, work.server.uuid)
+        claim = claims.current(conn, work.server)
+        devices = pci_devices.of_claim(conn, claim) if claim else []
     return next((device for device in devices if device.request_id == work.nic.request_id), None)
 
 

@@ -6,27 +6,22 @@ import logging
 import threading
 from collections.abc import Callable
 
-from jetbridge.compute import domain, nics, ownership, vgpus
+from jetbridge.compute import domain, ownership, store
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.record import UNDELETED, action_event, operation_failed
-from jetbridge.db import pci_devices, server_arqs, servers
+from jetbridge.compute.record import action_event, operation_failed
+from jetbridge.db import servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DeviceIdentityMismatch
+from jetbridge.model import states
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import PowerState, Server, VmState
+from jetbridge.model.server import Server
 from jetbridge.virt.connection import DomainInfo
 
 logger = logging.getLogger(__name__)
 
 START_TRIES = 2
 """How often a guest that ran before is started: its own devices may still be held by what it was."""
-
-STATES = {
-    "running": (VmState.ACTIVE, PowerState.RUNNING),
-    "paused": (VmState.ACTIVE, PowerState.PAUSED),
-    "shutoff": (VmState.STOPPED, PowerState.SHUTDOWN),
-    "crashed": (VmState.STOPPED, PowerState.CRASHED),
-}
 
 
 class StopWaits:
@@ -65,9 +60,9 @@ def start_server(host: AgentHost, context: RequestContext, server: Server) -> No
 
     def start() -> None:
         if _state_of(host, server) != "running":
-            _verify_devices(host, context, server)
-            vgpus.make(host, context, server.uuid)
-            domain.start_domain(host, context, server, tries=START_TRIES)
+            claim = store.current_claim(host, server.uuid)
+            domain.verify_devices(context, claim, host.drivers_of(claim))
+            domain.start_domain(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_start_instance", start)
 
@@ -76,32 +71,28 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
     """Soft: the guest restarts itself. Hard, or a guest that doesn't run: plug pulled, started anew."""
 
     def reboot() -> None:
-        _verify_devices(host, context, server)
+        claim = store.current_claim(host, server.uuid)
+        if info_of(host, server) is None:
+            _define_again(host, context, claim)
+        else:
+            domain.verify_devices(context, claim, host.drivers_of(claim))
         if not hard and _state_of(host, server) == "running":
             with host.library(context, "reboot_domain", server.uuid, domain=server.domain_name):
                 host.connection.reboot_domain(ownership.own_domain(host, server))
             return
         ownership.destroy_domain(host, context, server.uuid)
-        vgpus.make(host, context, server.uuid)
-        if info_of(host, server) is None:
-            _define_again(host, context, server)
-        domain.start_domain(host, context, server, tries=START_TRIES)
+        domain.start_domain(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_reboot_instance", reboot)
 
 
-def _verify_devices(host: AgentHost, context: RequestContext, server: Server) -> None:
-    with host.database.read() as conn:
-        devices, arqs = pci_devices.of_instance(conn, server.uuid), server_arqs.of_server(conn, server.uuid)
-    domain.verify_devices(host, context, server, devices, arqs)
-
-
-def _define_again(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """A domain that got lost: what the server has stands in the tables, not in the domain's document."""
+def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Define a missing domain from its claim."""
+    server, drivers = claim.server, host.drivers_of(claim)
     ownership.require_folder(host, server)
-    root_disk, config_drive = host.connection.disk_paths(server.domain_name)
-    bound = nics.bind_ports(host, context, server)
-    domain.define_domain(host, context, server, domain.given(host, server), root_disk, config_drive, bound)
+    for driver in drivers:
+        driver.prepare(context, claim, lambda: None)
+    domain.define_domain(host, context, claim, drivers)
     logger.warning(
         "The domain of server %s was gone from host %s: it is defined again",
         server.uuid,
@@ -110,19 +101,10 @@ def _define_again(host: AgentHost, context: RequestContext, server: Server) -> N
     )
 
 
-def state_for(server: Server, info: DomainInfo | None, *, task_ended: bool) -> tuple[VmState, PowerState]:
-    """The states that fit what the hypervisor says of the server's domain (None: there is none). A server in ERROR stays so until
-    it runs, or somebody's task on it has ended."""
-    vm_state, power_state = (VmState.STOPPED, PowerState.NOSTATE) if info is None else STATES[info.state]
-    if server.vm_state is VmState.ERROR and vm_state is not VmState.ACTIVE and not task_ended:
-        vm_state = VmState.ERROR
-    return vm_state, power_state
-
-
 def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, task_ended: bool) -> bool:
     """Write the states that fit the domain; whether that was news. ``task_ended``: the server's task ends with it; otherwise a server
     on which somebody has begun a task is left alone. One that is being deleted always is: who died then would forget the delete."""
-    vm_state, power_state = state_for(server, info, task_ended=task_ended)
+    vm_state, power_state = states.observed(server, info.state if info else None, task_ended=task_ended)
     if (server.vm_state, server.power_state) == (vm_state, power_state) and not (task_ended and server.task_state):
         return False
 
@@ -131,7 +113,7 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, ta
             return servers.update(
                 conn,
                 server.uuid,
-                expected_task_states=UNDELETED,
+                expected_task_states=states.NOT_DELETING,
                 now=host.now(),
                 task_state=None,
                 vm_state=vm_state,

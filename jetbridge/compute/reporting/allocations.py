@@ -12,7 +12,8 @@ from dataclasses import dataclass
 
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.reporting.server_allocations import complete_allocations
-from jetbridge.db import builds, compute_nodes, providers, servers
+from jetbridge.db import claims, compute_nodes, operations, providers, servers
+from jetbridge.db import consumers as noted_consumers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import PlacementConflict
@@ -33,38 +34,42 @@ class Consumers:
     lacking: frozenset[str]
 
 
-def judge(host: AgentHost, node: ComputeNode, consumers: Collection[str]) -> Consumers:
-    """``consumers`` have been read before: what the tables say now is newer. Servers that somebody works on are left out."""
+def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consumers:
+    """Classify the consumers ``found`` in Placement. Read them first, so that the database is the newer side."""
     with host.database.read() as conn:
-        mine = {server.uuid: server for server in servers.of_node(conn, node.id)}
-        busy = {build.instance_uuid for build in builds.running(conn)}
-        others = [uuid for uuid in consumers if uuid not in mine]
-        known = {
-            server.uuid: server for server in servers.find(conn, ServerFilter(uuids=frozenset(others), deleted=None))
-        }
+        busy = operations.busy_servers(conn)
+        here = {claim.consumer: claim.server for claim in claims.of_node(conn, node.id) if claim.live}
+        others = frozenset(found) - here.keys()
+        known = (
+            {server.uuid: server for server in servers.find(conn, ServerFilter(uuids=others, deleted=None))}
+            if others
+            else {}
+        )
+        # Claims that a move is about to create or has released. The conductor removes their allocations.
+        of_moves = noted_consumers.among(conn, others - known.keys())
     strays = frozenset(uuid for uuid in known if uuid not in busy and _settled(known[uuid], node.id))
+    changing = {uuid for uuid, server in here.items() if server.uuid in busy and uuid != server.uuid}
     return Consumers(
         strays=strays,
-        unknown=frozenset(uuid for uuid in others if uuid not in known),
-        moving=frozenset(known) - strays,
+        unknown=others - known.keys() - of_moves,
+        moving=(frozenset(known) - strays) | of_moves | changing,
         lacking=frozenset(
             uuid
-            for uuid, server in mine.items()
-            if uuid not in consumers and uuid not in busy and server.task_state is None
+            for uuid, server in here.items()
+            if uuid not in found and server.uuid not in busy and server.task_state is None
         ),
     )
 
 
-def reconcile_allocations(host: AgentHost) -> bool:
-    """Not on a host whose discovery failed: what it holds isn't known then. Answers whether nobody has anything of the host, and nobody
-    should. Raises ``PlacementUnavailable``."""
+def reconcile_allocations(host: AgentHost) -> None:
+    """Remove orphaned allocations and restore missing ones, unless discovery failed. Raises ``PlacementUnavailable``."""
     if host.placement is None:
-        return False
+        return
     client = host.placement.by(host.source)
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
     if node.probe_error is not None or not node.reported:
-        return False
+        return
     consumers = client.provider_allocations(node.uuid)
     found = judge(host, node, consumers)
     _take_back_all(host, client, node, found.strays)
@@ -72,7 +77,6 @@ def reconcile_allocations(host: AgentHost) -> bool:
         with host.locks.try_hold(uuid) as free:
             if free and uuid in judge(host, node, []).lacking:
                 _give(host, client, node, uuid)
-    return not consumers and not found.lacking
 
 
 @dataclass(frozen=True)
@@ -117,7 +121,7 @@ def _settled(server: Server, node_id: int) -> bool:
         return True
     if server.compute_node_id == node_id or server.task_state is not None:
         return False
-    return server.compute_node_id is not None or server.vm_state is VmState.ERROR
+    return server.compute_node_id is not None or server.vm_state is not VmState.BUILDING
 
 
 def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], uuid: str) -> bool:

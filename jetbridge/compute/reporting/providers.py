@@ -13,9 +13,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
+from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import take_back_strays
-from jetbridge.compute.reporting.provider_source import Contribution, ProviderSource
 from jetbridge.compute.reporting.provider_writer import Placed, ProviderWriter
 from jetbridge.compute.reporting.server_allocations import healed_allocations
 from jetbridge.db import compute_nodes, providers
@@ -42,15 +42,6 @@ ATTEMPTS = 4
 
 
 @dataclass(frozen=True)
-class Quiet:
-    """How a host stood when a pass found nothing to do: its generation in our tables, its root's UUID, its providers' generations."""
-
-    host_generation: int
-    root: str
-    generations: Mapping[str, int | None]
-
-
-@dataclass(frozen=True)
 class _Wanted:
     tree: ProviderTree
     kinds: Mapping[str, str] = field(default_factory=dict)  # of each child, by name
@@ -71,13 +62,10 @@ class _Facts:
 class ProviderReport:
     """The report of one host. It may be asked from several threads: one pass runs at a time."""
 
-    def __init__(self, host: AgentHost, sources: Sequence[ProviderSource]) -> None:
+    def __init__(self, host: AgentHost) -> None:
         self._host = host
-        self._sources = tuple(sources)
         self._lock = threading.Lock()
         self._told: frozenset[str] = frozenset()
-        self.quiet: Quiet | None = None
-        """Of the last pass; None: it found something to do, or failed."""
 
     def check(self) -> None:
         """For a starting agent: whether the host can be reported, as far as its rows tell. Raises the errors of the sources.
@@ -97,7 +85,6 @@ class ProviderReport:
         if client is None:
             return
         with self._lock:
-            self.quiet = None
             try:
                 for attempt in range(1, ATTEMPTS + 1):
                     try:
@@ -125,8 +112,6 @@ class ProviderReport:
             self._tell(facts.first.warnings)
             if facts.stands.error is not None:
                 self._save(facts, facts.records.values(), Report(facts.digest))
-            known = {uuid: record.generation for uuid, record in facts.records.items()}
-            self.quiet = Quiet(facts.node.generation, facts.node.uuid, known)
             return
         writer = ProviderWriter(
             client,
@@ -185,17 +170,16 @@ class ProviderReport:
             Report(facts.digest, waiting=waiting),
             retired=retired,
         )
-        self._tell_sources(facts.node, wanted, after)
+        self._notify_drivers(facts.node, wanted, after)
         return bool(to_heal) and healed
 
-    def _tell_sources(self, node: ComputeNode, wanted: _Wanted, after: Mapping[str, Placed]) -> None:
-        for source in self._sources:
-            mine = [each for name, each in after.items() if wanted.kinds.get(name) == source.kind]
-            source.reported(
-                self._host,
+    def _notify_drivers(self, node: ComputeNode, wanted: _Wanted, after: Mapping[str, Placed]) -> None:
+        for driver in self._host.drivers:
+            mine = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
+            driver.reported(
                 node,
                 {each.record.name: each.record.uuid for each in mine},
-                _seen(mine).get(source.kind, {}),
+                _seen(mine).get(driver.kind, {}),
             )
 
     # --- what is wanted ---
@@ -210,8 +194,8 @@ class ProviderReport:
 
     def _wanted(self, node: ComputeNode, seen: Mapping[str, Mapping[str, Seen]] | None) -> _Wanted:
         parts: dict[str, Contribution] = {
-            source.kind: source.contribute(self._host, node, None if seen is None else seen.get(source.kind, {}))
-            for source in self._sources
+            driver.kind: driver.providers(node, None if seen is None else seen.get(driver.kind, {}))
+            for driver in self._host.drivers
         }
         root = root_provider(
             node.hypervisor_hostname,
@@ -289,7 +273,6 @@ class ProviderReport:
 
     def record_failure(self, error: str) -> None:
         """Why the host can't be looked at in Placement now: the next pass looks at all of it."""
-        self.quiet = None
 
         def write(conn: Connection) -> None:
             try:

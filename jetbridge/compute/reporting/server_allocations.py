@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import compute_nodes, servers
+from jetbridge.db import claims, operations
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import ConsumerAllocations
@@ -37,18 +37,20 @@ def healed_allocations(
 
 
 def complete_allocations(
-    host: AgentHost, client: PlacementClient, node: ComputeNode, server_uuid: str
+    host: AgentHost, client: PlacementClient, node: ComputeNode, consumer: str
 ) -> ConsumerAllocations | None:
-    """What the server has, and what it takes of the host's own provider. None: it doesn't live here."""
+    """Return the consumer's allocations plus its claim's CPUs, memory and disk.
+
+    Return None if it has no live claim here, or if a move is changing its allocations.
+    """
     with host.database.read() as conn:
-        server = servers.get_many(conn, [server_uuid]).get(server_uuid)
-        topology = compute_nodes.guest_topologies_by_server(conn, [node.id]).get(node.id, {}).get(server_uuid)
-    if server is None or server.compute_node_id != node.id:
-        return None
-    held = client.allocations(server_uuid)
+        claim = next((each for each in claims.of_node(conn, node.id) if each.live and each.consumer == consumer), None)
+        if claim is None or (claim.server.launched_at and claim.server.uuid in operations.busy_servers(conn)):
+            return None
+    held = client.allocations(consumer)
     return ConsumerAllocations(
         generation=held.generation,
-        project=held.project or server.project_id,
-        user=held.user or server.user_id,
-        by_provider={node.uuid: server_resources(server.flavor, topology), **held.by_provider},
+        project=held.project or claim.server.project_id,
+        user=held.user or claim.server.user_id,
+        by_provider={node.uuid: server_resources(claim.spec.flavor, claim.topology), **held.by_provider},
     )

@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import builds, servers
-from jetbridge.db.builds import Build
+from jetbridge.db import operations, servers
 from jetbridge.db.engine import Database
 from jetbridge.errors import NotFound
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import TaskState, VmState
 from jetbridge.model.verdict import Selection
 from tests.contract.db.rows import NOW
@@ -17,19 +17,19 @@ from tests.contract.db.rows import server as row
 ALTERNATE = Selection("gpu002", 2, 7, {"r1": ("provider-a", "provider-a")})
 
 
-def started(database: Database, server: str = "s1", owner: str = "process-1", **arguments: Any) -> Build:
-    return database.write(lambda conn: builds.start(conn, server, owner, now=NOW, **arguments))
+def started(database: Database, server: str = "s1", owner: str = "process-1", **arguments: Any) -> Operation:
+    return database.write(lambda conn: operations.start(conn, server, owner, now=NOW, **arguments))
 
 
-def got(database: Database, build_id: int) -> Build:
+def got(database: Database, build_id: int) -> Operation:
     with database.read() as conn:
-        return builds.get(conn, build_id)
+        return operations.get(conn, build_id)
 
 
 def dead(database: Database, seconds: int, **arguments: Any) -> list[str]:
     with database.read() as conn:
         at = NOW + timedelta(seconds=seconds)
-        return [each.instance_uuid for each in builds.dead(conn, now=at, service_down_time=60, **arguments)]
+        return [each.instance_uuid for each in operations.dead(conn, now=at, service_down_time=60, **arguments)]
 
 
 def test_a_build_comes_back_as_it_was_started(database: Database) -> None:
@@ -42,9 +42,9 @@ def test_a_build_comes_back_as_it_was_started(database: Database) -> None:
         ("gpu003",),
     )
     with database.read() as conn:
-        assert builds.of_server(conn, "s1") == (build,)
-        assert builds.running(conn, instance_uuid="s1", host="gpu001") == (build,)
-        assert builds.running(conn, host="gpu002") == ()
+        assert operations.of_server(conn, "s1") == (build,)
+        assert operations.running(conn, instance_uuid="s1", host="gpu001") == (build,)
+        assert operations.running(conn, host="gpu002") == ()
     with pytest.raises(NotFound):
         got(database, build.id + 1)
 
@@ -64,7 +64,7 @@ def test_a_build_goes_on_while_somebody_wants_its_server(
     server = database.write(lambda conn: servers.create(conn, row()))
     build = started(database, server.uuid, step="claim")
     database.write(lambda conn: servers.update(conn, server.uuid, **states))
-    assert database.write(lambda conn: builds.go_on(conn, build.id, "define", now=NOW)) is wanted
+    assert database.write(lambda conn: operations.go_on(conn, build.id, "define", now=NOW)) is wanted
     assert got(database, build.id).step == ("define" if wanted else "claim")
 
 
@@ -73,19 +73,19 @@ def test_a_build_does_not_go_on_when_it_or_its_server_is_gone(database: Database
     server = database.write(lambda conn: servers.create(conn, row()))
     build = started(database, server.uuid, step="claim")
     if ended == "build":
-        database.write(lambda conn: builds.fail(conn, build.id, "its process is gone"))
+        database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
     else:
         database.write(lambda conn: servers.soft_delete(conn, server.uuid))
-    assert not database.write(lambda conn: builds.go_on(conn, build.id, "define"))
+    assert not database.write(lambda conn: operations.go_on(conn, build.id, "define"))
     assert got(database, build.id).step == "claim"
 
 
 def test_a_build_goes_to_the_next_host(database: Database) -> None:
     build = started(database, host="gpu001", alternates=[ALTERNATE])
-    database.write(lambda conn: builds.set_step(conn, build.id, "spawn"))
+    database.write(lambda conn: operations.set_step(conn, build.id, "spawn"))
     assert got(database, build.id).step == "spawn"
     database.write(
-        lambda conn: builds.move(conn, build.id, host="gpu002", alternates=[], attempts=1, tried_hosts=["gpu001"])
+        lambda conn: operations.move(conn, build.id, host="gpu002", alternates=[], attempts=1, tried_hosts=["gpu001"])
     )
     moved = got(database, build.id)
     assert (moved.host, moved.step, moved.alternates, moved.attempts) == ("gpu002", None, (), 1)
@@ -96,17 +96,17 @@ def test_a_build_goes_to_the_next_host(database: Database) -> None:
 def test_a_build_that_ended_changes_no_more(database: Database, end: str) -> None:
     build = started(database)
     if end == "finish":
-        assert database.write(lambda conn: builds.finish(conn, build.id))
+        assert database.write(lambda conn: operations.finish(conn, build.id))
     else:
-        assert database.write(lambda conn: builds.fail(conn, build.id, "its process is gone"))
+        assert database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
         assert got(database, build.id).reason == "its process is gone"
     late = (
-        lambda conn: builds.fail(conn, build.id, "late"),
-        lambda conn: builds.finish(conn, build.id),
-        lambda conn: builds.set_step(conn, build.id, "spawn"),
-        lambda conn: builds.begin(conn, build.id, "gpu001", "other", "claim"),
-        lambda conn: builds.give_back(conn, build.id, "gpu001"),
-        lambda conn: builds.move(conn, build.id, host="x", alternates=[], attempts=0, tried_hosts=[]),
+        lambda conn: operations.fail(conn, build.id, "late"),
+        lambda conn: operations.finish(conn, build.id),
+        lambda conn: operations.set_step(conn, build.id, "spawn"),
+        lambda conn: operations.begin(conn, build.id, "gpu001", "other", "claim"),
+        lambda conn: operations.give_back(conn, build.id, "gpu001"),
+        lambda conn: operations.move(conn, build.id, host="x", alternates=[], attempts=0, tried_hosts=[]),
     )
     before = got(database, build.id)
     assert [database.write(change) for change in late] == [False] * 6
@@ -120,11 +120,11 @@ def test_a_host_that_begins_late_and_a_conductor_that_waits_no_longer_never_both
     later = NOW + timedelta(seconds=90)
 
     def begin(build_id: int, host: str) -> bool:
-        return database.write(lambda conn: builds.begin(conn, build_id, host, "agent", "claim", now=later))
+        return database.write(lambda conn: operations.begin(conn, build_id, host, "agent", "claim", now=later))
 
-    def take_unbegun(build_id: int) -> Build | None:
+    def take_unbegun(build_id: int) -> Operation | None:
         return database.write(
-            lambda conn: builds.take_unbegun(conn, build_id, "process-1", quiet_since=later, now=later)
+            lambda conn: operations.take_unbegun(conn, build_id, "process-1", quiet_since=later, now=later)
         )
 
     begun, taken = started(database, "s1", host="gpu001"), started(database, "s2", host="gpu001")
@@ -134,10 +134,12 @@ def test_a_host_that_begins_late_and_a_conductor_that_waits_no_longer_never_both
     assert take_unbegun(taken.id) == taken
     assert not begin(taken.id, "gpu001"), "it is on no host"
     database.write(
-        lambda conn: builds.move(conn, taken.id, host="gpu002", alternates=[], attempts=0, tried_hosts=[], now=later)
+        lambda conn: operations.move(
+            conn, taken.id, host="gpu002", alternates=[], attempts=0, tried_hosts=[], now=later
+        )
     )
     assert not begin(taken.id, "gpu001")
-    assert not database.write(lambda conn: builds.give_back(conn, taken.id, "gpu001", now=later))
+    assert not database.write(lambda conn: operations.give_back(conn, taken.id, "gpu001", now=later))
     assert begin(taken.id, "gpu002")
     assert got(database, taken.id).step == "claim"
 
@@ -146,27 +148,27 @@ def test_silent_builds_and_those_of_gone_processes_are_dead(database: Database) 
     started(database, "silent", "process-1")
     started(database, "gone", "process-2")
     beating = started(database, "beating", "process-3", host="gpu001")
-    database.write(lambda conn: builds.finish(conn, started_in(conn, "done"), now=NOW))
+    database.write(lambda conn: operations.finish(conn, started_in(conn, "done"), now=NOW))
     assert dead(database, 60) == []
     assert dead(database, 0, gone_owners={"process-2"}) == ["gone"]
-    count = database.write(lambda conn: builds.heartbeat(conn, "process-3", now=NOW + timedelta(seconds=30)))
+    count = database.write(lambda conn: operations.heartbeat(conn, "process-3", now=NOW + timedelta(seconds=30)))
     assert count == 1
     assert dead(database, 61) == ["silent", "gone"]
     assert got(database, beating.id).heartbeat == NOW + timedelta(seconds=30)
     late = NOW + timedelta(seconds=90)
-    assert database.write(lambda conn: builds.begin(conn, beating.id, "gpu001", "process-4", "claim", now=late))
+    assert database.write(lambda conn: operations.begin(conn, beating.id, "gpu001", "process-4", "claim", now=late))
     assert dead(database, 100, gone_owners={"process-3"}) == ["silent", "gone"]
 
 
 def started_in(conn: Any, server: str) -> int:
-    return builds.start(conn, server, "process-1", now=NOW).id
+    return operations.start(conn, server, "process-1", now=NOW).id
 
 
 def test_old_builds_are_forgotten_but_never_running_ones(database: Database) -> None:
     started(database, "running")
     ended = started(database, "ended")
-    database.write(lambda conn: builds.finish(conn, ended.id, now=NOW))
-    assert database.write(lambda conn: builds.purge(conn, NOW)) == 0
-    assert database.write(lambda conn: builds.purge(conn, NOW + timedelta(seconds=1))) == 1
+    database.write(lambda conn: operations.finish(conn, ended.id, now=NOW))
+    assert database.write(lambda conn: operations.purge(conn, NOW)) == 0
+    assert database.write(lambda conn: operations.purge(conn, NOW + timedelta(seconds=1))) == 1
     with database.read() as conn:
-        assert [each.instance_uuid for each in builds.running(conn)] == ["running"]
+        assert [each.instance_uuid for each in operations.running(conn)] == ["running"]

@@ -7,13 +7,14 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import compute_nodes, networks, servers
+from jetbridge.db import claims, compute_nodes, networks, servers
 from jetbridge.db.compute_nodes import Usage
 from jetbridge.db.engine import Database
 from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import HostNotFound
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, HostCell, HostTopology, PagePool
 from tests.contract.db.rows import NOW, flavor, node, server
+from tests.placed import place
 
 HARDWARE = HostTopology(
     (
@@ -105,13 +106,12 @@ def test_usage_is_summed_over_placed_servers(database: Database) -> None:
         big = flavor("big", vcpus=8, memory_mb=100, root_gb=5, ephemeral_gb=2, swap_mb=1025)
         for at, size in ((one, flavor()), (one, big), (two, flavor())):
             guest = servers.create(conn, server(flavor=size))
-            servers.place(conn, guest.uuid, "h", "h", at)
+            place(conn, guest.uuid, "h", at)
         deleted = servers.create(conn, server())
-        servers.place(conn, deleted.uuid, "h", "h", one)
+        place(conn, deleted.uuid, "h", one)
         servers.soft_delete(conn, deleted.uuid)
         undone = servers.create(conn, server())
-        servers.place(conn, undone.uuid, "h", "h", one)
-        servers.unplace(conn, undone.uuid)
+        claims.delete(conn, place(conn, undone.uuid, "h", one).uuid)
         servers.create(conn, server())  # not placed yet
 
     database.write(fill)
@@ -129,16 +129,14 @@ def test_guest_topologies_are_those_of_placed_servers(database: Database) -> Non
 
     def fill(conn: Any) -> str:
         guest = servers.create(conn, server(), numa_topology=replace(FITTED, cells=()))
-        servers.place(conn, guest.uuid, "h", "h", host)
-        servers.set_numa_topology(conn, guest.uuid, FITTED)
+        place(conn, guest.uuid, "h", host, FITTED)
         servers.create(conn, server(), numa_topology=FITTED)
         without = servers.create(conn, server())
-        servers.place(conn, without.uuid, "h", "h", host)
+        place(conn, without.uuid, "h", host)
         return guest.uuid
 
-    uuid = database.write(fill)
+    database.write(fill)
     assert reading(database, compute_nodes.guest_topologies) == {host: (FITTED,)}
-    assert reading(database, compute_nodes.guest_topologies_by_server, [host]) == {host: {uuid: FITTED}}
     assert reading(database, compute_nodes.guest_topologies, [host + 1]) == {}
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from jetbridge.db import builds, compute_nodes, hosts, pci_devices, server_arqs, servers, vgpus
+from jetbridge.db import compute_nodes, hosts, operations, pci_devices, server_arqs, servers, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -47,11 +47,11 @@ def a_nic_of_a_server_that_is_gone(conn: Connection, on: ComputeNode) -> None:
 
 
 def a_build(conn: Connection, on: ComputeNode) -> None:
-    builds.start(conn, "s1", "process-1", host=on.host, now=NOW)
+    operations.start(conn, "s1", "process-1", host=on.host, now=NOW)
 
 
 def a_build_that_ended(conn: Connection, on: ComputeNode) -> None:
-    builds.finish(conn, builds.start(conn, "s1", "process-1", host=on.host, now=NOW).id, now=NOW)
+    operations.finish(conn, operations.start(conn, "s1", "process-1", host=on.host, now=NOW).id, now=NOW)
 
 
 def a_free_vgpu(conn: Connection, on: ComputeNode) -> None:

@@ -16,6 +16,7 @@ from jetbridge.errors import Conflict
 from jetbridge.model.server import TaskState
 from jetbridge.pci.device import Status
 from tests.contract.db.rows import device, flavor, node, server
+from tests.placed import place
 
 SECONDS = 30
 
@@ -67,7 +68,7 @@ def test_after_the_lock_everything_of_its_former_holder_is_seen(database: Databa
             if found.instance_uuid is not None:
                 return False
             guest = servers.create(conn, server(name))
-            servers.place(conn, guest.uuid, "gpu001", "gpu001", host)
+            place(conn, guest.uuid, "gpu001", host)
             pci_devices.save(conn, [_given(found, guest.uuid)])
             return compute_nodes.usage(conn, [host])[host] == Usage(2, 2048, 10, 1)
 

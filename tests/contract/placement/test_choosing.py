@@ -17,7 +17,7 @@ from uuid import uuid4
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import builds, compute_nodes, pci_devices
+from jetbridge.db import compute_nodes, operations, pci_devices
 from jetbridge.errors import NoValidHost, PlacementUnavailable
 from jetbridge.journey.seams import Seams
 from jetbridge.model.events import SeamEvent
@@ -60,7 +60,7 @@ def built(cloud: Cloud, gpus: int, index: int = 0) -> str:
     wanted = request(gpus)
     groups = tuple(RequestGroup(f"{wanted.request_id}-{at}", {"PGPU": 1}) for at in range(gpus))
     server_uuid = cloud.server(spec(wanted, groups=groups), index)
-    cloud.database.write(lambda conn: builds.start(conn, server_uuid, "conductor"))
+    cloud.database.write(lambda conn: operations.start(conn, server_uuid, "conductor"))
     return server_uuid
 
 

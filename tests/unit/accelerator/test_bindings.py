@@ -18,7 +18,7 @@ from jetbridge.api.app import create_accelerator_door
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.conductor.accelerators import drop_strays
 from jetbridge.config.settings import Settings
-from jetbridge.db import accelerators, builds, compute_nodes, server_arqs, servers
+from jetbridge.db import accelerators, compute_nodes, operations, server_arqs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -256,7 +256,7 @@ def test_only_what_no_build_and_no_host_answers_for_is_a_stray(stage: Stage) -> 
     def write(conn: Connection) -> None:
         made = servers.create(conn, replace(server_row("s1"), uuid=placed))
         servers.place(conn, made.uuid, "gpu1", "gpu1", compute_nodes.of_host(conn, "gpu1").id)
-        builds.start(conn, built, "conductor", now=utcnow())
+        operations.start(conn, built, "conductor", now=utcnow())
 
     stage.database.write(write)
     assert drop_strays(stage.database, stage.bindings) == 1

@@ -30,6 +30,7 @@ from jetbridge.model.server import PowerState, VmState
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.inprocess import InProcessBus
+from tests.placed import place
 from tests.schema import empty, new_database
 
 URL = "http://127.0.0.1:8774"
@@ -149,6 +150,9 @@ class Cloud:
     def active(self, server_id: str, host: str = "gpu001") -> None:
         with self.database.read() as conn:
             node = compute_nodes.of_host(conn, host)
+            placed = servers.get(conn, server_id).host
+        if placed is None:
+            self.database.write(lambda conn: place(conn, server_id, host, node.id))
         self.become(
             server_id,
             vm_state=VmState.ACTIVE,

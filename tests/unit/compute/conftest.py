@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
+from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.config.fleet import load_fleet
@@ -128,6 +129,7 @@ def bench(tmp_path: Path) -> Iterator[MakeBench]:
             now=utcnow,
             new_id=lambda: str(uuid.uuid4()),
             disk_gb=fleet_host.disk_gb,
+            driver_types=DRIVERS,
             random=os.urandom,
         )
         take_inventory(host, starting=True)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.compute.accelerator_source import AcceleratorSource
+from jetbridge.compute.devices.accelerator.providers import contribute, reported
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.db import accelerators, arqs, compute_nodes, servers
 from jetbridge.db.connection import Connection
@@ -27,7 +27,7 @@ def host(bench: MakeBench) -> Bench:
 def contribution(host: Bench, seen: dict[str, Seen] | None = None) -> Any:
     with host.host.database.read() as conn:
         node = compute_nodes.of_host(conn, "h1")
-    return AcceleratorSource().contribute(host.host, node, seen)
+    return contribute(host.host, node, seen)
 
 
 def total(host: Bench) -> Inventory:
@@ -59,7 +59,7 @@ def test_its_provider_is_noted_once(host: Bench) -> None:
     with host.host.database.read() as conn:
         node = compute_nodes.of_host(conn, "h1")
     for _ in range(2):
-        AcceleratorSource().reported(host.host, node, {NAME: "rp"}, {})
+        reported(host.host, node, {NAME: "rp"}, {})
         (card,) = known(host)
         assert card.rp_uuid == "rp"
         with host.host.database.read() as conn:

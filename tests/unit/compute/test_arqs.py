@@ -12,8 +12,14 @@ import pytest
 
 from jetbridge.accelerator import events
 from jetbridge.accelerator.service import BoundEvent
-from jetbridge.compute.arqs import attach_accelerators, drop_accelerators, drop_stray_accelerators
-from jetbridge.compute.domain import domain_xml, given, verify_devices
+from jetbridge.compute.claims import draft
+from jetbridge.compute.devices.accelerator.driver import AcceleratorDriver
+from jetbridge.compute.devices.accelerator.requests import (
+    attach_accelerators,
+    drop_accelerators,
+    drop_stray_accelerators,
+)
+from jetbridge.compute.domain import domain_xml
 from jetbridge.compute.host import AgentHost
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, interfaces, server_arqs
@@ -50,12 +56,18 @@ class Stage:
         with self.host.database.read() as conn:
             return server_arqs.of_server(conn, self.server.uuid)
 
+    def claim(self):
+        claim = replace(draft(self.host, self.server, self.bench.node_id), uuid="claim")
+        self.host.database.write(lambda conn: server_arqs.assign(conn, self.server.uuid, claim.uuid))
+        return claim
+
     def xml(self) -> str:
-        return domain_xml(self.host, CONTEXT, self.server, given(self.host, self.server), None, None, ())
+        return domain_xml(
+            self.host, CONTEXT, self.claim(), AcceleratorDriver(self.host).guest_devices(CONTEXT, self.claim())
+        )
 
     def verify_devices(self) -> None:
-        has = given(self.host, self.server)
-        verify_devices(self.host, CONTEXT, self.server, has.devices, has.arqs)
+        AcceleratorDriver(self.host).verify(CONTEXT, self.claim())
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from jetbridge.compute.operations.build import build_server
-from jetbridge.db import builds, servers
-from jetbridge.db.builds import RETURNED
+from jetbridge.db import operations, servers
+from jetbridge.db.operations import RETURNED
 from jetbridge.model.server import TaskState, VmState
 from tests.unit.compute.conftest import CONTEXT, MakeBench
 
@@ -15,13 +15,13 @@ def test_a_server_that_was_given_up_on_its_way_stays_without_a_task(bench: MakeB
     made.host.bus.serve("conductor", {"build_failed": lambda context, payload: None})
     server = made.server()
     write = made.host.database.write
-    build = write(lambda conn: builds.start(conn, server.uuid, "conductor", host="h1")).id
+    build = write(lambda conn: operations.start(conn, server.uuid, "conductor", host="h1")).id
     write(lambda conn: servers.update(conn, server.uuid, vm_state=VmState.ERROR, task_state=None))
     build_server(made.host, CONTEXT, build, server.uuid, made.selection(), lambda: None)
     found = made.get(server)
     assert (found.vm_state, found.task_state, found.compute_node_id) == (VmState.ERROR, None, None)
     with made.host.database.read() as conn:
-        assert [each.step for each in builds.of_server(conn, server.uuid)] == [RETURNED], "the conductor ends it"
+        assert [each.step for each in operations.of_server(conn, server.uuid)] == [RETURNED], "the conductor ends it"
 
 
 def test_a_server_that_is_being_deleted_keeps_its_task(bench: MakeBench) -> None:
@@ -29,7 +29,7 @@ def test_a_server_that_is_being_deleted_keeps_its_task(bench: MakeBench) -> None
     made.host.bus.serve("conductor", {"build_failed": lambda context, payload: None})
     server = made.server()
     write = made.host.database.write
-    build = write(lambda conn: builds.start(conn, server.uuid, "conductor", host="h1")).id
+    build = write(lambda conn: operations.start(conn, server.uuid, "conductor", host="h1")).id
     write(lambda conn: servers.set_task_state(conn, server.uuid, None, TaskState.DELETING))
     build_server(made.host, CONTEXT, build, server.uuid, made.selection(), lambda: None)
     assert made.get(server).task_state is TaskState.DELETING

@@ -15,12 +15,13 @@ import pytest
 import sqlalchemy as sa
 from sqlalchemy.exc import DBAPIError
 
-from jetbridge.compute import cleaning, tracker
-from jetbridge.compute.cleaning import MARK, run_cleaner
+from jetbridge.compute.devices.pci import cleaning
+from jetbridge.compute.devices.pci.cleaning import MARK, run_cleaner
 from jetbridge.db import cleanings, compute_nodes
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.pci.device import Condition, Status
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 
 ADDRESS = "0000:17:00.0"

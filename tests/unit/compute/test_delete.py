@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from jetbridge.compute import tracker
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.db import servers
 from jetbridge.pci.device import Status
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 
 GPU = {"address": "0000:01:00.0", **T4}

@@ -7,13 +7,13 @@ import logging
 
 import pytest
 
-from jetbridge.compute import tracker
 from jetbridge.compute.inventory import check_live_migratable, take_inventory
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, hosts, networks
 from jetbridge.errors import HostNotFound, InvalidConfiguration, PciConfigInvalidSpec
 from jetbridge.pci.device import Condition
 from jetbridge.virt.connection import HypervisorVersion
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
 from tests.unit.pci.build import specs
 

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
+from jetbridge.compute.devices.port.binding import bind_port, function_of, release_ports, tell_changed_ports
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.nics import bind_port, function_of, release_ports, tell_changed_ports
 from jetbridge.compute.operations.interface import attach_interface
 from jetbridge.config.settings import Settings
 from jetbridge.db import interfaces, servers
@@ -22,6 +22,7 @@ from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.network.nics import Wish
 from jetbridge.pci.port import VnicType
+from tests.placed import place
 from tests.servers.neutron import Neutron, neutron
 from tests.unit.compute.conftest import CONTEXT, MakeBench
 
@@ -69,6 +70,7 @@ def test_case_128_a_host_that_tracks_no_device_says_so(bench: MakeBench) -> None
     host, waiting, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
     active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": made.node_id}
     host.database.write(lambda conn: servers.update(conn, waiting.uuid, **active))
+    host.database.write(lambda conn: place(conn, waiting.uuid, "h1", made.node_id))
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
     with pytest.raises(InterfaceAttachPciClaimFailed, match=f"attached to server {waiting.uuid}") as refusal:

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.compute.one_time_use import after_claim, after_release, after_report, cleaned, returned
+from jetbridge.compute.devices.pci.one_time_use import after_claim, after_release, after_report, cleaned, returned
 from jetbridge.pci.device import Condition, PciDevice, Status
 from tests.unit.pci.build import device
 

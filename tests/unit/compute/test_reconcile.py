@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
-from jetbridge.compute import tracker
 from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.operations.build import FIRST
 from jetbridge.compute.reconcile import reconcile
-from jetbridge.db import builds, servers
+from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.server import Server, VmState
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 
 GPU = {"address": "0000:01:00.0", **T4}
@@ -23,8 +23,8 @@ def begun(made: Bench) -> tuple[Server, int]:
     server = made.server(request())
 
     def write(conn: Connection) -> int:
-        build = builds.start(conn, server.uuid, "conductor", host=made.host.name)
-        assert builds.begin(conn, build.id, made.host.name, made.host.owner, FIRST)
+        build = operations.start(conn, server.uuid, "conductor", host=made.host.name)
+        assert operations.begin(conn, build.id, made.host.name, made.host.owner, FIRST)
         return build.id
 
     build_id = made.host.database.write(write)
@@ -34,7 +34,7 @@ def begun(made: Bench) -> tuple[Server, int]:
 
 def states(made: Bench, server: Server) -> list[str]:
     with made.host.database.read() as conn:
-        return [build.state for build in builds.of_server(conn, server.uuid)]
+        return [build.state for build in operations.of_server(conn, server.uuid)]
 
 
 def test_a_build_that_nobody_works_on_is_ended(bench: MakeBench) -> None:
@@ -49,7 +49,7 @@ def test_a_build_that_was_given_back_is_the_conductors(bench: MakeBench) -> None
     """It is about to send it to another host: ended here, the server would be in ERROR beside free ones."""
     made = bench(devices=[GPU])
     server, build_id = begun(made)
-    made.host.database.write(lambda conn: builds.give_back(conn, build_id, made.host.name))
+    made.host.database.write(lambda conn: operations.give_back(conn, build_id, made.host.name))
     reconcile(made.host)
     assert states(made, server) == ["running"]
 
@@ -73,7 +73,7 @@ def test_a_build_that_is_done_while_it_is_looked_at_keeps_what_it_made(bench: Ma
     server, build_id = begun(made)
 
     def finish(conn: Connection) -> None:
-        builds.finish(conn, build_id)
+        operations.finish(conn, build_id)
         servers.update(conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None)
 
     def activate() -> None:

@@ -8,7 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.compute import tracker
+from jetbridge.compute import store
+from jetbridge.compute.devices.pci.orphans import free_orphans
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, servers
@@ -18,6 +19,7 @@ from jetbridge.model.server import Server, TaskState
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology
 from jetbridge.pci.device import Status
 from jetbridge.pci.request import NumaPolicy
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
 
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in (1, 2, 3)]
@@ -280,10 +282,11 @@ def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone_f23(bench: M
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     claim(host, first)
-    seen = list(host.devices().values())
+    seen = store.view(host.host)
     tracker.release(host.host, CONTEXT, first.uuid, host.node_id)
     claim(host, second)
-    assert tracker.free_strays(host.host, host.node_id, seen) == ()
+    tracker.allocate(host.host, CONTEXT, second.uuid, host.node_id)
+    free_orphans(host.host, seen)
     assert [device.instance_uuid for device in host.devices().values()] == [second.uuid]
 
 

@@ -15,7 +15,7 @@ import sqlalchemy as sa
 from hypothesis import HealthCheck, settings
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule, run_state_machine_as_test
 
-from jetbridge.compute import tracker
+from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
@@ -32,6 +32,7 @@ from jetbridge.pci.request import PciRequest
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.virt.simulated import open_fleet_host
 from tests.schema import new_database
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, _load, request
 
 CARD = {
@@ -124,6 +125,7 @@ class Ledgers(RuleBasedStateMachine):
             now=self.clock,
             new_id=lambda: str(uuid.uuid4()),
             disk_gb=1000,
+            driver_types=DRIVERS,
             random=os.urandom,
         )
         return Bench(host, self.folder)

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from jetbridge.compute import vgpus
+from jetbridge.compute.devices.base import Contribution
+from jetbridge.compute.devices.vgpu import lifecycle as vgpus
+from jetbridge.compute.devices.vgpu.cards import contribute
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.inventory import take_inventory
-from jetbridge.compute.reporting.provider_source import Contribution
-from jetbridge.compute.vgpu_cards import VgpuProviders
 from jetbridge.db import compute_nodes
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidConfiguration, InvalidLibvirtMdevConfig
 from jetbridge.mdev.choice import Wanted
@@ -37,7 +37,7 @@ from tests.unit.compute.vgpu_hosts import (
 def told(bench: Bench) -> Contribution:
     with bench.host.database.read() as conn:
         node = compute_nodes.of_host(conn, bench.host.name)
-    return VgpuProviders().contribute(bench.host, node, {})
+    return contribute(bench.host, node, {})
 
 
 def test_104_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) -> None:

@@ -7,17 +7,19 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.compute import tracker, vgpus
+from jetbridge.compute import store
+from jetbridge.compute.devices.vgpu import lifecycle as vgpus
+from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
-from jetbridge.compute.vgpu_reconcile import reconcile_vgpus
-from jetbridge.db import builds, servers, vgpu_cards
+from jetbridge.db import operations, servers, vgpu_cards
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidLibvirtMdevConfig
 from jetbridge.mdev.choice import Wanted
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import State, Vgpu
 from jetbridge.model.server import Server
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, Bench, MakeBench
 from tests.unit.compute.vgpu_hosts import (
     CARD,
@@ -48,7 +50,7 @@ def test_after_a_restart_of_the_host_everything_comes_back(bench: MakeBench) -> 
     server, [mdev, vendor] = boot(host, ONE, Wanted("pci_0000_65_00_0", "VGPU", 1))
     simulated(host).reboot_host()
     assert (list(existing(host)), carried(host, 1)) == ([mdev.uuid], "0")
-    vgpus.make(host.host, CONTEXT, server.uuid)
+    vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert carried(host, 1) == "558"
     assert vendor.address == "0000:65:00.1"
 
@@ -63,7 +65,7 @@ def test_an_mdev_that_is_made_and_let_go_under_a_pass_is_not_left_behind(
 
     def domains() -> list[DomainInfo]:
         if waiting:  # the pass has looked at what exists, and not yet at what is written down
-            vgpus.make(host.host, CONTEXT, waiting[0].uuid)
+            vgpus.make(host.host, CONTEXT, store.current_claim(host.host, waiting[0].uuid))
             delete(host, waiting.pop())
         return listed()
 
@@ -182,7 +184,9 @@ def test_a_type_that_is_taken_out_and_put_back_comes_back(bench: MakeBench) -> N
 def start_build(bench: Bench, server: Server) -> None:
     host = bench.host
     host.database.write(
-        lambda conn: builds.start(conn, server.uuid, host.owner, kind="build", host="h1", step="claim", now=host.now())
+        lambda conn: operations.start(
+            conn, server.uuid, host.owner, kind="build", host="h1", step="claim", now=host.now()
+        )
     )
 
 
@@ -287,5 +291,7 @@ def test_one_that_a_server_gets_while_it_is_looked_at_is_not_given_up(bench: Mak
     reconcile_vgpus(host.host, host.node_id)
     [server] = claimed
     assert [(vgpu.uuid, vgpu.server) for vgpu in ours(host) if vgpu.card != CARD] == [(reserved.uuid, server.uuid)]
-    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, server.uuid)] == [reserved.uuid]
+    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
+        reserved.uuid
+    ]
     assert existing(host)[reserved.uuid] == "pci_0000_5e_00_0"

@@ -7,7 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from jetbridge.compute import vgpus
+from jetbridge.compute import store
+from jetbridge.compute.devices.vgpu import lifecycle as vgpus
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.errors import (
@@ -70,7 +71,7 @@ def test_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
     def build(server: Server) -> str | None:
         try:
             claim(host, ONE, server=server)
-            [mine] = vgpus.make(host.host, CONTEXT, server.uuid)
+            [mine] = vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
         except ComputeResourcesUnavailable:
             return None
         return mine.uuid
@@ -118,15 +119,17 @@ def test_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_tol
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     quick = [claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
     for server in quick[:2]:
-        vgpus.make_new(host.host, CONTEXT, server.uuid)
+        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     with pytest.raises(PlacementOutdated, match=r"carries no more vGPUs of type nvidia-558: .*Input/output error"):
-        vgpus.make_new(host.host, CONTEXT, quick[2].uuid)
+        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, quick[2].uuid))
 
 
 def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     server, mine = boot(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
-    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, server.uuid)] == [vgpu.uuid for vgpu in mine]
+    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
+        vgpu.uuid for vgpu in mine
+    ]
     assert carried(host, 1) == "558"
 
 
@@ -146,8 +149,8 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     server, _ = claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")
     with pytest.raises(HypervisorError, match="it carries nvidia-559, which somebody else gave it"):
-        vgpus.make(host.host, CONTEXT, server.uuid)
-    vgpus.unmake(host.host, CONTEXT, server.uuid)
+        vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    vgpus.unmake(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert carried(host, 1) == "559"
 
 
@@ -202,5 +205,5 @@ def test_a_failed_call_is_an_error_of_ours(bench: MakeBench) -> None:
     )
     server, _ = claim(host, ONE)
     with pytest.raises(JetbridgeError, match="create_mdev failed on h1: no"):
-        vgpus.make(host.host, CONTEXT, server.uuid)
-    assert len(vgpus.make(host.host, CONTEXT, server.uuid)) == 1
+        vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    assert len(vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))) == 1

@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.compute import tracker, vgpus
+from jetbridge.compute import store
+from jetbridge.compute.devices.vgpu import lifecycle as vgpus
+from jetbridge.compute.devices.vgpu.driver import VgpuDriver
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.config.settings import Settings
@@ -17,6 +19,7 @@ from jetbridge.mdev.values import Vgpu
 from jetbridge.model.server import Server, VmState
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection
+from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, Bench
 
 CARD = "pci_0000_3b_00_0"
@@ -57,15 +60,21 @@ def simulated(bench: Bench) -> SimulatedConnection:
 
 def claim(bench: Bench, *wanted: Wanted, server: Server | None = None) -> tuple[Server, tuple[Vgpu, ...]]:
     server = server or bench.server()
-    reserve = vgpus.reserving(bench.host, CONTEXT, server.uuid, bench.node_id, wanted)
-    claimed = tracker.claim(bench.host, CONTEXT, server.uuid, bench.selection(), reserve)
+
+    class Allocated(VgpuDriver):
+        """This host has no Placement to read the allocation from."""
+
+        def plan(self, context, claim, selection):
+            return wanted, vgpus.look(self.host)
+
+    claimed = tracker.claim(replace(bench.host, driver_types=[Allocated]), CONTEXT, server.uuid, bench.selection())
     return server, claimed.vgpus
 
 
 def boot(bench: Bench, *wanted: Wanted) -> tuple[Server, tuple[Vgpu, ...]]:
     """As far as the vGPUs are concerned: there is no domain."""
     server, _ = claim(bench, *wanted)
-    mine = vgpus.make(bench.host, CONTEXT, server.uuid)
+    mine = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     now = bench.host.now()
     bench.host.database.write(
         lambda conn: servers.update(
@@ -76,7 +85,7 @@ def boot(bench: Bench, *wanted: Wanted) -> tuple[Server, tuple[Vgpu, ...]]:
 
 
 def delete(bench: Bench, server: Server) -> None:
-    vgpus.let_go(bench.host, CONTEXT, server.uuid, bench.node_id)
+    vgpus.unmake(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     tracker.leave(bench.host, CONTEXT, server.uuid, bench.node_id)
 
 

@@ -9,13 +9,14 @@ from typing import Any
 
 from jetbridge.conductor.manager import ConductorManager
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, builds, faults, request_specs, servers
+from jetbridge.db import actions, faults, operations, request_specs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import NoValidHost
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
@@ -73,7 +74,7 @@ class Stage:
                     "kind": outcome,
                     "reason": f"{host} said {outcome}",
                 }
-                self.database.write(lambda conn: builds.give_back(conn, payload["build_id"], host))
+                self.database.write(lambda conn: operations.give_back(conn, payload["build_id"], host))
                 self.bus.cast(context, "conductor", "build_failed", failure, source="test")
 
         return build
@@ -119,6 +120,6 @@ class Stage:
         with self.database.read() as conn:
             return faults.latest(conn, [server])[server]
 
-    def builds(self, server: str) -> list[builds.Build]:
+    def builds(self, server: str) -> list[Operation]:
         with self.database.read() as conn:
-            return list(builds.of_server(conn, server))
+            return list(operations.of_server(conn, server))

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
-from jetbridge.db import actions, builds, servers, services
-from jetbridge.db.builds import RETURNED
+from jetbridge.db import actions, operations, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
+from jetbridge.db.operations import RETURNED
 from jetbridge.model.server import TaskState, VmState
 from tests.unit.conductor.stage import CONTEXT, Stage
 
@@ -39,7 +39,7 @@ class Gone(Stage):
 
     def building(self, step: str, **values: Any) -> str:
         server = self.placed(TaskState.SPAWNING, VmState.BUILDING)
-        self.write(builds.start, server, "owner", host="a", step=step, now=LONG_AGO, **values)
+        self.write(operations.start, server, "owner", host="a", step=step, now=LONG_AGO, **values)
         return server
 
     def answer(self) -> int:
@@ -110,7 +110,7 @@ def test_a_request_that_puts_its_server_into_no_task_is_answered(database: Datab
 def test_a_build_whose_agent_or_process_gives_a_sign_of_life_goes_on(database: Database, sign: str) -> None:
     stage = Gone(database)
     server = stage.building("define")
-    stage.write(services.heartbeat if sign == "agent" else builds.heartbeat, "owner")
+    stage.write(services.heartbeat if sign == "agent" else operations.heartbeat, "owner")
     assert stage.answer() == 0
     assert stage.get(server).vm_state is VmState.BUILDING
 
@@ -138,7 +138,7 @@ def test_a_failure_that_comes_after_its_host_was_given_up_is_not_built_elsewhere
     server = stage.building("define")
     stage.answer()
     [build] = stage.builds(server)
-    stage.write(builds.give_back, build.id, "a")
+    stage.write(operations.give_back, build.id, "a")
     told = {
         "server_uuid": server,
         "build_id": build.id,

@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from jetbridge.conductor.manager import EVENT, MOST_LOSSES
+from jetbridge.conductor.operations.build import EVENT, MAX_LOST_CLAIMS
 from jetbridge.conductor.outcome import start_builds
 from jetbridge.conductor.reconcile import reconcile_unplaced
-from jetbridge.db import actions, builds, faults, servers, tables, verdicts
+from jetbridge.db import actions, faults, operations, servers, tables, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -66,7 +66,7 @@ def test_who_loses_for_ever_is_sent_to_another_host(database: Database) -> None:
     stage = Stage(database, [["a"], ["b"]], ["claim_lost", "ok"])
     server = stage.server()
     seen = [VerdictGroup(None, None, 1, ("a",))]
-    database.write(lambda conn: verdicts.store(conn, server, "req-1", MOST_LOSSES, seen))
+    database.write(lambda conn: verdicts.store(conn, server, "req-1", MAX_LOST_CLAIMS, seen))
     stage.build(server)
     assert stage.built == ["a", "b"]
     assert stage.excluded == [[], ["a"]]
@@ -148,7 +148,7 @@ def test_a_server_being_deleted_is_not_sent_to_another_host(database: Database) 
     stage.build(server)
     database.write(lambda conn: servers.set_task_state(conn, server, None, TaskState.DELETING))
     failure = {"server_uuid": server, "build_id": 1, "host": "a", "generation": 7, "kind": "host_failed", "reason": "x"}
-    database.write(lambda conn: builds.give_back(conn, 1, "a"))
+    database.write(lambda conn: operations.give_back(conn, 1, "a"))
     stage.bus.cast(CONTEXT, "conductor", "build_failed", failure, source="test")
     assert stage.built == ["a"]
     assert stage.builds(server)[0].state == "failed"
@@ -192,10 +192,10 @@ def test_requests_that_a_dead_process_left_get_an_answer_at_start(database: Data
     lost, scheduling, deleting, placed = (stage.server() for _ in range(4))
 
     def write(conn: Connection) -> None:
-        builds.start(conn, scheduling, "dead")
+        operations.start(conn, scheduling, "dead")
         servers.set_task_state(conn, deleting, None, TaskState.DELETING)
         servers.place(conn, placed, "a", "a", 1)
-        builds.start(conn, placed, "dead", host="a", step="start")
+        operations.start(conn, placed, "dead", host="a", step="start")
 
     database.write(write)
     ended = reconcile_unplaced(database, now=utcnow, service_down_time=60, gone_owners={"dead"}, starting=True)
@@ -213,20 +213,20 @@ def test_a_delete_is_finished_in_the_pass_that_ends_the_dead_build_of_its_server
     server = stage.server()
 
     def write(conn: Connection) -> None:
-        builds.start(conn, server, "dead")
+        operations.start(conn, server, "dead")
         servers.set_task_state(conn, server, None, TaskState.DELETING)
 
     database.write(write)
     reconcile_unplaced(database, now=utcnow, service_down_time=60, gone_owners={"dead"}, starting=True)
     with database.read() as conn:
         assert servers.get_many(conn, [server]) == {}
-        assert builds.running(conn) == ()
+        assert operations.running(conn) == ()
 
 
 def test_what_a_living_process_works_on_is_left_alone(database: Database) -> None:
     stage = Stage(database, [], [])
     fresh, scheduling = stage.server(), stage.server()
-    database.write(lambda conn: builds.start(conn, scheduling, "alive"))
+    database.write(lambda conn: operations.start(conn, scheduling, "alive"))
     assert reconcile_unplaced(database, now=utcnow, service_down_time=60) == 0
     assert stage.get(fresh).vm_state is stage.get(scheduling).vm_state is VmState.BUILDING
 
@@ -243,7 +243,7 @@ def test_a_request_that_is_begun_after_the_look_for_lost_ones_is_not_lost(databa
         def emit(self, record: logging.LogRecord) -> None:
             for server, one in start_builds(database, CONTEXT, waiting, "alive", utcnow(), EVENT).items():
                 if ended:
-                    database.write(lambda conn, build=one.build: builds.finish(conn, build.id))
+                    database.write(lambda conn, build=one.build: operations.finish(conn, build.id))
                     database.write(
                         lambda conn, server=server: servers.update(
                             conn, server, vm_state=VmState.ACTIVE, task_state=None
@@ -285,7 +285,7 @@ def test_a_failure_that_comes_twice_counts_once_even_when_the_same_host_builds_a
     }
     for step in (None, "claim"):
         if step is not None:
-            database.write(lambda conn: builds.set_step(conn, build.id, "claim"))
+            database.write(lambda conn: operations.set_step(conn, build.id, "claim"))
         stage.bus.cast(CONTEXT, "conductor", "build_failed", again, source="test")
     assert stage.built == ["a", "a"]
     assert stage.builds(server)[0].state == "running"
@@ -324,7 +324,7 @@ def test_a_build_whose_conductor_failed_before_it_was_sent_is_ended_and_only_by_
     stage = Stage(database, [], [])
     server = stage.server()
     long_ago = utcnow() - timedelta(seconds=3600)
-    database.write(lambda conn: builds.start(conn, server, "another", now=long_ago))
+    database.write(lambda conn: operations.start(conn, server, "another", now=long_ago))
     stage.conductor.send_again()
     assert stage.builds(server)[0].state == "running"
     _moved(database, "me", utcnow())

@@ -23,6 +23,7 @@ from jetbridge.numa.topology import HostTopology
 from jetbridge.pci.device import DeviceType, PciDevice, Status
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
+from tests.placed import place
 from tests.schema import new_database
 
 CONTEXT = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-00000000-0000-0000-0000-000000000001")
@@ -178,12 +179,12 @@ class Cloud:
         self.database.write(store)
         return wanted.instance_uuid
 
-    def place(self, server_uuid: str, node: ComputeNode) -> None:
+    def place(self, server_uuid: str, node: ComputeNode, topology=None) -> None:
         """As a claim without devices."""
 
         def store(conn: Connection) -> None:
             compute_nodes.lock(conn, node.id)
-            servers.place(conn, server_uuid, node.host, node.hypervisor_hostname, node.id)
+            place(conn, server_uuid, node.host, node.id, topology)
 
         self.database.write(store)
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import sqlalchemy as sa
 
-from jetbridge.db import compute_nodes, servers, services
+from jetbridge.db import compute_nodes, services
 from jetbridge.db.connection import Connection
 from jetbridge.model.host_state import HostState
 from jetbridge.numa.fit import ServerFit, fit_server
@@ -41,10 +41,9 @@ def test_a_host_is_what_its_rows_say(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=2, network_names=["default", "lab"], numa=host(host_cell(0, shared=4)))
     asked = spec(numa_topology=guest(shared=2))
     uuid = cloud.server(asked)
-    cloud.place(uuid, node)
     fitted = fit_server(node.numa, asked.numa_topology, (), ())
     assert isinstance(fitted, ServerFit)
-    cloud.database.write(lambda conn: servers.set_numa_topology(conn, uuid, fitted.guest))
+    cloud.place(uuid, node, fitted.guest)
     (state,) = cache(cloud).hosts()
     assert (state.host, state.compute_node_id, state.enabled, state.alive) == ("h1", node.id, True, True)
     assert (state.vcpus_used, state.memory_mb_used, state.disk_gb_used, state.running_servers) == (2, 2048, 10, 1)

@@ -11,7 +11,7 @@ from datetime import timedelta
 
 import pytest
 
-from jetbridge.db import builds, services
+from jetbridge.db import operations, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -24,9 +24,9 @@ def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database:
         for owner, seen in (("alive", utcnow()), ("silent", long_ago), ("idle", long_ago)):
             services.register(conn, [owner], "nova-compute", "compute", owner, lambda: str(uuid.uuid4()), now=seen)
         for owner in ("me", "alive", "silent", "unknown"):
-            builds.start(conn, str(uuid.uuid4()), owner)
-        ended = builds.start(conn, str(uuid.uuid4()), "ended")
-        builds.finish(conn, ended.id)
+            operations.start(conn, str(uuid.uuid4()), owner)
+        ended = operations.start(conn, str(uuid.uuid4()), "ended")
+        operations.finish(conn, ended.id)
 
     assert gone_owners(database, "me", 60) == frozenset()
     database.write(write)

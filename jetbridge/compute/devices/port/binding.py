@@ -1,10 +1,11 @@
-"""The NICs of a server on its host: their ports bound and released, and what of the host each takes."""
+"""Binds and releases a server's ports, and resolves each to the guest's NIC."""
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from jetbridge.accelerator import ports as accelerator_ports
@@ -13,9 +14,10 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces, pci_devices, server_arqs
 from jetbridge.errors import HypervisorError, NetworkServiceFailed, PciDeviceNotFound, PortBindingFailed
 from jetbridge.model.accelerator import ServerArq
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Binding, NewPort, Port
-from jetbridge.model.server import NetworkRequest, Server
+from jetbridge.model.server import NetworkRequest, Server, TaskState
 from jetbridge.network.vifs import check_binding
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.port import ACCELERATOR_VNICS, DEVICE_VNICS, VnicType, binding_profile
@@ -39,22 +41,18 @@ class Function:
     mac: str | None = None
 
 
-def bind_ports(host: AgentHost, context: RequestContext, server: Server) -> tuple[GuestNic, ...]:
-    """Bind the port of every NIC, making those that are to be made; answers what goes into the guest.
-
-    Raises what ``Ports.bind`` and ``guest_nic`` raise. What was bound then is released by ``release_ports``.
-    """
+def nics_of(host: AgentHost, claim: Claim) -> Iterator[tuple[NetworkRequest, Function | None]]:
+    """Yield each NIC of the server with the function that the claim has for it."""
     with host.database.read() as conn:
-        nics = interfaces.of_server(conn, server.uuid)
-        devices = {device.request_id: device for device in pci_devices.of_instance(conn, server.uuid)}
-        arqs = {arq.port_id: arq for arq in server_arqs.of_server(conn, server.uuid) if arq.port_id is not None}
-    bound = []
+        nics = interfaces.of_server(conn, claim.server.uuid)
+        devices = {device.request_id: device for device in pci_devices.of_claim(conn, claim)}
+        arqs = {
+            arq.port_id: arq for arq in server_arqs.of_server(conn, claim.server.uuid) if arq.claim_uuid == claim.uuid
+        }
     for nic in nics:
         device = devices.get(nic.request_id) if nic.request_id else None
-        arq = arqs.get(nic.port_id or "")
-        function = function_of(host, nic, device) if device else _accelerated(host, nic, arq) if arq else None
-        bound.append(bind_port(host, context, server, nic, function))
-    return tuple(bound)
+        arq = arqs.get(nic.port_id) if nic.port_id else None
+        yield nic, function_of(host, nic, device) if device else _accelerated(host, nic, arq) if arq else None
 
 
 def function_of(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> Function:
@@ -90,7 +88,9 @@ def bind_port(
         raise PciDeviceNotFound(
             f"Server {server.uuid} has no device for port {nic.port_id} (request {nic.request_id or 'to an accelerator service'})."
         )
-    host.database.write(lambda conn: interfaces.update(conn, nic.id, host=host.name, now=host.now()))
+    host.database.write(
+        lambda conn: interfaces.update(conn, nic.id, host=host.name, claim_uuid=nic.claim_uuid, now=host.now())
+    )
     binding = Binding(server.uuid, host.name)
     if function is not None:
         binding = replace(binding, device=function.profile, mac=function.mac)
@@ -126,12 +126,26 @@ def release_ports(
             _release(host, context, server_uuid, nic)
 
 
+def unbind_ports(
+    host: AgentHost, context: RequestContext | None, server: Server, nics: Sequence[NetworkRequest]
+) -> None:
+    """Unbind the ports from this host. A server that has run keeps them, with their addresses, until it is deleted."""
+    if server.launched_at is None or server.deleted or server.task_state is TaskState.DELETING:
+        release_ports(host, context, server.uuid, nics)
+        return
+    for nic in nics:
+        if nic.port_id is not None:
+            with host.network(context, "unbind", server.uuid, port=nic.port_id):
+                host.ports.release(nic.port_id, server.uuid, delete=False, keep=True)
+        host.database.write(partial(interfaces.update, nic_id=nic.id, host=interfaces.UNBOUND, claim_uuid=None))
+
+
 def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, nic: NetworkRequest) -> None:
     with host.network(context, "release", server_uuid, port=nic.port_id or nic.mac):
         port_id = nic.port_id or _unnoted(host, server_uuid, nic)
         if port_id is not None:
             host.ports.release(port_id, server_uuid, delete=nic.made)
-    changes: interfaces.Changes = {"host": None}
+    changes: interfaces.Changes = {"host": None, "claim_uuid": None}
     if nic.made:
         changes["port_id"] = None
     host.database.write(lambda conn: interfaces.update(conn, nic.id, now=host.now(), **changes))

@@ -1,4 +1,4 @@
-"""What of a host belongs to the embedded accelerator service: read from its lines and its report, kept in its tables."""
+"""Discovers the host's devices that belong to the embedded accelerator service."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The PCI devices of a host, as its providers' children (placement/pci_tree)."""
+"""Reports PCI devices to Placement (``[pci]report_in_placement``)."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ import logging
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from jetbridge.compute.devices.base import Contribution
+from jetbridge.compute.devices.pci.one_time_use import after_report
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.one_time_use import after_report
-from jetbridge.compute.reporting.provider_source import Contribution
-from jetbridge.db import compute_nodes, pci_devices, providers
+from jetbridge.db import claims, compute_nodes, pci_devices, providers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.providers import ProviderRecord
@@ -25,50 +25,48 @@ logger = logging.getLogger(__name__)
 KIND = "pci"
 
 
-class PciSource:
-    """``ProviderSource`` of model 2 (``[pci]report_in_placement``)."""
-
-    kind = KIND
-
-    def contribute(self, host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
-        """Raises ``PlacementPciException`` or one of its kinds."""
-        with host.database.read() as conn:
-            devices = pci_devices.of_host(conn, node.id)
-            records = [record for record in providers.of_node(conn, node.id) if record.kind == KIND]
-        if not host.settings.pci_report_in_placement:
-            if records:
-                raise PlacementPciException(
-                    error=f"[pci]report_in_placement is off, but host {host.name} has reported {len(records)} providers"
-                    f" ({records[0].name}, ...): it can't be switched off again, set it to true"
-                )
-            return Contribution(root_traits=_host_traits(devices))
-        tree = _tree(host, node, devices, _as_recorded(records, devices) if seen is None else seen)
-        return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings)
-
-    def reported(self, host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-        """Writes on the rows of devices which provider stands for them, and what became of one-time-use devices."""
-        if not host.settings.pci_report_in_placement:
-            with host.database.read() as conn:
-                count = len(pci_devices.of_host(conn, node.id))
-            logger.info(
-                "update_provider_tree: [pci]report_in_placement is off on host %s: its %d devices are not reported",
-                host.name,
-                count,
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    """Raises ``PlacementPciException`` or one of its kinds."""
+    with host.database.read() as conn:
+        devices = pci_devices.of_host(conn, node.id)
+        consumers = claims.consumers_of_node(conn, node.id)
+        records = [record for record in providers.of_node(conn, node.id) if record.kind == KIND]
+    if not host.settings.pci_report_in_placement:
+        if records:
+            raise PlacementPciException(
+                error=f"[pci]report_in_placement is off, but host {host.name} has reported {len(records)} providers"
+                f" ({records[0].name}, ...): it can't be switched off again, set it to true"
             )
-            return
+        return Contribution(root_traits=_host_traits(devices))
+    devices = [replace(each, instance_uuid=consumers.get(each.claim_uuid, each.instance_uuid)) for each in devices]
+    tree = _tree(host, node, devices, _as_recorded(records, devices) if seen is None else seen)
+    return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings)
 
-        def write(conn: Connection) -> list[PciDevice]:
-            compute_nodes.lock(conn, node.id)
-            devices = pci_devices.of_host(conn, node.id)
-            linked = _linked(host, node, devices, uuids, seen)
-            pci_devices.save(conn, linked, now=host.now())
-            return devices
 
+def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+    """Writes on the rows of devices which provider stands for them, and what became of one-time-use devices."""
+    if not host.settings.pci_report_in_placement:
         with host.database.read() as conn:
-            devices = pci_devices.of_host(conn, node.id)
-        if _linked(host, node, devices, uuids, seen):
-            devices = host.database.write(write)
-        _tell(host, _tree(host, node, devices, seen), devices, uuids)
+            count = len(pci_devices.of_host(conn, node.id))
+        logger.info(
+            "update_provider_tree: [pci]report_in_placement is off on host %s: its %d devices are not reported",
+            host.name,
+            count,
+        )
+        return
+
+    def write(conn: Connection) -> list[PciDevice]:
+        compute_nodes.lock(conn, node.id)
+        devices = pci_devices.of_host(conn, node.id)
+        linked = _linked(host, node, devices, uuids, seen)
+        pci_devices.save(conn, linked, now=host.now())
+        return devices
+
+    with host.database.read() as conn:
+        devices = pci_devices.of_host(conn, node.id)
+    if _linked(host, node, devices, uuids, seen):
+        devices = host.database.write(write)
+    _tell(host, _tree(host, node, devices, seen), devices, uuids)
 
 
 def _host_traits(devices: Iterable[PciDevice]) -> frozenset[str]:

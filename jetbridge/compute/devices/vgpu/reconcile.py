@@ -1,16 +1,18 @@
-"""Records of vGPUs, what exists on the host, and what guests run with agree again."""
+"""Reconciles the vGPU records with the host and its guests."""
 
 from __future__ import annotations
 
 import logging
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import partial
 
-from jetbridge.compute import vgpus as life
+from jetbridge.compute import store
+from jetbridge.compute.devices.vgpu import lifecycle as life
+from jetbridge.compute.devices.vgpu.cards import look, read_vgpu_config
 from jetbridge.compute.holders import Holders, holders_of
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.vgpu_cards import look, read_vgpu_config
-from jetbridge.db import builds, compute_nodes, servers, vgpus
+from jetbridge.db import claims, compute_nodes, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidLibvirtMdevConfig
 from jetbridge.mdev.config import VgpuConfig
@@ -34,7 +36,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
         return
     seen = look(host)
     held = holders_of(host, host.connection.domains())
-    _release_lost(host, node_id, ours, held)
+    _free_orphans(host, node_id, ours, held)
     with host.database.read() as conn:
         ours = vgpus.of_node(conn, node_id)
     for vgpu in ours:
@@ -55,16 +57,16 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
             )
 
 
-def _release_lost(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Holders) -> None:
-    """vGPUs of servers that aren't here (any more) can be used again, unless some guest runs with them."""
+def _free_orphans(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Holders) -> None:
+    """Free the vGPUs whose claim is gone, unless a guest runs with them."""
     with host.database.read() as conn:
-        placed = {server.uuid for server in servers.of_node(conn, node_id)}
-    by_server: dict[str, list[Vgpu]] = {}
+        live = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live}
+    by_owner: dict[tuple[str, str | None], list[Vgpu]] = {}
     for vgpu in ours:
-        if vgpu.server is not None and vgpu.server not in placed:
-            by_server.setdefault(vgpu.server, []).append(vgpu)
-    for server, mine in by_server.items():
-        running = [held[vgpu.held_as] for vgpu in mine if vgpu.held_as in held]
+        if vgpu.server is not None and vgpu.claim_uuid not in live:
+            by_owner.setdefault((vgpu.server, vgpu.claim_uuid), []).append(vgpu)
+    for (server, claim_uuid), orphans in by_owner.items():
+        running = [held[vgpu.held_as] for vgpu in orphans if vgpu.held_as in held]
         if running:
             logger.error(
                 "vGPUs of server %s, which is not on host %s, run in domain %s: they are not freed",
@@ -75,16 +77,8 @@ def _release_lost(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Hol
             )
             continue
         with host.locks.try_hold(server) as free:
-            if free and host.database.write(lambda conn, server=server: _release(host, conn, node_id, server)):  # type: ignore[misc]
-                life.say(host, None, "Freed", mine, server)
-
-
-def _release(host: AgentHost, conn: Connection, node_id: int, server_uuid: str) -> bool:
-    compute_nodes.lock(conn, node_id)
-    server = servers.get_many(conn, [server_uuid]).get(server_uuid)
-    if (server is not None and server.compute_node_id == node_id) or builds.running(conn, instance_uuid=server_uuid):
-        return False
-    return bool(vgpus.release(conn, node_id, server_uuid, now=host.now()))
+            if free and not store.is_busy(host, server):
+                store.locked(host, None, node_id, partial(life.free, host, node_id, server, claim_uuid))
 
 
 def _restore(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
@@ -96,8 +90,10 @@ def _restore(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
     if instance is not None and instance.active and vgpu.state is State.READY:
         return
     with host.locks.try_hold(vgpu.server) as free:
-        if free and not _building(host, vgpu.server):
-            life.make(host, None, vgpu.server)
+        if free and not store.is_busy(host, vgpu.server):
+            for claim in store.local_claims(host, vgpu.server):
+                if claim.uuid == vgpu.claim_uuid:
+                    life.make(host, None, claim)
 
 
 def _tidy(
@@ -166,8 +162,3 @@ def _is_offered(config: VgpuConfig, seen: HostVgpus, vgpu: Vgpu) -> bool:
     parent = next((parent for parent in seen.parents if parent.name == vgpu.parent), None)
     kind = config.type_of(parent) if parent is not None else None
     return kind is not None and kind.id == vgpu.type
-
-
-def _building(host: AgentHost, uuid: str) -> bool:
-    with host.database.read() as conn:
-        return bool(builds.running(conn, instance_uuid=uuid))

@@ -1,4 +1,4 @@
-"""What a host's cards carry of vGPUs: looked at, kept in tables, and told to Placement."""
+"""Discovers the cards that carry vGPUs, and reports one resource provider for each."""
 
 from __future__ import annotations
 
@@ -6,12 +6,11 @@ import logging
 from collections.abc import Mapping, Sequence
 
 from jetbridge.accelerator.ownership import Claims
+from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.reporting.provider_source import Contribution
-from jetbridge.db import accelerators, compute_nodes, pci_devices, vgpu_cards, vgpus
+from jetbridge.db import accelerators, claims, compute_nodes, pci_devices, vgpu_cards, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.db.providers import VGPU_CARD
 from jetbridge.errors import InvalidLibvirtMdevConfig
 from jetbridge.mdev.capacity import Share, shares
 from jetbridge.mdev.cards import Card, cards_of
@@ -125,32 +124,25 @@ def _tell(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: Host
         )
 
 
-class VgpuProviders:
-    """The cards of a host as providers: one for each card, whatever number of VFs it has."""
-
-    kind = VGPU_CARD
-
-    def contribute(self, host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
-        with host.database.read() as conn:
-            cards = vgpu_cards.of_node(conn, node.id)
-            held = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
-        children = tuple(
-            Provider(
-                provider_name(node, card.name),
-                {name: _inventory(total) for name, total in card.totals.items()},
-                frozenset({OWNER_TRAIT}),
-            )
-            for card in cards
-            if card.totals
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    with host.database.read() as conn:
+        cards = vgpu_cards.of_node(conn, node.id)
+        consumers = claims.consumers_of_node(conn, node.id)
+        held = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
+    children = tuple(
+        Provider(
+            provider_name(node, card.name),
+            {name: _inventory(total) for name, total in card.totals.items()},
+            frozenset({OWNER_TRAIT}),
         )
-        amounts: dict[tuple[str, str, str], int] = {}
-        for vgpu in held:
-            key = (str(vgpu.server), provider_name(node, vgpu.card), vgpu.resource_class)
-            amounts[key] = amounts.get(key, 0) + 1
-        return Contribution(children, tuple((*key, amount) for key, amount in amounts.items()))
-
-    def reported(self, host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-        """The report keeps the UUIDs; by them the card of an allocation is found."""
+        for card in cards
+        if card.totals
+    )
+    amounts: dict[tuple[str, str, str], int] = {}
+    for vgpu in held:
+        key = (consumers.get(vgpu.claim_uuid, str(vgpu.server)), provider_name(node, vgpu.card), vgpu.resource_class)
+        amounts[key] = amounts.get(key, 0) + 1
+    return Contribution(children, tuple((*key, amount) for key, amount in amounts.items()))
 
 
 def provider_name(node: ComputeNode, card: str) -> str:

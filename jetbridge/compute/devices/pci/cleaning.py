@@ -21,9 +21,9 @@ from functools import partial
 from pathlib import Path
 from typing import BinaryIO
 
+from jetbridge.compute.devices.pci.one_time_use import LAST_SERVER, cleaned, waits
 from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.one_time_use import LAST_SERVER, cleaned, waits
 from jetbridge.db import cleanings, compute_nodes, pci_devices
 from jetbridge.db.cleanings import CUT, DONE, RUNNING, Cleaning
 from jetbridge.db.connection import Connection

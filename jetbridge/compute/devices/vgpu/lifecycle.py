@@ -1,23 +1,23 @@
-"""The vGPUs of servers: reserved in the claim, made before the guest is defined, made again when they got lost, and let go.
+"""Creates and removes the vGPUs of claims.
 
-Everything is written down before it is done, under a UUID of our choice: so whatever exists under it is ours, whenever a process
-died. What isn't written down is somebody else's, and never touched.
+A vGPU is recorded before it is created, under a UUID that Jetbridge chooses. A vGPU without a record is never touched.
 """
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 
+from jetbridge.compute.devices.base import HostTransaction
+from jetbridge.compute.devices.vgpu.cards import look, provider_name
 from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.vgpu_cards import current_shares, look, provider_name
-from jetbridge.db import compute_nodes, providers, request_specs, vgpus
-from jetbridge.db.connection import Connection
+from jetbridge.db import compute_nodes, providers, vgpus
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorError, InvalidLibvirtMdevConfig, PlacementOutdated
-from jetbridge.mdev.choice import Wanted, choose
+from jetbridge.mdev.choice import Wanted
 from jetbridge.mdev.config import DEFAULT_CLASS
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, State, Vgpu
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.verdict import Selection
@@ -31,39 +31,7 @@ logger = logging.getLogger(__name__)
 ALIVE = (State.RESERVED, State.READY)
 
 
-Reservation = Callable[[Connection], tuple[Vgpu, ...]]
-
-
-def reservation(host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection) -> Reservation:
-    """What the claim has to do inside its transaction, for vGPUs that Placement has given to the server. Raises ``ProbeFailed``, and
-    the errors of Placement."""
-    return reserving(
-        host, context, server_uuid, selection.compute_node_id, _wanted(host, context, server_uuid, selection)
-    )
-
-
-def reserving(
-    host: AgentHost, context: RequestContext, server_uuid: str, node_id: int, wanted: Sequence[Wanted]
-) -> Reservation:
-    """The host is asked now; the tables are inside the transaction, so that no two servers get the same. Raises ``ProbeFailed``; the
-    reservation itself raises ``ComputeResourcesUnavailable``."""
-    if not wanted:
-        return lambda conn: ()
-    seen = look(host, context, server_uuid)
-
-    def reserve(conn: Connection) -> tuple[Vgpu, ...]:
-        chosen: list[Vgpu] = []
-        for one in wanted:
-            found = current_shares(host, conn, node_id, seen)
-            mine = choose(one, found, vgpus.of_node(conn, node_id), server_uuid, host.new_id)
-            vgpus.save(conn, node_id, mine, now=host.now())
-            chosen += mine
-        return tuple(chosen)
-
-    return reserve
-
-
-def _wanted(host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection) -> tuple[Wanted, ...]:
+def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, selection: Selection) -> tuple[Wanted, ...]:
     """The server's allocation of cards of this host, by card and class. Raises ``ComputeResourcesUnavailable`` when something that is
     no card is to serve a vGPU: its guest would run without one."""
     chosen = {uuid for uuids in selection.providers.values() for uuid in uuids}
@@ -72,12 +40,12 @@ def _wanted(host: AgentHost, context: RequestContext, server_uuid: str, selectio
     with host.database.read() as conn:
         node = compute_nodes.get(conn, selection.compute_node_id)
         known = providers.of_node(conn, node.id)
-        asked = _asked(host, flavor_groups(request_specs.get(conn, server_uuid).flavor.extra_specs), selection)
+        asked = _asked(host, flavor_groups(claim.spec.flavor.extra_specs), selection)
     cards = {record.uuid: record.name for record in known if record.kind == providers.VGPU_CARD}
     strange = {uuid: classes for uuid, classes in asked.items() if uuid not in cards}
     if not strange and not chosen & cards.keys():
         return ()
-    held = host.placement.by(host.source, context, server_uuid).allocations(server_uuid).by_provider
+    held = host.placement.by(host.source, context, claim.server.uuid).allocations(claim.consumer).by_provider
     for uuid, classes in strange.items():
         if given := sorted(classes & held.get(uuid, {}).keys()):
             name = next((record.name for record in known if record.uuid == uuid), uuid)
@@ -107,30 +75,30 @@ def _asked(host: AgentHost, groups: Iterable[RequestGroup], selection: Selection
     return asked
 
 
-def make(host: AgentHost, context: RequestContext | None, server_uuid: str) -> tuple[Vgpu, ...]:
+def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple[Vgpu, ...]:
     """The server's vGPUs exist from now on, whether they never did or got lost, and are answered in the guest's order.
 
     Raises ``ProbeFailed`` and ``HypervisorError``; ``InvalidLibvirtMdevConfig`` when several things have the UUID of one.
     """
     with host.database.read() as conn:
-        mine = vgpus.of_server(conn, server_uuid)
+        mine = vgpus.of_claim(conn, claim)
     if mine:
-        seen = look(host, context, server_uuid)
+        seen = look(host, context, claim.server.uuid)
         for vgpu in mine:
             _make(host, context, seen, vgpu)
         _note(host, mine, State.READY, before=ALIVE)
     return mine
 
 
-def make_new(host: AgentHost, context: RequestContext, server_uuid: str) -> None:
+def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     """As ``make``, for a server that is being built. Raises ``PlacementOutdated`` where its card turns out to be full: what fits on some is
     told by nothing but their drivers' refusal, and others may have been promised the last place as well."""
     try:
-        make(host, context, server_uuid)
+        make(host, context, claim)
     except HypervisorError as error:
         with host.database.read() as conn:
-            mine = vgpus.of_server(conn, server_uuid)
-        if _have_room(look(host, context, server_uuid), mine):
+            mine = vgpus.of_claim(conn, claim)
+        if _have_room(look(host, context, claim.server.uuid), mine):
             raise
         raise PlacementOutdated(
             reason=f"card {mine[0].card} carries no more vGPUs of type {mine[0].type}: {error.message}"
@@ -144,27 +112,18 @@ def _have_room(seen: HostVgpus, mine: Iterable[Vgpu]) -> bool:
     return wanted <= open_now
 
 
-def unmake(host: AgentHost, context: RequestContext | None, server_uuid: str) -> None:
+def unmake(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
     """Take the vendor's types from the server's VFs, whose guest is gone. Mediated devices stay for the next server."""
     with host.database.read() as conn:
-        mine = [vgpu for vgpu in vgpus.of_server(conn, server_uuid) if vgpu.kind is Kind.VFIO]
+        mine = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
     for vgpu in mine:
         _clear(host, context, vgpu)
     _note(host, mine, State.REMOVED, before=tuple(State))
 
 
-def let_go(host: AgentHost, context: RequestContext | None, server_uuid: str, node_id: int) -> None:
-    """The server, whose guest is gone, has no vGPUs any more. Before its allocation in Placement goes: whoever finds room there
-    finds some here."""
-    unmake(host, context, server_uuid)
-
-    def release(conn: Connection) -> tuple[Vgpu, ...]:
-        if not vgpus.of_server(conn, server_uuid):
-            return ()
-        compute_nodes.lock(conn, node_id)
-        return vgpus.release(conn, node_id, server_uuid, now=host.now())
-
-    say(host, context, "Freed", host.database.write(release), server_uuid)
+def free(host: AgentHost, node_id: int, server_uuid: str, claim_uuid: str | None, tx: HostTransaction) -> None:
+    freed = vgpus.release(tx.conn, node_id, server_uuid, claim_uuid=claim_uuid, now=host.now())
+    tx.after_commit.append(lambda: log_change(host, tx.context, "Freed", freed, server_uuid))
 
 
 def guest_vgpus(host: AgentHost, mine: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
@@ -182,7 +141,7 @@ def guest_vgpus(host: AgentHost, mine: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
     )
 
 
-def say(host: AgentHost, context: RequestContext | None, what: str, mine: Sequence[Vgpu], server: str) -> None:
+def log_change(host: AgentHost, context: RequestContext | None, what: str, mine: Sequence[Vgpu], server: str) -> None:
     if mine:
         names = ", ".join(f"{vgpu.type} {vgpu.uuid} on {vgpu.parent}" for vgpu in mine)
         logger.info("%s %s of host %s for server %s", what, names, host.name, server, extra=about(context, server))

@@ -1,11 +1,11 @@
-"""A host's accelerators, as its providers' children: one for each card or function, of the class that device profiles ask for."""
+"""Reports the embedded accelerator service's devices to Placement. An external Cyborg reports its own."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.reporting.provider_source import Contribution
 from jetbridge.db import accelerators, arqs, compute_nodes, pci_devices, servers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -16,31 +16,27 @@ from jetbridge.pci.device import PciDevice
 KIND = "accelerator"
 
 
-class AcceleratorSource:
-    """``ProviderSource`` of model 4. With another accelerator service the table is empty: that one reports its own."""
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    with host.database.read() as conn:
+        found = accelerators.of_host(conn, node.id)
+        devices = pci_devices.of_host(conn, node.id) if found else []
+        heal = _heal(conn, found, node, seen) if found and seen else ()
+    return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
 
-    kind = KIND
 
-    def contribute(self, host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
-        with host.database.read() as conn:
-            found = accelerators.of_host(conn, node.id)
-            devices = pci_devices.of_host(conn, node.id) if found else []
-            heal = _heal(conn, found, node, seen) if found and seen else ()
-        return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
+def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+    """Writes which provider stands for each: binding finds them by it."""
 
-    def reported(self, host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-        """Writes which provider stands for each: binding finds them by it."""
+    def write(conn: Connection) -> None:
+        compute_nodes.lock(conn, node.id)
+        for each in accelerators.of_host(conn, node.id):
+            if each.name in uuids and each.rp_uuid != uuids[each.name]:
+                accelerators.set_provider(conn, each.id, uuids[each.name], now=host.now())
 
-        def write(conn: Connection) -> None:
-            compute_nodes.lock(conn, node.id)
-            for each in accelerators.of_host(conn, node.id):
-                if each.name in uuids and each.rp_uuid != uuids[each.name]:
-                    accelerators.set_provider(conn, each.id, uuids[each.name], now=host.now())
-
-        with host.database.read() as conn:
-            known = {each.name: each.rp_uuid for each in accelerators.of_host(conn, node.id)}
-        if any(known.get(name, uuid) != uuid for name, uuid in uuids.items()):
-            host.database.write(write)
+    with host.database.read() as conn:
+        known = {each.name: each.rp_uuid for each in accelerators.of_host(conn, node.id)}
+    if any(known.get(name, uuid) != uuid for name, uuid in uuids.items()):
+        host.database.write(write)
 
 
 def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provider:

@@ -1,11 +1,10 @@
-"""Builds in flight: which process works on which server, where it stands, and which builds are dead."""
+"""Stores operations. The table keeps its original name, ``builds``, because operators query it."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, Literal
+from typing import Any
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
@@ -14,6 +13,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import builds, instances
 from jetbridge.errors import NotFound
+from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.server import TaskState, VmState
 from jetbridge.model.verdict import Selection
 
@@ -34,6 +34,7 @@ _GO_ON = _SET_STEP.where(
     )
 )
 _ALL_RUNNING = sa.select(builds).where(_t.state == "running").order_by(_t.id)
+_BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
 _START = builds.insert()
 _ONE = sa.select(builds).where(_t.id == sa.bindparam("build"))
 _OF_SERVER = sa.select(builds).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
@@ -42,31 +43,9 @@ _RUNNING = builds.update().where(_t.id == sa.bindparam("build"), _t.state == "ru
 _RUNNING_AT = _RUNNING.where(_t.host == sa.bindparam("at"))
 _UNBEGUN_AT = _RUNNING_AT.where(_t.step.is_(None))
 
-BuildState = Literal["running", "done", "failed"]
 
 RETURNED = "returned"
 """The step of a build that its host has undone and given back: the conductor decides what comes next."""
-
-
-@dataclass(frozen=True)
-class Build:
-    """``attempts`` counts failures of hosts so far, ``tried_hosts`` are those; ``alternates`` are selections not yet tried. ``owner``
-    is the process that works on it, ``heartbeat`` its last sign of life."""
-
-    id: int
-    instance_uuid: str
-    kind: str
-    host: str | None
-    step: str | None
-    state: BuildState
-    owner: str
-    heartbeat: datetime
-    attempts: int
-    tried_hosts: tuple[str, ...]
-    alternates: tuple[Selection, ...]
-    reason: str | None
-    created_at: datetime
-    updated_at: datetime | None
 
 
 def start(
@@ -81,7 +60,7 @@ def start(
     tried_hosts: Sequence[str] = (),
     alternates: Sequence[Selection] = (),
     now: datetime | None = None,
-) -> Build:
+) -> Operation:
     at = now or utcnow()
     row = {
         "instance_uuid": instance_uuid,
@@ -99,7 +78,7 @@ def start(
     result = conn.execute(_START, row)
     key = result.inserted_primary_key
     assert key is not None
-    return Build(
+    return Operation(
         id=key[0],
         instance_uuid=instance_uuid,
         kind=kind,
@@ -117,52 +96,59 @@ def start(
     )
 
 
-def get(conn: Connection, build_id: int) -> Build:
+def get(conn: Connection, operation_id: int) -> Operation:
     """Raises ``NotFound``."""
-    row = conn.execute(_ONE, {"build": build_id}).first()
+    row = conn.execute(_ONE, {"build": operation_id}).first()
     if row is None:
-        raise NotFound(noun="Build", key=build_id)
-    return _build(row)
+        raise NotFound(noun="Operation", key=operation_id)
+    return _operation(row)
 
 
-def of_server(conn: Connection, instance_uuid: str) -> tuple[Build, ...]:
+def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:
     """All of a server's, oldest first."""
-    return tuple(_build(row) for row in conn.execute(_OF_SERVER, {"server": instance_uuid}))
+    return tuple(_operation(row) for row in conn.execute(_OF_SERVER, {"server": instance_uuid}))
 
 
 def has_any(conn: Connection, instance_uuid: str) -> bool:
     return conn.execute(_ANY_OF_SERVER, {"server": instance_uuid}).first() is not None
 
 
-def running(conn: Connection, *, instance_uuid: str | None = None, host: str | None = None) -> tuple[Build, ...]:
+def running(conn: Connection, *, instance_uuid: str | None = None, host: str | None = None) -> tuple[Operation, ...]:
     """Those in flight, oldest first."""
     query = _ALL_RUNNING
     if instance_uuid is not None:
         query = query.where(_t.instance_uuid == instance_uuid)
     if host is not None:
         query = query.where(_t.host == host)
-    return tuple(_build(row) for row in conn.execute(query))
+    return tuple(_operation(row) for row in conn.execute(query))
 
 
-def set_step(conn: Connection, build_id: int, step: str, *, now: datetime | None = None) -> bool:
+def busy_servers(conn: Connection) -> frozenset[str]:
+    """Return the servers that have an operation in progress. Reconciliation leaves them alone."""
+    return frozenset(conn.execute(_BUSY).scalars())
+
+
+def set_step(conn: Connection, operation_id: int, step: str, *, now: datetime | None = None) -> bool:
     """Say where a running build stands; also a sign of life. False: it isn't running any more (declared dead, or ended)."""
-    return conn.execute(_SET_STEP, {"build": build_id, "to": step, "at": now or utcnow()}).rowcount == 1
+    return conn.execute(_SET_STEP, {"build": operation_id, "to": step, "at": now or utcnow()}).rowcount == 1
 
 
-def go_on(conn: Connection, build_id: int, step: str, *, now: datetime | None = None) -> bool:
+def go_on(conn: Connection, operation_id: int, step: str, *, now: datetime | None = None) -> bool:
     """As ``set_step``, while somebody still wants the build's server. False too when it is being deleted or was given up."""
-    return conn.execute(_GO_ON, {"build": build_id, "to": step, "at": now or utcnow()}).rowcount == 1
+    return conn.execute(_GO_ON, {"build": operation_id, "to": step, "at": now or utcnow()}).rowcount == 1
 
 
-def begin(conn: Connection, build_id: int, host: str, owner: str, step: str, *, now: datetime | None = None) -> bool:
+def begin(
+    conn: Connection, operation_id: int, host: str, owner: str, step: str, *, now: datetime | None = None
+) -> bool:
     """A process of ``host`` begins a build with ``step``. False: it is over, or elsewhere by now, or begun already. Of several that begin
     it, or take it from the host by ``take_unbegun``, one gets True."""
-    return _while_running(conn, build_id, now, _UNBEGUN_AT, at=host, owner=owner, step=step)
+    return _while_running(conn, operation_id, now, _UNBEGUN_AT, at=host, owner=owner, step=step)
 
 
 def move(
     conn: Connection,
-    build_id: int,
+    operation_id: int,
     *,
     host: str | None,
     alternates: Sequence[Selection],
@@ -181,57 +167,59 @@ def move(
     }
     if owner is not None:
         values["owner"] = owner
-    return _while_running(conn, build_id, now, **values)
+    return _while_running(conn, operation_id, now, **values)
 
 
-def give_back(conn: Connection, build_id: int, host: str, *, now: datetime | None = None) -> bool:
+def give_back(conn: Connection, operation_id: int, host: str, *, now: datetime | None = None) -> bool:
     """``host`` has undone it. False: it isn't running any more, or not there."""
-    return _while_running(conn, build_id, now, _RUNNING_AT, at=host, step=RETURNED)
+    return _while_running(conn, operation_id, now, _RUNNING_AT, at=host, step=RETURNED)
 
 
-def accept_back(conn: Connection, build_id: int, host: str, owner: str, *, now: datetime | None = None) -> Build | None:
+def accept_back(
+    conn: Connection, operation_id: int, host: str, owner: str, *, now: datetime | None = None
+) -> Operation | None:
     """Take a build that ``host`` gave back; it is on no host then. Answers what it was, or None: it is over, elsewhere by now, or
     taken already. Of several that are told of it, one gets it."""
     at = now or utcnow()
-    row = conn.execute(sa.select(builds).where(_t.id == build_id)).first()
-    query = builds.update().where(_t.id == build_id, _t.state == "running", _t.host == host, _t.step == RETURNED)
+    row = conn.execute(sa.select(builds).where(_t.id == operation_id)).first()
+    query = builds.update().where(_t.id == operation_id, _t.state == "running", _t.host == host, _t.step == RETURNED)
     taken = conn.execute(query.values(host=None, step=None, owner=owner, heartbeat=at, updated_at=at)).rowcount == 1
-    return _build(row) if row is not None and taken else None
+    return _operation(row) if row is not None and taken else None
 
 
 def take_unbegun(
-    conn: Connection, build_id: int, owner: str, *, quiet_since: datetime, now: datetime | None = None
-) -> Build | None:
+    conn: Connection, operation_id: int, owner: str, *, quiet_since: datetime, now: datetime | None = None
+) -> Operation | None:
     """Take a build of ``owner`` that was sent to a host and not begun there since ``quiet_since``: it is on no host then, and what
     still arrives there is too late. Answers what it was, or None: it was begun, or is over."""
     at = now or utcnow()
-    row = conn.execute(sa.select(builds).where(_t.id == build_id)).first()
+    row = conn.execute(sa.select(builds).where(_t.id == operation_id)).first()
     query = builds.update().where(
-        _t.id == build_id,
+        _t.id == operation_id,
         _t.state == "running",
         _t.owner == owner,
         _t.step.is_(None),
         sa.func.coalesce(_t.updated_at, _t.created_at) < quiet_since,
     )
     taken = conn.execute(query.values(host=None, heartbeat=at, updated_at=at)).rowcount == 1
-    return _build(row) if row is not None and taken else None
+    return _operation(row) if row is not None and taken else None
 
 
-def quiet(conn: Connection, owner: str, since: datetime) -> tuple[Build, ...]:
+def quiet(conn: Connection, owner: str, since: datetime) -> tuple[Operation, ...]:
     """Running builds of a process that haven't moved since then."""
     moved = sa.func.coalesce(_t.updated_at, _t.created_at)
     query = sa.select(builds).where(_t.state == "running", _t.owner == owner, moved < since).order_by(_t.id)
-    return tuple(_build(row) for row in conn.execute(query))
+    return tuple(_operation(row) for row in conn.execute(query))
 
 
-def finish(conn: Connection, build_id: int, *, now: datetime | None = None) -> bool:
+def finish(conn: Connection, operation_id: int, *, now: datetime | None = None) -> bool:
     """False: it wasn't running any more."""
-    return _while_running(conn, build_id, now, state="done")
+    return _while_running(conn, operation_id, now, state="done")
 
 
-def fail(conn: Connection, build_id: int, reason: str, *, now: datetime | None = None) -> bool:
+def fail(conn: Connection, operation_id: int, reason: str, *, now: datetime | None = None) -> bool:
     """False: it wasn't running any more. Of two that declare a build dead, one gets True."""
-    return _while_running(conn, build_id, now, state="failed", reason=reason)
+    return _while_running(conn, operation_id, now, state="failed", reason=reason)
 
 
 def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> int:
@@ -242,25 +230,25 @@ def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> i
 
 def dead(
     conn: Connection, *, now: datetime, service_down_time: int, gone_owners: Collection[str] = ()
-) -> tuple[Build, ...]:
+) -> tuple[Operation, ...]:
     """Running builds whose process was silent for more than ``service_down_time`` seconds or is known to be gone."""
     silent = _t.heartbeat < now - timedelta(seconds=service_down_time)
     condition = sa.or_(silent, _t.owner.in_(sorted(gone_owners))) if gone_owners else silent
     query = sa.select(builds).where(_t.state == "running", condition).order_by(_t.id)
-    return tuple(_build(row) for row in conn.execute(query))
+    return tuple(_operation(row) for row in conn.execute(query))
 
 
 def purge(conn: Connection, older_than: datetime) -> int:
     """Forget builds that ended before; how many."""
     ended = sa.func.coalesce(_t.updated_at, _t.created_at)
-    return conn.execute(builds.delete().where(_t.state != "running", ended < older_than)).rowcount
+    return conn.execute(builds.delete().where(_t.state.not_in(UNFINISHED), ended < older_than)).rowcount
 
 
 def _while_running(
-    conn: Connection, build_id: int, now: datetime | None, query: sa.Update = _RUNNING, **values: Any
+    conn: Connection, operation_id: int, now: datetime | None, query: sa.Update = _RUNNING, **values: Any
 ) -> bool:
     moment = now or utcnow()
-    changed = conn.execute(query, {"build": build_id, "heartbeat": moment, "updated_at": moment, **values})
+    changed = conn.execute(query, {"build": operation_id, "heartbeat": moment, "updated_at": moment, **values})
     return changed.rowcount == 1
 
 
@@ -268,9 +256,9 @@ def _selections(selections: Sequence[Selection]) -> str:
     return canonical([selection.to_message() for selection in selections])
 
 
-def _build(row: Row[Any]) -> Build:
+def _operation(row: Row[Any]) -> Operation:
     alternates: list[Mapping[str, Any]] = decoded(row.alternates)
-    return Build(
+    return Operation(
         id=row.id,
         instance_uuid=row.instance_uuid,
         kind=row.kind,
@@ -285,4 +273,5 @@ def _build(row: Row[Any]) -> Build:
         reason=row.reason,
         created_at=row.created_at,
         updated_at=row.updated_at,
+        details=decoded(row.details) or {},
     )

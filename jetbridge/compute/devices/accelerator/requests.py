@@ -1,4 +1,4 @@
-"""A server's accelerator requests on its host: waited for, resolved to what its guest is given, and given back."""
+"""Waits for a server's accelerator requests (ARQs), resolves them to devices, and deletes them."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ from jetbridge.accelerator.client import BoundArq
 from jetbridge.accelerator.inventory import address_of, identity_of
 from jetbridge.accelerator.ports import binding_profile
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.compute.domain import device_reports
+from jetbridge.compute import store
+from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import accelerators, builds, compute_nodes, server_arqs, servers
+from jetbridge.db import accelerators, compute_nodes, operations, server_arqs
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     AcceleratorRequestOpFailed,
@@ -64,7 +65,7 @@ def attach_accelerators(
         if row.port_id is not None:
             _check_port(server, row.port_id, arq)
         _note_attached(host, server, arq, identity)
-    _make_mdevs(host, context, server)
+    make_mdevs(host, context, server)
 
 
 def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uuid: str) -> bool:
@@ -85,12 +86,12 @@ def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], 
         rows = server_arqs.of_host(conn, node)
         if not rows:
             return False
-        busy = {build.instance_uuid for build in builds.running(conn)}
+        busy = operations.busy_servers(conn)
     strays = sorted({row.instance_uuid for row in rows} - placed - domains - busy)
     dropped = False
     for uuid in strays:
         with host.locks.try_hold(uuid) as free:
-            if not free or _is_here_or_built(host, uuid, node):
+            if not free or store.may_hold(host, uuid):
                 continue
             logger.warning(
                 "Server %s is not on host %s (any more), and has accelerators of it: they are given back",
@@ -152,8 +153,7 @@ def _note_attached(host: AgentHost, server: Server, arq: BoundArq, identity: str
     """From here on our own service takes the handle from nobody. Raises ``BuildAborted`` where it has done so since it was asked."""
 
     def write(conn: Connection) -> None:
-        if server.compute_node_id is not None:
-            compute_nodes.lock(conn, server.compute_node_id)
+        compute_nodes.lock(conn, compute_nodes.of_host(conn, host.name).id)
         handle = accelerators.handle(conn, arq.handle_uuid) if arq.handle_uuid else None
         if handle is not None and handle.arq_uuid != arq.uuid:
             raise BuildAborted(server=server.uuid, reason=f"accelerator request {arq.uuid} was deleted or unbound")
@@ -209,7 +209,7 @@ def _identity(server: Server, arq: BoundArq, reports: Mapping[str, Report]) -> s
     return identity_of(reports[address])
 
 
-def _make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None:
+def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None:
     """Only those that our tables have as attach handles: another service makes its own, and has made them by now."""
     existing = {uuid for uuid, _ in _mdevs(host)}
     for row in _rows(host, server.uuid):
@@ -254,12 +254,3 @@ def _is_ours(host: AgentHost, uuid: str) -> bool:
 def _rows(host: AgentHost, server_uuid: str) -> tuple[ServerArq, ...]:
     with host.database.read() as conn:
         return server_arqs.of_server(conn, server_uuid)
-
-
-def _is_here_or_built(host: AgentHost, uuid: str, node: str) -> bool:
-    def look(conn: Connection) -> bool:
-        server = servers.get_many(conn, [uuid]).get(uuid)
-        return (server is not None and server.node == node) or bool(builds.running(conn, instance_uuid=uuid))
-
-    with host.database.read() as conn:
-        return look(conn)

@@ -1,0 +1,161 @@
+"""Reserves, activates and releases claims. Each is one transaction under the host's lock."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from jetbridge.compute import ownership, store
+from jetbridge.compute.devices.base import DeviceDriver, HostTransaction
+from jetbridge.compute.fitting import fit_claim
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import claims, request_specs, servers
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
+from jetbridge.errors import BuildAborted, ServerNotFound
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server, TaskState
+from jetbridge.model.verdict import Selection
+
+logger = logging.getLogger(__name__)
+
+InTransaction = Callable[[Connection], None]
+
+
+def _nothing(conn: Connection) -> None:
+    pass
+
+
+def draft(host: AgentHost, server: Server, node_id: int) -> Claim:
+    """Return the server's first claim, not yet stored."""
+    with host.database.read() as conn:
+        return Claim(host.new_id(), server, Role.CURRENT, host.name, node_id, request_specs.get(conn, server.uuid))
+
+
+def reserve(
+    host: AgentHost,
+    context: RequestContext,
+    wanted: Claim,
+    selection: Selection,
+    in_transaction: InTransaction = _nothing,
+) -> Claim:
+    """Store the claim with its CPUs, memory, disk and devices, all or nothing. A current claim also places its server.
+
+    Raises ``ClaimLost`` or ``ComputeResourcesUnavailable`` if it does not fit, and ``BuildAborted`` if the server of a
+    current claim no longer waits for a host.
+    """
+    plans = [driver.plan(context, wanted, selection) for driver in host.drivers]
+    uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
+
+    def write(tx: HostTransaction) -> Claim:
+        in_transaction(tx.conn)
+        server = wanted.server
+        if places:
+            if not servers.settle(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
+                raise _not_waiting(tx.conn, uuid)
+            server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
+        fit = fit_claim(host, tx.conn, wanted.spec, selection)
+        claim = replace(wanted, server=server, topology=fit.topology)
+        claims.create(tx.conn, claim, now=host.now())
+        for driver, plan in zip(host.drivers, plans, strict=True):
+            driver.reserve(tx, claim, fit, plan)
+        if places and fit.topology != wanted.spec.numa_topology:
+            servers.set_numa_topology(tx.conn, uuid, fit.topology)
+        tx.after_commit.append(lambda: _warn_of_shared_cpus(context, fit.node, claim))
+        return claim
+
+    return store.locked(host, context, wanted.compute_node_id, write)
+
+
+def activate(
+    host: AgentHost,
+    context: RequestContext,
+    claim: Claim,
+    drivers: Sequence[DeviceDriver],
+    in_transaction: InTransaction = _nothing,
+) -> None:
+    """Record that the guest has the claim's devices."""
+
+    def write(tx: HostTransaction) -> None:
+        for driver in drivers:
+            driver.activate(tx, claim)
+        in_transaction(tx.conn)
+
+    if drivers:
+        store.locked(host, context, claim.compute_node_id, write)
+    else:
+        host.database.write(in_transaction)
+
+
+def release(
+    host: AgentHost, context: RequestContext | None, claim: Claim, in_transaction: InTransaction | None = None
+) -> None:
+    """Free the claim's resources and delete it. Its guest must be gone.
+
+    Without ``in_transaction``, the server of a current claim is left on no host.
+    """
+
+    def write(tx: HostTransaction) -> None:
+        for driver in reversed(host.drivers):
+            driver.release(tx, claim)
+        existed = forget(tx.conn, claim)
+        if in_transaction is not None:
+            in_transaction(tx.conn)
+        elif existed and claim.role is Role.CURRENT:
+            servers.unplace(tx.conn, claim.server.uuid, now=host.now())
+            servers.set_numa_topology(tx.conn, claim.server.uuid, claim.spec.numa_topology)
+
+    store.locked(host, context, claim.compute_node_id, write)
+
+
+def forget(conn: Connection, claim: Claim) -> bool:
+    """Delete the claim's row, unless it records a retained disk. Return whether a row was deleted."""
+    if claim.keep_disk:
+        claims.save(conn, replace(claim, role=Role.RETAINED))
+        return False
+    return claims.delete(conn, claim.uuid)
+
+
+def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
+    """Remove the domain and files of a released claim. The domain stays if another claim on this host uses it."""
+    server = claim.server
+    if not any(other.live for other in store.local_claims(host, server.uuid)):
+        ownership.destroy_domain(host, context, server.uuid)
+        ownership.undefine_domain(host, context, server.uuid)
+    if not claim.keep_disk:
+        ownership.remove_files(host, context, server)
+        return
+    logger.warning(
+        "Server %s was evacuated from host %s without its disk. The disk stays in %s until the server is deleted",
+        server.uuid,
+        host.name,
+        host.connection.folders.path(server.folder),
+        extra=about(context, server.uuid),
+    )
+
+
+def _not_waiting(conn: Connection, server_uuid: str) -> BuildAborted:
+    try:
+        server = servers.get(conn, server_uuid)
+    except ServerNotFound:
+        return BuildAborted(server=server_uuid, reason="it was deleted")
+    if server.task_state is TaskState.DELETING:
+        return BuildAborted(server=server_uuid, reason="it is being deleted")
+    if server.compute_node_id is not None:
+        return BuildAborted(server=server_uuid, reason=f"it is on host {server.host} already")
+    return BuildAborted(server=server_uuid, reason=f"it is {server.vm_state} and waits for no host any more")
+
+
+def _warn_of_shared_cpus(context: RequestContext, node: ComputeNode, claim: Claim) -> None:
+    if claim.topology is None or node.numa is None:
+        return
+    shared = frozenset[int]().union(*(cell.cpus for cell in node.numa.cells))
+    if any(shared.intersection(cell.pinning.values()) for cell in claim.topology.cells):
+        logger.warning(
+            "Host %s has no [compute]cpu_dedicated_set, and server %s has dedicated CPUs: guests with shared CPUs run on them too",
+            node.host,
+            claim.server.uuid,
+            extra=about(context, claim.server.uuid),
+        )

@@ -1,0 +1,1 @@
+"""One driver per device kind, behind the interface in ``base``."""

@@ -1,0 +1,1 @@
+"""Devices bound by Cyborg or the embedded accelerator service."""

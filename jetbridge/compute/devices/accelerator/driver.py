@@ -1,0 +1,123 @@
+"""The driver for accelerators.
+
+Cyborg binds one set of ARQs per server. During a move, the allocation in Placement keeps the other claim's devices.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+
+from jetbridge.accelerator.bindings import wanted_of
+from jetbridge.accelerator.inventory import address_of, identity_of
+from jetbridge.compute.devices.accelerator import inventory, providers, requests
+from jetbridge.compute.devices.base import (
+    Contribution,
+    DeviceDriver,
+    Finding,
+    Fit,
+    GuestDevice,
+    HostTransaction,
+    HostView,
+    Scan,
+)
+from jetbridge.compute.devices.functions import device_reports
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import server_arqs
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch
+from jetbridge.model.accelerator import AttachType, ServerArq
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.model.provider import Seen
+from jetbridge.virt.guest import GuestAccelerator
+
+
+@dataclass(frozen=True)
+class AcceleratorDriver(DeviceDriver):
+    host: AgentHost
+
+    kind = providers.KIND
+    step = "accelerators"
+    single_binding = True
+
+    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
+        inventory.follow_accelerators(self.host, node, self.host.specs.current(), scan.reports, starting=starting)
+
+    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+        return providers.contribute(self.host, node, seen)
+
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+        providers.reported(self.host, node, uuids, seen)
+
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
+        """Adopt the ARQs that the conductor bound for a build."""
+        if self.serves(claim):
+            server_arqs.assign(tx.conn, claim.server.uuid, claim.uuid)
+
+    def serves(self, claim: Claim) -> bool:
+        return bool(wanted_of(claim.spec))
+
+    def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        arqs = self._arqs(claim)
+        if claim.server.launched_at is not None and not (arqs and all(arq.attach_type for arq in arqs)):
+            self._bind_again(context, claim)
+        requests.attach_accelerators(self.host, context, claim.server, check_cancelled)
+
+    def verify(self, context: RequestContext, claim: Claim) -> None:
+        """Raise ``DeviceIdentityMismatch`` if another card is at one of the claim's addresses."""
+        host, arqs = self.host, self._arqs(claim)
+        if not arqs:
+            raise AcceleratorRequestOpFailed(
+                op="use",
+                reason=f"server {claim.server.uuid} has none on host {host.name}. Reboot it hard to bind them again",
+            )
+        recorded = {str(address_of(arq.attach_info)): arq.identity for arq in arqs if arq.identity is not None}
+        reports = device_reports(host, context, claim.server.uuid, only=recorded) if recorded else {}
+        for address, identity in recorded.items():
+            found = identity_of(reports[address]) if address in reports else "nothing"
+            if found != identity:
+                raise DeviceIdentityMismatch(server=claim.server.uuid, recorded=identity, host=host.name, found=found)
+        if any(arq.attach_type == AttachType.MDEV for arq in arqs):
+            requests.make_mdevs(host, context, claim.server)
+
+    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
+        return [_guest_device(arq) for arq in self._arqs(claim) if arq.port_id is None]
+
+    def teardown(self, context: RequestContext | None, claim: Claim) -> None:
+        if self._arqs(claim):
+            requests.drop_accelerators(self.host, context, claim.server.uuid)
+
+    def reconcile(self, view: HostView, *, starting: bool) -> None:
+        requests.drop_stray_accelerators(
+            self.host, view.node.hypervisor_hostname, view.claimants, frozenset(view.domains)
+        )
+
+    def audit(self, view: HostView) -> Sequence[Finding]:
+        with self.host.database.read() as conn:
+            arqs = server_arqs.of_host(conn, view.node.hypervisor_hostname)
+        return [
+            Finding("devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which does not live here")
+            for arq in arqs
+            if arq.instance_uuid not in view.claimants | view.busy
+        ]
+
+    def _bind_again(self, context: RequestContext, claim: Claim) -> None:
+        """Replace the server's ARQs with new ones on the providers that the claim has allocated."""
+        host, uuid = self.host, claim.server.uuid
+        if not requests.drop_accelerators(host, context, uuid):
+            raise AcceleratorRequestOpFailed(
+                op="delete", reason=f"the service still has earlier requests of server {uuid}"
+            )
+        bindings = host.bindings.by(host.source, context, uuid)
+        bindings.create(uuid, 0, claim.spec.project_id, wanted_of(claim.spec), claim.uuid)
+        bindings.bind(uuid, host.name, {group.requester_id: group.providers for group in claim.spec.groups})
+
+    def _arqs(self, claim: Claim) -> list[ServerArq]:
+        return [arq for arq in self.host.bindings.of_server(claim.server.uuid) if arq.claim_uuid == claim.uuid]
+
+
+def _guest_device(arq: ServerArq) -> GuestAccelerator:
+    if arq.attach_type == AttachType.MDEV:
+        return GuestAccelerator(mdev=arq.handle_uuid)
+    return GuestAccelerator(address=address_of(arq.attach_info))

@@ -1,0 +1,200 @@
+"""The interface between operations and device kinds.
+
+A claim passes through ``plan``, ``reserve``, ``prepare``, ``verify``, ``guest_devices`` and ``activate``, and ends with
+``teardown`` and ``release``. A crash can repeat any method but ``reserve``, so they must be idempotent.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from functools import cached_property
+from typing import Any, ClassVar
+
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
+from jetbridge.db.providers import ProviderRecord
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.context import RequestContext
+from jetbridge.model.provider import Provider, Seen
+from jetbridge.model.server import Server
+from jetbridge.model.verdict import Selection
+from jetbridge.numa.topology import GuestTopology
+from jetbridge.pci.device import PciDevice
+from jetbridge.pci.fit import Choice
+from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest import GuestAccelerator, GuestNic, GuestVgpu
+
+GuestDevice = PciDevice | GuestVgpu | GuestAccelerator | GuestNic
+
+
+class FollowUp(enum.Enum):
+    """Work for the agent after an operation, which should not wait for the next periodic pass."""
+
+    INVENTORY = enum.auto()
+    CLEAN = enum.auto()
+    REPORT = enum.auto()
+
+
+@dataclass(frozen=True)
+class HostTransaction:
+    """A database transaction that holds the host's lock. It may be retried, so side effects go into ``after_commit``."""
+
+    conn: Connection
+    context: RequestContext | None
+    after_commit: list[Callable[[], None]] = field(default_factory=list)
+    follow_ups: set[FollowUp] = field(default_factory=set)
+
+
+@dataclass(frozen=True)
+class Fit:
+    """The joint PCI and NUMA fit of a claim. ``devices`` are all of the host's; ``choice`` names the pools to take from."""
+
+    node: ComputeNode
+    topology: GuestTopology | None
+    devices: tuple[PciDevice, ...]
+    choice: Choice
+
+
+@dataclass(frozen=True)
+class Scan:
+    """The host's node devices as libvirt XML and as parsed PCI reports. Both are None if discovery failed."""
+
+    documents: Sequence[str] | None
+    reports: Sequence[Mapping[str, Any]] | None
+
+
+@dataclass(frozen=True)
+class HostView:
+    """A snapshot of a host. It may be stale, so a repair must check again under the server's lock."""
+
+    node: ComputeNode
+    claims: Sequence[Claim]
+    busy: frozenset[str]  # servers with an operation in progress
+    domains: Mapping[str, DomainInfo]  # by server UUID
+
+    @cached_property
+    def live(self) -> Mapping[str | None, Claim]:
+        """The live claims by UUID. A resource whose claim is not among them is an orphan."""
+        return {claim.uuid: claim for claim in self.claims if claim.live}
+
+    @cached_property
+    def claimants(self) -> frozenset[str]:
+        """The servers with a live claim on the host."""
+        return frozenset(claim.server.uuid for claim in self.live.values())
+
+    @cached_property
+    def servers(self) -> Mapping[str, Server]:
+        """The servers whose current claim is on the host."""
+        return {claim.server.uuid: claim.server for claim in self.live.values() if claim.role is Role.CURRENT}
+
+    def consumer(self, claim_uuid: str | None, server_uuid: str) -> str:
+        return self.live[claim_uuid].consumer if claim_uuid in self.live else server_uuid
+
+
+@dataclass(frozen=True)
+class Finding:
+    """``ledger``: devices, vgpus, domains or allocations, the one that says something else than the others; ``subject``: the device, vGPU,
+    domain, server or provider it is about. ``notice``: it is listed for information, and nothing is wrong."""
+
+    ledger: str
+    subject: str
+    text: str
+    notice: bool = False
+
+    def to_json(self) -> dict[str, Any]:
+        return asdict(self)
+
+
+@dataclass(frozen=True)
+class Contribution:
+    """``children`` of the host's root, whose names begin with the host's and are nobody else's. ``heal``: allocations that servers
+    must have because they hold what a child stands for (consumer, child's name, class, amount). ``root_traits``: what the model makes
+    the host itself capable of. ``warnings``: sentences that name what is wrong and what to do."""
+
+    children: tuple[Provider, ...] = ()
+    heal: tuple[tuple[str, str, str, int], ...] = ()
+    root_traits: frozenset[str] = frozenset()
+    warnings: tuple[str, ...] = ()
+
+
+class DeviceDriver:
+    """One device kind on one host. Every method has an empty default; a driver overrides those it needs."""
+
+    kind: ClassVar[str]
+    """Stored with the driver's resource providers."""
+    step: ClassVar[str | None] = None
+    """The name of the step that runs ``prepare`` and ``teardown``. None if the driver has neither."""
+    noun: ClassVar[str] = "devices"
+    single_binding: ClassVar[bool] = False
+    """Only one claim of a server can be prepared at a time. A move tears down the source before it prepares the target."""
+
+    # --- the host ---
+
+    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
+        """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
+
+    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+        """Return the resource providers to report. ``seen`` is their state in Placement, or None before it is read.
+
+        Providers that are left out get deleted, so raise ``JetbridgeError`` if the devices are unknown.
+        """
+        return Contribution()
+
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+        """Record the providers' UUIDs, given by name, after a report."""
+
+    def started(self) -> None:
+        """Run slow checks, once, in the background after the agent has started."""
+
+    # --- one claim ---
+
+    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Any:
+        """Read what ``reserve`` needs from outside the database. The result is passed to it."""
+
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Any) -> None:
+        """Assign devices to the claim, in the database only. Raise ``ComputeResourcesUnavailable`` to refuse it."""
+
+    def serves(self, claim: Claim) -> bool:
+        """Return whether the reserved claim has devices of this kind. If not, only ``release`` is called for it."""
+        return False
+
+    def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        """Create or bind the devices. Call ``check_cancelled`` while waiting."""
+
+    def verify(self, context: RequestContext, claim: Claim) -> None:
+        """Before every start: check the devices' identity, and restore those that a host reboot removed."""
+
+    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
+        return ()
+
+    def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
+        """Return causes and fixes for the hypervisor's refusal to start the guest."""
+        return ()
+
+    def activate(self, tx: HostTransaction, claim: Claim) -> None:
+        """Record that the guest has the devices."""
+
+    def teardown(self, context: RequestContext | None, claim: Claim) -> None:
+        """Undo ``prepare``, whether it ran fully, partly or not at all. The guest is stopped."""
+
+    def release(self, tx: HostTransaction, claim: Claim) -> None:
+        """Undo ``reserve``, in the database only."""
+
+    def releases_early(self) -> bool:
+        """Return whether a delete must call ``release`` before it removes the allocation from Placement."""
+        return False
+
+    # --- consistency ---
+
+    def reconcile(self, view: HostView, *, starting: bool) -> None:
+        """Free orphaned devices that no guest uses, and repair what ``audit`` would report."""
+
+    def audit(self, view: HostView) -> Sequence[Finding]:
+        """Compare the database with the host. Change nothing."""
+        return ()
+
+    def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int] | None:
+        """Return how many of the provider's devices each consumer owns, or None if the audit cannot know."""
+        return None

@@ -1,0 +1,23 @@
+"""Reads the host's PCI functions, for the drivers that assign them."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from typing import Any
+
+from jetbridge.compute.host import AgentHost
+from jetbridge.model.context import RequestContext
+from jetbridge.virt.nodedev import host_report
+
+
+def device_reports(
+    host: AgentHost,
+    context: RequestContext | None,
+    server_uuid: str | None = None,
+    *,
+    only: Container[str] | None = None,
+) -> Mapping[str, Mapping[str, Any]]:
+    """What the host reports now, by address. ``only``: at these addresses."""
+    with host.library(context, "node_devices", server_uuid):
+        documents = host.connection.node_devices()
+    return {report["address"]: report for report in host_report(documents, host.files, host=host.name, only=only)}

@@ -1,0 +1,1 @@
+"""Whole PCI functions, requested by alias or by a port."""

@@ -1,0 +1,118 @@
+"""Claims, allocates and frees rows of ``pci_devices`` under the host's lock."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+
+from jetbridge.compute.devices.base import FollowUp, HostTransaction
+from jetbridge.compute.devices.pci.one_time_use import after_claim, after_release
+from jetbridge.compute.fitting import require_discovered
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import compute_nodes, pci_devices
+from jetbridge.errors import ComputeResourcesUnavailable
+from jetbridge.model.claim import Claim
+from jetbridge.pci import device as life
+from jetbridge.pci.device import PciDevice
+from jetbridge.pci.fit import AffinityCells, Choice, Refusal, fit, pick_devices
+from jetbridge.pci.pool import pools_of
+from jetbridge.pci.request import PciRequest
+from jetbridge.pci.sync import after_free
+from jetbridge.placement.pci_tree import CLEANED, MARK, USED
+
+logger = logging.getLogger(__name__)
+
+
+def claim_devices(
+    host: AgentHost, tx: HostTransaction, claim: Claim, present: Sequence[PciDevice], choice: Choice
+) -> list[PciDevice]:
+    """Claim and return the devices that ``choice`` takes from the host's."""
+    before = _by_address(present)
+    devices, taken = dict(before), []
+    for request_id, chosen in pick_devices(present, choice).items():
+        for address in (device.address for device in chosen):
+            devices.update(life.claim(devices, address, claim.server.uuid, request_id))
+            devices[address] = replace(after_claim(devices[address]), claim_uuid=claim.uuid)
+            taken.append(address)
+    claimed = [devices[address] for address in sorted(taken)]
+    _save(host, tx, before, devices, "Claimed", claimed)
+    return claimed
+
+
+def claim_one_more(host: AgentHost, tx: HostTransaction, claim: Claim, request: PciRequest) -> None:
+    """Add a device to an existing claim, near the guest's NUMA nodes. Raises ``ComputeResourcesUnavailable``."""
+    node = compute_nodes.get(tx.conn, claim.compute_node_id)
+    require_discovered(node)
+    present, cells = pci_devices.of_host(tx.conn, node.id), None
+    if claim.topology is not None and node.numa is not None:
+        used = frozenset(cell.host_cell for cell in claim.topology.cells if cell.host_cell is not None)
+        cells = AffinityCells(used, {cell.id: cell.socket for cell in node.numa.cells})
+    choice = fit(pools_of(present), (request,), cells)
+    if isinstance(choice, Refusal):
+        text = "; ".join(reason.text for reason in choice.reasons)
+        raise ComputeResourcesUnavailable(reason=f"on host {node.host}: {text}")
+    claim_devices(host, tx, claim, present, choice)
+
+
+def allocate(host: AgentHost, tx: HostTransaction, claim: Claim) -> None:
+    before = _by_address(pci_devices.with_relatives(tx.conn, claim.compute_node_id, claim.server.uuid))
+    devices = dict(before)
+    claimed = [each for each in before.values() if each.claim_uuid == claim.uuid and each.status is life.Status.CLAIMED]
+    for device in claimed:
+        devices.update(life.allocate(devices, device.address, claim.server.uuid))
+    _save(host, tx, before, devices, "Allocated", claimed)
+
+
+def free(
+    host: AgentHost, tx: HostTransaction, node_id: int, server_uuid: str, selects: Callable[[PciDevice], bool]
+) -> list[PciDevice]:
+    """Free and return the selected devices of the server. Hardware changes that were deferred while they were in use apply now."""
+    before = _by_address(pci_devices.with_relatives(tx.conn, node_id, server_uuid))
+    owned = [each for each in before.values() if each.owned and each.instance_uuid == server_uuid and selects(each)]
+    if not owned:
+        return owned
+    if any(device.stale_update is not None for device in owned):  # it may now belong to another card
+        before = _by_address(pci_devices.of_host(tx.conn, node_id))
+    devices = dict(before)
+    for device in owned:
+        devices.update(life.free(devices, device.address, server_uuid))
+    devices.update(after_free(devices, [device.address for device in owned], host.specs.current()))
+    for device in owned:
+        devices[device.address] = after_release(
+            devices[device.address],
+            cleaner=host.settings.pci_cleaner is not None,
+            in_placement=host.settings.pci_in_placement,
+            server=server_uuid,
+        )
+    _save(host, tx, before, devices, "Freed", owned)
+    return owned
+
+
+def _save(
+    host: AgentHost,
+    tx: HostTransaction,
+    before: life.Devices,
+    after: life.Devices,
+    verb: str,
+    subjects: Sequence[PciDevice],
+) -> None:
+    if not subjects:
+        return
+    changed = [device for address, device in after.items() if device != before[address]]
+    pci_devices.save(tx.conn, changed, before=before, now=host.now())
+    if any(device.condition is life.Condition.CLEANING for device in changed):
+        tx.follow_ups.add(FollowUp.CLEAN)
+    # Placement reserves a used one-time-use device, and the accelerators on a card that is in use.
+    if host.settings.accelerator_device_spec or any(each.extra_info.get(MARK) in (USED, CLEANED) for each in changed):
+        tx.follow_ups.add(FollowUp.REPORT)
+    names, server = ", ".join(device.identity for device in subjects), subjects[0].instance_uuid
+    tx.after_commit.append(
+        lambda: logger.info(
+            "%s %s on host %s for server %s", verb, names, host.name, server, extra=about(tx.context, server)
+        )
+    )
+
+
+def _by_address(devices: Iterable[PciDevice]) -> dict[str, PciDevice]:
+    return {device.address: device for device in devices}

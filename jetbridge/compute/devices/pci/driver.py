@@ -1,0 +1,139 @@
+"""The driver for PCI passthrough. ``compute.inventory`` discovers its devices together with the host."""
+
+from __future__ import annotations
+
+import logging
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from jetbridge.compute.devices.base import (
+    Contribution,
+    DeviceDriver,
+    Finding,
+    Fit,
+    GuestDevice,
+    HostTransaction,
+    HostView,
+)
+from jetbridge.compute.devices.functions import device_reports
+from jetbridge.compute.devices.pci import assignment, orphans, providers
+from jetbridge.compute.devices.pci.held import note_holders
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import pci_devices
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.providers import ProviderRecord
+from jetbridge.errors import DeviceIdentityMismatch
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.model.provider import Seen
+from jetbridge.model.server import Server
+from jetbridge.pci.device import PciDevice
+from jetbridge.pci.report import identity_mismatch
+from jetbridge.virt.vfio import blocking_members, physical_functions_with_vfs
+
+logger = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True)
+class PciDriver(DeviceDriver):
+    host: AgentHost
+
+    kind = providers.KIND
+
+    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+        return providers.contribute(self.host, node, seen)
+
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+        providers.reported(self.host, node, uuids, seen)
+
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
+        for device in assignment.claim_devices(self.host, tx, claim, fit.devices, fit.choice):
+            if claim.topology is not None and device.numa_node is None:
+                tx.after_commit.append(partial(_warn_of_unknown_node, tx.context, claim, device))
+
+    def serves(self, claim: Claim) -> bool:
+        return bool(claim.spec.pci_requests)
+
+    def verify(self, context: RequestContext, claim: Claim) -> None:
+        """Raise ``DeviceIdentityMismatch`` if another card is at one of the claim's addresses."""
+        host, devices = self.host, self._devices(claim)
+        reports = device_reports(host, context, claim.server.uuid, only=[device.address for device in devices])
+        for device in devices:
+            report = reports.get(device.address)
+            found = "nothing" if report is None else identity_mismatch(device, report)
+            if found is not None:
+                raise DeviceIdentityMismatch(
+                    server=claim.server.uuid, recorded=device.identity, host=host.name, found=found
+                )
+
+    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
+        return self._devices(claim)
+
+    def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
+        addresses = [device.address for device in self._devices(claim)]
+        if "/dev/vfio/" in error:
+            return physical_functions_with_vfs(addresses, self.host.files)
+        return _group_members(self.host, context, claim.server, addresses) if "group" in error.lower() else ()
+
+    def activate(self, tx: HostTransaction, claim: Claim) -> None:
+        assignment.allocate(self.host, tx, claim)
+
+    def release(self, tx: HostTransaction, claim: Claim) -> None:
+        assignment.free(
+            self.host, tx, claim.compute_node_id, claim.server.uuid, lambda device: device.claim_uuid == claim.uuid
+        )
+
+    def releases_early(self) -> bool:
+        """Accelerators on the same card stay reserved in Placement until a report finds the card free."""
+        return bool(self.host.settings.accelerator_device_spec)
+
+    def reconcile(self, view: HostView, *, starting: bool) -> None:
+        orphans.free_orphans(self.host, view)
+        note_holders(self.host, view.node.id, starting=starting)
+
+    def audit(self, view: HostView) -> Sequence[Finding]:
+        return list(orphans.findings(self.host, view))
+
+    def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:
+        with self.host.database.read() as conn:
+            devices = pci_devices.of_host(conn, view.node.id)
+        return Counter(
+            view.consumer(device.claim_uuid, str(device.instance_uuid))
+            for device in devices
+            if device.owned and device.extra_info.get("rp_uuid") == provider.uuid
+        )
+
+    def _devices(self, claim: Claim) -> list[PciDevice]:
+        with self.host.database.read() as conn:
+            return pci_devices.of_claim(conn, claim)
+
+
+def _warn_of_unknown_node(context: RequestContext | None, claim: Claim, device: PciDevice) -> None:
+    logger.warning(
+        "Device %s of host %s has no NUMA node, and server %s has a NUMA topology: they may be far apart",
+        device.address,
+        claim.host,
+        claim.server.uuid,
+        extra=about(context, claim.server.uuid),
+    )
+
+
+def _group_members(host: AgentHost, context: RequestContext, server: Server, mine: Collection[str]) -> list[str]:
+    """Who shares an IOMMU group with the server's devices and keeps it from being given: all of a group has to be on vfio-pci, or
+    on no driver (https://docs.kernel.org/driver-api/vfio.html)."""
+    reports = device_reports(host, context, server.uuid)
+    sentences = []
+    for address in sorted(reports.keys() & mine):
+        guilty = [reports[other] for other in blocking_members(address, reports) if other not in mine]
+        if guilty:
+            members = ", ".join(
+                f"{other['address']} [{other['vendor_id']}:{other['product_id']}] on driver {other['driver']}"
+                for other in guilty
+            )
+            sentences.append(
+                f"IOMMU group {reports[address]['iommu_group']} of {address} also holds {members}: bind them to vfio-pci,"
+                " or give them to guests as well"
+            )
+    return sentences

@@ -1,0 +1,77 @@
+"""The driver for ports. An SR-IOV port uses a function of the PCI or accelerator driver."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from jetbridge.compute import store
+from jetbridge.compute.devices.base import DeviceDriver, Finding, GuestDevice, HostView
+from jetbridge.compute.devices.port import binding
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import interfaces
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import NetworkRequest
+
+logger = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True)
+class PortDriver(DeviceDriver):
+    host: AgentHost
+
+    kind = "port"
+    step = "ports"
+    single_binding = True
+
+    def started(self) -> None:
+        binding.tell_changed_ports(self.host)
+
+    def serves(self, claim: Claim) -> bool:
+        return bool(claim.server.networks)
+
+    def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        for nic, function in binding.nics_of(self.host, claim):
+            binding.bind_port(self.host, context, claim.server, replace(nic, claim_uuid=claim.uuid), function)
+
+    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
+        return [
+            binding.guest_nic(self.host, claim.server, nic, self.host.ports.port(str(nic.port_id)), function)
+            for nic, function in binding.nics_of(self.host, claim)
+        ]
+
+    def teardown(self, context: RequestContext | None, claim: Claim) -> None:
+        with self.host.database.read() as conn:
+            nics = [nic for nic in interfaces.of_server(conn, claim.server.uuid) if nic.claim_uuid == claim.uuid]
+        binding.unbind_ports(self.host, context, claim.server, nics)
+
+    def reconcile(self, view: HostView, *, starting: bool) -> None:
+        host = self.host
+        for uuid in self._orphans(view):
+            with host.locks.try_hold(uuid) as free:
+                if not free or store.may_hold(host, uuid):
+                    continue
+                logger.warning(
+                    "Ports on host %s belong to server %s, which isn't here", host.name, uuid, extra=about(None, uuid)
+                )
+                server = store.server(host, uuid)
+                if server is None:
+                    binding.release_ports(host, None, uuid)
+                    host.database.write(partial(interfaces.forget, server_uuid=uuid))
+                else:
+                    binding.unbind_ports(host, None, server, self._orphans(view).get(uuid, ()))
+
+    def audit(self, view: HostView) -> Sequence[Finding]:
+        return [
+            Finding("devices", nic.port_id or nic.mac, f"is a port bound for server {uuid}, which does not live here")
+            for uuid, nics in self._orphans(view).items()
+            for nic in nics
+        ]
+
+    def _orphans(self, view: HostView) -> Mapping[str, Sequence[NetworkRequest]]:
+        with self.host.database.read() as conn:
+            bound = interfaces.of_host(conn, self.host.name)
+        return {uuid: bound[uuid] for uuid in bound.keys() - view.claimants - view.busy}

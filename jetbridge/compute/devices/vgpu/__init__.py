@@ -1,0 +1,1 @@
+"""vGPUs: mediated devices and vendor-typed VFs."""

@@ -1,0 +1,124 @@
+"""The driver for vGPUs."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from jetbridge.compute.devices.base import (
+    Contribution,
+    DeviceDriver,
+    Finding,
+    Fit,
+    FollowUp,
+    GuestDevice,
+    HostTransaction,
+    HostView,
+    Scan,
+)
+from jetbridge.compute.devices.vgpu import cards, lifecycle
+from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus
+from jetbridge.compute.holders import describe_use, holders_of
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import vgpus
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.providers import VGPU_CARD, ProviderRecord
+from jetbridge.mdev.choice import Wanted, choose
+from jetbridge.mdev.values import HostVgpus, State, Vgpu
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.model.provider import Seen
+from jetbridge.model.verdict import Selection
+
+Plan = tuple[Sequence[Wanted], HostVgpus]
+
+
+@dataclass(frozen=True)
+class VgpuDriver(DeviceDriver):
+    host: AgentHost
+
+    kind = VGPU_CARD
+    step = "vgpus"
+    noun = "vGPUs"
+
+    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
+        cards.note_cards(self.host, node, scan.documents, starting=starting)
+
+    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+        return cards.contribute(self.host, node, seen)
+
+    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Plan:
+        wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
+        return wanted, cards.look(self.host, context, claim.server.uuid) if wanted else HostVgpus()
+
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Plan) -> None:
+        host, node_id, (wanted, seen) = self.host, claim.compute_node_id, plan
+        reserved: list[Vgpu] = []
+        for request in wanted:
+            shares = cards.current_shares(host, tx.conn, node_id, seen)
+            chosen = choose(request, shares, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
+            vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
+            reserved += chosen
+        tx.after_commit.append(lambda: lifecycle.log_change(host, tx.context, "Reserved", reserved, claim.server.uuid))
+
+    def serves(self, claim: Claim) -> bool:
+        return bool(self._vgpus(claim))
+
+    def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        lifecycle.make_new(self.host, context, claim)
+
+    def verify(self, context: RequestContext, claim: Claim) -> None:
+        lifecycle.make(self.host, context, claim)
+
+    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
+        return lifecycle.guest_vgpus(self.host, self._vgpus(claim))
+
+    def activate(self, tx: HostTransaction, claim: Claim) -> None:
+        # A card can be full with fewer vGPUs than its functions advertised.
+        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+
+    def teardown(self, context: RequestContext | None, claim: Claim) -> None:
+        lifecycle.unmake(self.host, context, claim)
+
+    def release(self, tx: HostTransaction, claim: Claim) -> None:
+        lifecycle.free(self.host, claim.compute_node_id, claim.server.uuid, claim.uuid, tx)
+
+    def releases_early(self) -> bool:
+        """The scheduler sees vGPUs only in Placement, so one that is free there must be free here."""
+        return True
+
+    def reconcile(self, view: HostView, *, starting: bool) -> None:
+        reconcile_vgpus(self.host, view.node.id)
+
+    def audit(self, view: HostView) -> Sequence[Finding]:
+        idle = [vgpu for vgpu in self._all(view) if vgpu.server not in view.busy]
+        if not idle:
+            return ()
+        seen, held = cards.look(self.host), holders_of(self.host, view.domains.values())
+        findings = []
+        for vgpu in idle:
+            owner, holder = vgpu.server, held.get(vgpu.held_as)
+            if owner is not None and vgpu.claim_uuid not in view.live:
+                findings.append(Finding("vgpus", vgpu.uuid, f"is held by server {owner}, which does not live here"))
+            elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in seen.instances):
+                findings.append(Finding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
+            if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:
+                whose = "nobody's" if owner is None else f"server {owner}'s"
+                findings.append(Finding("domains", vgpu.uuid, f"is {whose}, and {describe_use(holder)}"))
+        return findings
+
+    def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:
+        return Counter(
+            view.consumer(vgpu.claim_uuid, vgpu.server)
+            for vgpu in self._all(view)
+            if vgpu.server is not None and cards.provider_name(view.node, vgpu.card) == provider.name
+        )
+
+    def _vgpus(self, claim: Claim) -> Sequence[Vgpu]:
+        with self.host.database.read() as conn:
+            return vgpus.of_claim(conn, claim)
+
+    def _all(self, view: HostView) -> Sequence[Vgpu]:
+        with self.host.database.read() as conn:
+            return vgpus.of_node(conn, view.node.id)

@@ -1,0 +1,55 @@
+"""Fits a claim to a locked host, with the functions that the scheduler used."""
+
+from __future__ import annotations
+
+from jetbridge.compute.devices.base import Fit
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import compute_nodes, pci_devices
+from jetbridge.db.compute_nodes import ComputeNode, Usage
+from jetbridge.db.connection import Connection
+from jetbridge.db.host_states import host_state
+from jetbridge.errors import ClaimLost, ComputeResourcesUnavailable
+from jetbridge.model.capacity import capacity_refusals
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.verdict import Selection
+from jetbridge.numa.fit import fit_server
+from jetbridge.numa.topology import NumaLimits
+from jetbridge.pci.fit import Refusal
+from jetbridge.pci.pool import pools_of
+from jetbridge.placement.groups import provider_choice
+
+
+def fit_claim(host: AgentHost, conn: Connection, spec: RequestSpec, selection: Selection) -> Fit:
+    """Raises ``ClaimLost`` if the host changed since it was selected, else ``ComputeResourcesUnavailable``."""
+    node = compute_nodes.get(conn, selection.compute_node_id)
+    if spec.pci_requests:
+        require_discovered(node)
+    usage = compute_nodes.usage(conn, [node.id]).get(node.id, Usage())
+    guests = compute_nodes.guest_topologies(conn, [node.id]).get(node.id, ()) if usage.fitted else ()
+    devices = tuple(pci_devices.of_host(conn, node.id))
+    state = host_state(node, usage, guests, frozenset(), pools_of(devices))
+    fitted = fit_server(
+        state.numa,
+        spec.numa_topology,
+        state.pools or (),
+        spec.pci_requests,
+        provider_choice(spec.pci_requests, spec.groups, selection.providers),
+        NumaLimits(node.cpu_allocation_ratio, node.ram_allocation_ratio),
+        host.settings.packing_host_numa_cells_allocation_strategy,
+    )
+    reasons = capacity_refusals(state, spec.flavor, spec.numa_topology)
+    if isinstance(fitted, Refusal):
+        reasons += fitted.reasons
+    elif not reasons:
+        return Fit(node, fitted.guest, devices, fitted.choice)
+    text = f"on host {node.host}: " + "; ".join(reason.text for reason in reasons)
+    if node.generation - 1 != selection.generation:  # taking the lock added one
+        raise ClaimLost(reason=text)
+    raise ComputeResourcesUnavailable(reason=text)
+
+
+def require_discovered(node: ComputeNode) -> None:
+    if node.probe_error is not None:
+        raise ComputeResourcesUnavailable(
+            reason=f"the devices of host {node.host} are unknown, discovery failed: {node.probe_error}"
+        )

@@ -1,0 +1,82 @@
+"""The database access that operations, drivers and reconciliation share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import wraps
+from typing import TypeVar
+
+from jetbridge.compute.devices.base import HostTransaction, HostView
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import claims, compute_nodes, operations, servers
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, ServerNotFound
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server
+
+T = TypeVar("T")
+
+
+def locked(host: AgentHost, context: RequestContext | None, node_id: int, work: Callable[[HostTransaction], T]) -> T:
+    """Run ``work`` in one transaction under the host's lock. Raises ``HostNotFound``."""
+
+    @wraps(work)
+    def write(conn: Connection) -> tuple[HostTransaction, T]:
+        compute_nodes.lock(conn, node_id)
+        tx = HostTransaction(conn, context)
+        return tx, work(tx)
+
+    tx, result = host.database.write(write)
+    host.follow_ups.update(tx.follow_ups)
+    for callback in tx.after_commit:
+        callback()
+    return result
+
+
+def node(host: AgentHost) -> ComputeNode:
+    with host.database.read() as conn:
+        return compute_nodes.of_host(conn, host.name)
+
+
+def server(host: AgentHost, uuid: str, *, deleted_too: bool = False) -> Server | None:
+    with suppress(ServerNotFound), host.database.read() as conn:
+        return servers.get(conn, uuid, deleted_too=deleted_too)
+    return None
+
+
+def local_claims(host: AgentHost, server_uuid: str) -> tuple[Claim, ...]:
+    """Return the server's claims on this host, even if the server is deleted."""
+    with suppress(ServerNotFound), host.database.read() as conn:
+        owner = servers.get(conn, server_uuid, deleted_too=True)
+        return tuple(claim for claim in claims.of_server(conn, owner) if claim.host == host.name)
+    return ()
+
+
+def current_claim(host: AgentHost, server_uuid: str) -> Claim:
+    """Raises ``Conflict`` if the server does not live on this host."""
+    for claim in local_claims(host, server_uuid):
+        if claim.role is Role.CURRENT:
+            return claim
+    raise Conflict(f"Server {server_uuid} is no longer on host {host.name}. Retry the request.")
+
+
+def is_busy(host: AgentHost, server_uuid: str) -> bool:
+    with host.database.read() as conn:
+        return server_uuid in operations.busy_servers(conn)
+
+
+def may_hold(host: AgentHost, server_uuid: str) -> bool:
+    """Return whether the server has an operation in progress or a live claim on this host."""
+    return is_busy(host, server_uuid) or any(claim.live for claim in local_claims(host, server_uuid))
+
+
+def view(host: AgentHost) -> HostView:
+    """Raises ``HypervisorError``."""
+    # List the domains first: a domain's claim or operation is then in the database already.
+    domains = {info.uuid: info for info in host.connection.domains()}
+    with host.database.read() as conn:
+        found = compute_nodes.of_host(conn, host.name)
+        return HostView(found, claims.of_node(conn, found.id), operations.busy_servers(conn), domains)

@@ -1,0 +1,1 @@
+"""The conductor's part of each operation."""

@@ -1,0 +1,100 @@
+"""Stores claims. Lock the host (``compute_nodes.lock``) before changing its usage.
+
+The current claim has no request spec or folder of its own: it uses the server's.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+import sqlalchemy as sa
+
+from jetbridge.db import request_specs, servers, tables
+from jetbridge.db.codec import canonical, decoded, guest_topology_from_text, topology_to_text
+from jetbridge.db.connection import Connection
+from jetbridge.db.servers import ServerFilter
+from jetbridge.db.tables import claims
+from jetbridge.model.capacity import disk_gb
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.server import Server
+
+_t = claims.c
+_specs = tables.request_specs.c
+_ALL = (
+    sa.select(claims, sa.func.coalesce(_t.request_spec, _specs.spec).label("spec"))
+    .join(tables.request_specs, _specs.instance_uuid == _t.instance_uuid)
+    .order_by(_t.id)
+)
+_OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
+_OF_NODE = _ALL.where(_t.compute_node_id == sa.bindparam("node"))
+_INSERT = claims.insert()
+_DELETE = claims.delete().where(_t.uuid == sa.bindparam("claim"))
+
+
+def create(conn: Connection, claim: Claim, *, now: datetime) -> None:
+    conn.execute(_INSERT, {"uuid": claim.uuid, "created_at": now, **_columns(claim)})
+
+
+def save(conn: Connection, claim: Claim) -> None:
+    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim)))
+
+
+def delete(conn: Connection, uuid: str) -> bool:
+    """Return whether the claim existed."""
+    return conn.execute(_DELETE, {"claim": uuid}).rowcount == 1
+
+
+def of_server(conn: Connection, server: Server) -> tuple[Claim, ...]:
+    """Return the server's claims on all hosts, oldest first."""
+    return tuple(_claim(row, server) for row in conn.execute(_OF_SERVER, {"server": server.uuid}))
+
+
+def current(conn: Connection, server: Server) -> Claim | None:
+    return next((claim for claim in of_server(conn, server) if claim.role is Role.CURRENT), None)
+
+
+def of_node(conn: Connection, compute_node_id: int) -> tuple[Claim, ...]:
+    """Return the host's claims, including those of deleted servers."""
+    rows = conn.execute(_OF_NODE, {"node": compute_node_id}).all()
+    if not rows:
+        return ()
+    wanted = ServerFilter(uuids=frozenset(row.instance_uuid for row in rows), deleted=None)
+    owners = {server.uuid: server for server in servers.find(conn, wanted)}
+    return tuple(_claim(row, owners[row.instance_uuid]) for row in rows if row.instance_uuid in owners)
+
+
+def consumers_of_node(conn: Connection, compute_node_id: int) -> dict[str | None, str]:
+    """Return the Placement consumer of each claim on the host, by claim UUID."""
+    query = sa.select(_t.uuid, _t.instance_uuid, _t.role).where(_t.compute_node_id == compute_node_id)
+    return {row.uuid: row.instance_uuid if row.role == Role.CURRENT else row.uuid for row in conn.execute(query)}
+
+
+def forget_node(conn: Connection, compute_node_id: int) -> None:
+    conn.execute(claims.delete().where(_t.compute_node_id == compute_node_id))
+
+
+def _columns(claim: Claim) -> dict[str, Any]:
+    flavor, is_current = claim.spec.flavor, claim.role is Role.CURRENT
+    return {
+        "instance_uuid": claim.server.uuid,
+        "role": claim.role.value,
+        "host": claim.host,
+        "compute_node_id": claim.compute_node_id,
+        "vcpus": flavor.vcpus,
+        "memory_mb": flavor.memory_mb,
+        "disk_gb": disk_gb(flavor),
+        "numa_topology": topology_to_text(claim.topology),
+        "request_spec": None if is_current else canonical(request_specs.to_json(claim.spec)),
+        "folder": None if is_current else claim.server.folder,
+        "keep_disk": claim.keep_disk,
+    }
+
+
+def _claim(row: sa.Row[Any], server: Server) -> Claim:
+    spec = request_specs.from_json(decoded(row.spec))
+    if row.request_spec is not None:
+        server = replace(server, flavor=spec.flavor, folder_name=row.folder)
+    topology = guest_topology_from_text(row.numa_topology)
+    return Claim(row.uuid, server, Role(row.role), row.host, row.compute_node_id, spec, topology, row.keep_disk)

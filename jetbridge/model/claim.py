@@ -1,0 +1,49 @@
+"""A claim: one server's CPUs, memory, disk and devices on one host."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.numa.topology import GuestTopology
+
+
+class Role(enum.StrEnum):
+    CURRENT = "current"  # the server runs on it
+    INCOMING = "incoming"  # the destination of a move
+    OUTGOING = "outgoing"  # the source of a move, kept for a revert
+    RELEASED = "released"  # the host must remove the guest and free the devices
+    RETAINED = "retained"  # only the disk remains, until the server is deleted
+
+
+LIVE_ROLES = (Role.CURRENT, Role.INCOMING, Role.OUTGOING)
+"""The roles that count as usage of a host."""
+
+
+@dataclass(frozen=True)
+class Claim:
+    """A row of ``claims``.
+
+    ``server`` has this claim's flavor and guest folder, which differ from the server's own during a move.
+    ``topology`` is the NUMA topology as fitted to the host. ``keep_disk`` retains the disk when the claim is released.
+    """
+
+    uuid: str
+    server: Server
+    role: Role
+    host: str
+    compute_node_id: int
+    spec: RequestSpec
+    topology: GuestTopology | None = None
+    keep_disk: bool = False
+
+    @property
+    def live(self) -> bool:
+        return self.role in LIVE_ROLES and not self.server.deleted
+
+    @property
+    def consumer(self) -> str:
+        """The UUID that holds the claim's allocation in Placement."""
+        return self.server.uuid if self.role is Role.CURRENT else self.uuid

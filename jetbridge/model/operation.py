@@ -1,0 +1,37 @@
+"""An operation: the durable record of a change to a server."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Literal
+
+from jetbridge.model.verdict import Selection
+
+OperationState = Literal["running", "queued", "waiting", "done", "failed"]
+"""``running`` needs a heartbeat. ``queued`` waits for a service and ``waiting`` for the user; both survive restarts."""
+
+IN_PROGRESS = ("running", "queued")
+UNFINISHED = (*IN_PROGRESS, "waiting")
+
+
+@dataclass(frozen=True)
+class Operation:
+    """``owner`` is the process that runs it. ``attempts`` counts the hosts that failed, and ``tried_hosts`` names them."""
+
+    id: int
+    instance_uuid: str
+    kind: str
+    host: str | None
+    step: str | None
+    state: OperationState
+    owner: str
+    heartbeat: datetime
+    attempts: int
+    tried_hosts: tuple[str, ...]
+    alternates: tuple[Selection, ...]
+    reason: str | None
+    created_at: datetime
+    updated_at: datetime | None
+    details: Mapping[str, Any] = field(default_factory=dict)
