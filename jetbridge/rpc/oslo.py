@@ -1,7 +1,6 @@
-"""The bus between processes: RabbitMQ through oslo.messaging.
+"""The bus between processes, over RabbitMQ in oslo.messaging's message format.
 
-A message arrives at least once: it is acknowledged when its handler has ended, so what a dead process had taken goes to another one.
-Queues are durable and named after who they are for: ``conductor``, ``scheduler``, ``compute.HOST``.
+Delivery is at least once. Queues are durable and named after their service: ``conductor``, ``scheduler``, ``compute.HOST``.
 """
 
 from __future__ import annotations
@@ -18,9 +17,10 @@ from jetbridge.journey.seams import Seams
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import Seam
 from jetbridge.rpc import wire
+from jetbridge.rpc.broker import Broker
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.rpc.messages import about, plain_message, sent, target_name
-from jetbridge.rpc.rabbit import Delivery, Receiver, Sender, open_transport
+from jetbridge.rpc.rabbit import Delivery, Receiver, Sender
 from jetbridge.rpc.tls import Tls
 from jetbridge.rpc.wire import Envelope
 
@@ -62,9 +62,9 @@ class OsloBus:
         self._clock = clock
         self._served = served
         self._drain_seconds = drain_seconds
-        self._transport, self._lines = open_transport(url, tls)
-        self._sender = Sender(self._transport, self._lines)
-        self._receiver = Receiver(self._transport, self._lines, self._delivered)
+        self._broker = Broker(url, tls)
+        self._receiver = Receiver(self._broker, self._delivered)
+        self._sender = Sender(self._broker, self._receiver)
         self._handlers: dict[str, tuple[str, str | None, Mapping[str, Handler]]] = {}
         self._state = threading.Condition()
         self._running = 0
@@ -150,9 +150,7 @@ class OsloBus:
                 )
         self._receiver.stop()
         self._calls.shutdown(wait=False, cancel_futures=True)
-        # It waits up to 5 s for its thread to look up, and nothing depends on it.
-        threading.Thread(target=self._transport.cleanup, name="cleanup", daemon=True).start()
-        self._lines.close()
+        self._broker.close()
 
     # --- sending ---
 

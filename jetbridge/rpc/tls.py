@@ -24,18 +24,8 @@ class Tls:
     key_file: str | None = None
     version: str | None = None
 
-    def options(self) -> dict[str, object]:
-        """For oslo.messaging's driver, of section ``GROUP``."""
-        named = {
-            "ssl_ca_file": self.ca_file,
-            "ssl_cert_file": self.cert_file,
-            "ssl_key_file": self.key_file,
-            "ssl_version": self.version,
-        }
-        return {"ssl": True, **{name: value for name, value in named.items() if value is not None}}
-
     def of_connection(self, host: str) -> dict[str, Any] | bool:
-        """For a connection of kombu's: the same as the driver makes of the options."""
+        """Return the ``ssl`` argument of a kombu connection."""
         found: dict[str, Any] = {}
         if self.version is not None:
             found["ssl_version"] = PROTOCOLS[self.version]

@@ -71,5 +71,5 @@ def stop_logging(handler: logging.Handler) -> None:
         handler.close()
 
 
-LOGGERS = ("jetbridge", "uvicorn.error", "oslo_messaging", "opentelemetry")
+LOGGERS = ("jetbridge", "uvicorn.error", "opentelemetry")
 """Whose lines are kept: ours, and the troubles of the HTTP server, of the message bus, and of a collector of traces."""

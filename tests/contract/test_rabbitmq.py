@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import logging
 import queue
 import re
@@ -17,9 +18,10 @@ import pytest
 
 from jetbridge.errors import InvalidConfiguration, MessageTimeout, ServiceUnavailable, UnknownDestination
 from jetbridge.model.context import RequestContext
+from jetbridge.rpc.broker import Broker, parse_transport_url
 from jetbridge.rpc.bus import Payload
 from jetbridge.rpc.oslo import OsloBus
-from jetbridge.rpc.rabbit import Receiver, open_transport
+from jetbridge.rpc.rabbit import Receiver
 from jetbridge.rpc.tls import Tls
 from tests.servers.certificates import Certificates
 from tests.servers.ports import free_port
@@ -72,7 +74,7 @@ def processes(rabbit: RabbitNode) -> Iterator[Any]:
 def caught(receiver: Receiver) -> Iterator[None]:
     """Meanwhile its thread, which receives messages, is caught in something."""
     go = threading.Event()
-    receiver._orders.put(lambda: go.wait(WAIT) and None)
+    receiver._tasks.put(lambda: go.wait(WAIT) and None)
     try:
         yield
     finally:
@@ -254,7 +256,7 @@ def test_a_stop_right_after_a_start_ends(rabbit: RabbitNode) -> None:
             for number, thread in enumerate((serving, stopping), start=1):
                 thread.start()
                 end = time.monotonic() + WAIT
-                while bus._receiver._orders.qsize() < number and time.monotonic() < end:
+                while bus._receiver._tasks.qsize() < number and time.monotonic() < end:
                     time.sleep(0.01)
         serving.join(WAIT)
         stopping.join(WAIT)
@@ -265,8 +267,7 @@ def test_a_stop_right_after_a_start_ends(rabbit: RabbitNode) -> None:
 def test_a_stop_ends_though_the_thread_that_receives_is_caught_in_something(
     rabbit: RabbitNode, caplog: pytest.LogCaptureFixture
 ) -> None:
-    transport, lines = open_transport(rabbit.url)
-    receiver = Receiver(transport, lines, lambda delivery: None, stop_seconds=0.3)
+    receiver = Receiver(Broker(rabbit.url), lambda delivery: None, stop_seconds=0.3)
     receiver.start()
     with caught(receiver):
         begun = time.monotonic()
@@ -304,3 +305,21 @@ def test_what_is_no_transport_url_is_refused_with_what_to_write(url: str) -> Non
         pytest.raises(InvalidConfiguration, match=r"\[DEFAULT\]transport_url .* write rabbit://"),
     ):
         OsloBus(url, pool)
+
+
+def test_a_cluster_url_names_each_node():
+    first, second = parse_transport_url("rabbit://u:p%40ss@a:5671,v:w@[fd00::1]/cell%201")
+    assert first == {"hostname": "a", "port": 5671, "userid": "u", "password": "p@ss", "virtual_host": "cell 1"}
+    assert (second["hostname"], second["port"], second["userid"]) == ("[fd00::1]", 5672, "v")
+
+
+def test_a_message_of_the_first_release_is_handled_after_garbage_and_a_dead_node(processes, rabbit):
+    server = processes()
+    server.bus.serve("conductor", {"note": server.note})
+    context = {f"_context_{key}": value for key, value in CONTEXT.to_message().items() if key != "token"}
+    old = {"method": "note", "args": {"payload": {"number": 1}, "deadline": None, "trace": None}, "_unique_id": "1"}
+    broker = Broker(rabbit.url.replace("//", f"//127.0.0.1:{free_port()},", 1))
+    for body in ({"garbage": 1}, {"oslo.version": "2.0", "oslo.message": json.dumps(old | context)}):
+        broker.publish("conductor", body, seconds=WAIT)
+    broker.close()
+    assert server.arrived.get(timeout=WAIT) == {"number": 1}

@@ -1,0 +1,138 @@
+"""Connects to RabbitMQ with kombu and publishes with confirmation."""
+
+from __future__ import annotations
+
+import logging
+import queue
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+import kombu
+from amqp.exceptions import AMQPError
+from kombu.exceptions import KombuError
+
+from jetbridge.errors import InvalidConfiguration
+from jetbridge.rpc.tls import Tls
+
+logger = logging.getLogger(__name__)
+
+EXCHANGE = kombu.Exchange("jetbridge", type="topic", durable=True)
+CONNECTION_ERRORS = (AMQPError, KombuError, OSError)
+CONNECT_SECONDS = 5.0
+CONFIRM_SECONDS = 20.0
+RETRY_SECONDS = 0.3
+
+
+class Broker:
+    """One RabbitMQ node or a cluster. Thread-safe. Raises ``InvalidConfiguration`` for a bad URL or TLS file."""
+
+    def __init__(self, url: str, tls: Tls | None = None) -> None:
+        self._nodes = parse_transport_url(url)
+        self._tls = tls
+        self._idle: queue.LifoQueue[kombu.Producer] = queue.LifoQueue()
+        if tls is not None:
+            tls.check()
+
+    def connect(self, heartbeat: int = 0) -> kombu.Connection:
+        """Connect to the first node that responds. Raises the last node's error."""
+        *others, last = self._nodes
+        for node in others:
+            with suppress(*CONNECTION_ERRORS):
+                return self._connect(node, heartbeat)
+        return self._connect(last, heartbeat)
+
+    def publish(self, name: str, body: Mapping[str, Any], *, seconds: float, expiration: float | None = None) -> None:
+        """Return once queue ``name`` has the message, retrying for ``seconds``. A retry may deliver it twice.
+
+        Raises ``LookupError`` if there is no such queue, and ``ConnectionError``.
+        """
+        deadline = time.monotonic() + seconds
+        while True:
+            try:
+                return self._publish(name, body, expiration)
+            except CONNECTION_ERRORS as error:
+                self.close()  # the idle connections went to the same node
+                if time.monotonic() > deadline:
+                    raise ConnectionError(str(error) or type(error).__name__) from error
+            time.sleep(RETRY_SECONDS)
+
+    def close(self) -> None:
+        with suppress(queue.Empty):
+            while True:
+                disconnect(self._idle.get_nowait().connection)
+
+    def _connect(self, node: Mapping[str, Any], heartbeat: int) -> kombu.Connection:
+        connection = kombu.Connection(
+            **node,
+            transport="pyamqp",
+            ssl=self._tls is not None and self._tls.of_connection(node["hostname"].strip("[]")),
+            connect_timeout=CONNECT_SECONDS,
+            heartbeat=heartbeat,
+            transport_options={"confirm_publish": True, "client_properties": {"connection_name": "jetbridge"}},
+        )
+        return connection.ensure_connection(max_retries=0, reraise_as_library_errors=False)
+
+    def _publish(self, name: str, body: Mapping[str, Any], expiration: float | None) -> None:
+        try:
+            producer = self._idle.get_nowait()
+        except queue.Empty:
+            producer = kombu.Producer(self.connect(), EXCHANGE, on_return=_no_such_queue)
+        try:
+            producer.publish(
+                dict(body), routing_key=name, mandatory=True, expiration=expiration, timeout=CONFIRM_SECONDS
+            )
+        except BaseException:
+            producer.connection.collect()
+            raise
+        self._idle.put(producer)
+
+
+def disconnect(connection: kombu.Connection) -> None:
+    with suppress(*CONNECTION_ERRORS):
+        connection.release()
+
+
+def _no_such_queue(error: Exception, exchange: str, name: str, message: object) -> None:
+    raise LookupError(name)
+
+
+def parse_transport_url(url: str) -> list[dict[str, Any]]:
+    """Return kombu's arguments for each node of ``rabbit://USER:PASSWORD@HOST:PORT[,USER:PASSWORD@HOST:PORT]/VHOST``."""
+    if not url.startswith("rabbit://"):
+        raise _bad_url("it does not begin with rabbit://")
+    address, _, query = url.removeprefix("rabbit://").partition("?")
+    if "ssl" in query:
+        raise _bad_url("TLS options belong in [oslo_messaging_rabbit], not in the URL")
+    if query:
+        logger.warning("The query parameters of [DEFAULT]transport_url have no effect. Remove them")
+    hosts, _, virtual_host = address.partition("/")
+    nodes = []
+    for host in hosts.split(","):
+        credentials, _, location = host.rpartition("@")
+        user, _, password = credentials.partition(":")
+        try:
+            parts = urlsplit(f"//{location}")
+            port = parts.port or 5672
+        except ValueError:  # its text may quote a password
+            raise _bad_url("a host or port is malformed") from None
+        if not parts.hostname:
+            raise _bad_url("it names no host")
+        nodes.append(
+            {
+                "hostname": f"[{parts.hostname}]" if ":" in parts.hostname else parts.hostname,
+                "port": port,
+                "userid": unquote(user) or "guest",
+                "password": unquote(password) or "guest",
+                "virtual_host": unquote(virtual_host) or "/",
+            }
+        )
+    return nodes
+
+
+def _bad_url(reason: str) -> InvalidConfiguration:
+    return InvalidConfiguration(
+        reason=f"[DEFAULT]transport_url can't be used: {reason}; write rabbit://USER:PASSWORD@HOST:5672/"
+    )
