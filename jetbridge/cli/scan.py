@@ -112,6 +112,7 @@ def paste_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
             lines += [f"#{suggestion['device_spec']}", f"#{suggestion['alias']}"]
         else:
             lines += [f"# {function['address']} {function['name']}", suggestion["device_spec"]]
+            lines += suggestion.get("companion_specs", ())
             kinds.setdefault(suggestion["alias"], function)
     lines += list(kinds)
     if not kinds:

@@ -270,6 +270,8 @@ def _device(section: Section) -> FleetDevice:
         vgpu_types=_vgpu_types(section.section("vgpu_types")),
         pf=_pf(pf_section, product) if has_pf else None,
         vdpa=section.boolean("vdpa"),
+        off_bus=section.boolean("off_bus"),
+        aer_fatal=section.integer("aer_fatal") or 0,
     )
     section.done()
     return device

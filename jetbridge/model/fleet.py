@@ -113,6 +113,8 @@ class FleetDevice:
     vgpu_types: tuple[VgpuTypeSpec, ...] = ()
     pf: PfSpec | None = None
     vdpa: bool = False
+    off_bus: bool = False
+    aer_fatal: int = 0
 
 
 @dataclass(frozen=True)

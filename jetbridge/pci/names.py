@@ -22,11 +22,13 @@ ACCELERATOR = "0x120000"
 PRODUCTS: dict[tuple[str, str], tuple[str, str]] = {
     ("1000", "c030"): ("PEX890xx PCIe Gen 5 Switch", BRIDGE),
     ("1002", "74a1"): ("Aqua Vanjaram [Instinct MI300X]", ACCELERATOR),
+    ("10de", "1aef"): ("GA102 High Definition Audio Controller", AUDIO),
     ("10de", "1db6"): ("GV100GL [Tesla V100 PCIe 32GB]", DISPLAY_3D),
     ("10de", "1eb8"): ("TU104GL [Tesla T4]", DISPLAY_3D),
     ("10de", "20b5"): ("GA100 [A100 PCIe 80GB]", DISPLAY_3D),
     ("10de", "20f1"): ("GA100 [A100 PCIe 40GB]", DISPLAY_3D),
     ("10de", "2235"): ("GA102GL [A40]", DISPLAY_3D),
+    ("10de", "22a3"): ("GH100 [H100 NVSwitch]", "0x068000"),
     ("10de", "22ba"): ("AD102 High Definition Audio Controller", AUDIO),
     ("10de", "2330"): ("GH100 [H100 SXM5 80GB]", DISPLAY_3D),
     ("10de", "2684"): ("AD102 [GeForce RTX 4090]", VGA),

@@ -26,6 +26,8 @@ _REPORTED_EXTRAS = frozenset(
         "pcie_path",
         "switch",
         "fabric",
+        "mmio64_mb",
+        "memory_node",
     }
 )
 

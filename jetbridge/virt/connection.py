@@ -182,6 +182,10 @@ class HostFiles(Protocol):
         """None: the file does not exist or can't be read."""
         ...
 
+    def read_bytes(self, path: str, size: int) -> bytes | None:
+        """Return the first ``size`` bytes, or None if the file cannot be read."""
+        ...
+
     def list_dir(self, path: str) -> Sequence[str]:
         """Empty: no such folder."""
         ...

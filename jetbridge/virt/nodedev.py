@@ -33,6 +33,7 @@ from jetbridge.virt.nodedev_types import (
 )
 from jetbridge.virt.xml import Element, child_text, parse_xml
 
+_IORESOURCE_MEM_64 = 0x100000
 _MDEV_NAME = re.compile(r"mdev_([0-9a-fA-F]{8}_[0-9a-fA-F]{4}_[0-9a-fA-F]{4}_[0-9a-fA-F]{4}_[0-9a-fA-F]{12})(?:_.+)?")
 
 
@@ -241,6 +242,13 @@ def host_report(
     return _Report([parse_node_device(document) for document in documents], files).rows(only)
 
 
+def _mmio64_mb(resource: str) -> int:
+    """Return the total size of the 64-bit BARs in a sysfs ``resource`` file. Lines after the sixth are not BARs."""
+    regions = re.findall(r"(0x[0-9a-f]+) (0x[0-9a-f]+) (0x[0-9a-f]+)", resource)[:6]
+    sizes = (int(end, 16) - int(start, 16) + 1 for start, end, flags in regions if int(flags, 16) & _IORESOURCE_MEM_64)
+    return sum(sizes) >> 20
+
+
 class _Report:
     def __init__(self, devices: Sequence[NodeDevice], files: HostFiles) -> None:
         self._files = files
@@ -298,6 +306,8 @@ class _Report:
             row["pcie_path"] = "/".join(path)
         if switch := next((bridge for bridge in reversed(path) if len(self._cards_below[bridge]) > 1), None):
             row["switch"] = switch
+        if size := _mmio64_mb(self._files.read_text(f"{PCI_DEVICES}/{pci.address}/resource") or ""):
+            row["mmio64_mb"] = size
         if fabric := (self._files.read_text(f"{PCI_DEVICES}/{pci.address}/fabric") or "").strip():
             row["fabric"] = fabric
         return row

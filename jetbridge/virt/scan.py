@@ -5,16 +5,17 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from jetbridge.errors import PciConfigInvalidSpec
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import DeviceType
+from jetbridge.pci.health import no_iommu_group
+from jetbridge.pci.iommu import blocking_members, companions_of, group_members, is_vfio
 from jetbridge.pci.names import PRODUCTS, VENDORS, class_name
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.nodedev import host_report, parse_node_device
-from jetbridge.virt.vfio import VFIO_DRIVERS, blocking_members
 
 # Classes of what people pass through: displays and GPUs, accelerators and co-processors, network, NVMe.
 _PASSED_CLASSES = ("0x03", "0x12", "0x0b40", "0x02", "0x0108")
@@ -39,6 +40,7 @@ class Suggestion:
     alias: str
     flavor: str
     caution: str | None = None
+    companion_specs: list[str] = field(default_factory=list)  # for the other functions of a GPU's card
 
 
 @dataclass(frozen=True)
@@ -104,7 +106,7 @@ def _scanned(
     )
     passed = row["class"].startswith(_PASSED_CLASSES)
     interface = _interface_of_host(row, files) if passed else None
-    suggestion = _suggestion(row, name, _caution(row, vfs, interface)) if passed else None
+    suggestion = _suggestion(row, name, _caution(row, vfs, interface), rows) if passed else None
     return ScannedFunction(
         address=row["address"],
         vendor_id=row["vendor_id"],
@@ -133,17 +135,21 @@ def _warnings(
     address, found = row["address"], []
     if not _assignable(address):
         found.append(f"{address} lies in a PCI domain of more than four digits: it can't be given to guests.")
-    if not row["iommu_group"]:
+    if problem := no_iommu_group(row):
+        found.append(problem.text)
+    companions = companions_of(address, rows)
+    if shared := [member for member in group_members(address, rows) if member not in companions]:
         found.append(
-            f"{address} has no IOMMU group: VFIO needs one. Switch the IOMMU on in the firmware and boot with "
-            "intel_iommu=on (Intel) or without amd_iommu=off (AMD)."
+            f"{address} shares IOMMU group {row['iommu_group']} with {', '.join(shared)}: only one server at a time can"
+            " use the group. A slot with ACS gives a card its own group."
         )
     for member, driver in blocking_members(address, rows).items():
         other = rows[member]
         found.append(
             f"{member} ({class_name(other['class'])}, {other['vendor_id']}:{other['product_id']}) in the same IOMMU group "
             f"{row['iommu_group']} is on the host driver {driver}: the group is not viable and a guest would not start. "
-            f"Bind {member} to vfio-pci too (driverctl set-override {member} vfio-pci)."
+            f"Bind {member} to vfio-pci too (driverctl set-override {member} vfio-pci)"
+            + (", or allow it in device_spec to pass it with the GPU." if member in companions else ".")
         )
     if vfs:
         found.append(
@@ -166,7 +172,7 @@ def _caution(row: Mapping[str, Any], vfs: int, interface: str | None) -> str | N
 
 
 def _interface_of_host(row: Mapping[str, Any], files: HostFiles) -> str | None:
-    if row["driver"] in VFIO_DRIVERS or row["dev_type"] == DeviceType.VF:
+    if is_vfio(row["driver"]) or row["dev_type"] == DeviceType.VF:
         return None
     return next(iter(_interfaces(row["address"], files)), None)
 
@@ -188,7 +194,9 @@ def _assignable(address: str) -> bool:
     return True
 
 
-def _suggestion(row: Mapping[str, Any], name: str, caution: str | None) -> Suggestion | None:
+def _suggestion(
+    row: Mapping[str, Any], name: str, caution: str | None, rows: Mapping[str, Mapping[str, Any]]
+) -> Suggestion | None:
     if row["dev_type"] == DeviceType.VDPA or not _assignable(row["address"]):
         return None
     ids = {"vendor_id": row["vendor_id"], "product_id": row["product_id"]}
@@ -196,11 +204,16 @@ def _suggestion(row: Mapping[str, Any], name: str, caution: str | None) -> Sugge
     alias = {**ids, "device_type": row["dev_type"], "name": alias_name}
     return Suggestion(
         alias_name=alias_name,
-        device_spec=f"device_spec = {json.dumps({**ids, 'address': row['address']})}",
+        device_spec=_device_spec(row),
         alias=f"alias = {json.dumps(alias)}",
         flavor=f"pci_passthrough:alias={alias_name}:1",
         caution=caution,
+        companion_specs=[_device_spec(rows[each]) for each in companions_of(row["address"], rows)],
     )
+
+
+def _device_spec(row: Mapping[str, Any]) -> str:
+    return f"device_spec = {json.dumps({key: row[key] for key in ('vendor_id', 'product_id', 'address')})}"
 
 
 def _alias_name(row: Mapping[str, Any], name: str) -> str:

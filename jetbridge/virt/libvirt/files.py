@@ -27,6 +27,13 @@ class LocalHostFiles:
         except OSError:  # gone, no permission, or the device refuses (reading of an absent PF's file gives EIO)
             return None
 
+    def read_bytes(self, path: str, size: int) -> bytes | None:
+        try:
+            with self._path(path).open("rb", buffering=0) as file:
+                return file.read(size)
+        except OSError:
+            return None
+
     def list_dir(self, path: str) -> Sequence[str]:
         try:
             return tuple(sorted(entry.name for entry in self._path(path).iterdir()))

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model.fleet import FleetHost
+from jetbridge.pci.iommu import is_vfio
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
 from jetbridge.virt.files import existing
@@ -44,7 +45,6 @@ from jetbridge.virt.simulated.rules import (
 )
 from jetbridge.virt.simulated.state import Domain, Memory, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
-from jetbridge.virt.vfio import VFIO_DRIVERS
 from jetbridge.virt.xml import parse_xml
 
 _ROOT_DISK, _CONFIG_DRIVE = "disk", "disk.config"
@@ -349,7 +349,7 @@ class SimulatedConnection:
     def _give(self, memory: Memory, domain: Domain, uses: Sequence[PciUse]) -> None:
         for use in uses:
             driver = self._machine.driver_of(use.address)
-            if use.managed and not use.lent and driver not in VFIO_DRIVERS:
+            if use.managed and not use.lent and not is_vfio(driver):
                 domain.restore[use.address] = driver
                 self._machine.set_driver(memory, use.address, "vfio-pci")
             domain.held.append(use.address)

@@ -50,6 +50,8 @@ class Part:
     mdev_types: tuple[MdevTypeSpec, ...] = ()
     vgpu_types: tuple[VgpuTypeSpec, ...] = ()
     fabric: str | None = None
+    off_bus: bool = False
+    aer_fatal: int = 0
 
 
 @dataclass(frozen=True)
@@ -235,6 +237,8 @@ def _written_parts(
                 mdev_types=draft.device.mdev_types if _carries_types(draft) else (),
                 vgpu_types=draft.device.vgpu_types if _carries_types(draft) else (),
                 fabric=None if draft.bridge else draft.device.fabric,
+                off_bus=draft.device.off_bus and not draft.bridge,
+                aer_fatal=0 if draft.bridge else draft.device.aer_fatal,
             )
         )
     return parts

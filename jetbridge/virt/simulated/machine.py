@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.errors import HypervisorError, ProbeFailed
+from jetbridge.mdev.values import address_of
 from jetbridge.model.fleet import FleetHost, VgpuTypeSpec
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.nodedev import parse_node_device
@@ -51,6 +52,7 @@ class SimulatedMachine:
         with self.lock:
             if self._memory is None:
                 self._memory = self.store.load()
+                self._stop_orphaned_mdevs()
             return self._memory
 
     @contextmanager
@@ -127,9 +129,17 @@ class SimulatedMachine:
             if spec != self.spec or new != old:
                 self.store.journal({"call": "apply_hardware", "devices": sorted(new.parts)})
             self.spec, self._hardware = spec, new
+            self._stop_orphaned_mdevs()
             after = self._names()
         self.emit(*(HypervisorEvent("device-removed", name) for name in sorted(before - after)))
         self.emit(*(HypervisorEvent("device-added", name) for name in sorted(after - before)))
+
+    def _stop_orphaned_mdevs(self) -> None:
+        """The kernel removes a mediated device with its parent. Its definition stays."""
+        for mdev in self.memory.mdevs.values():
+            address = address_of(mdev.parent)
+            if address is not None and address not in self.hardware.parts:
+                mdev.active = False
 
     def _names(self) -> set[str]:
         return {parse_node_device(text).name for text in self.documents()}
@@ -172,6 +182,7 @@ class SimulatedMachine:
                     del memory.domains[name]
             for mdev in memory.mdevs.values():
                 mdev.active = mdev.autostart
+            self._stop_orphaned_mdevs()
             memory.drivers, memory.files = {}, {}
 
     def write(self, path: str, text: str) -> None:

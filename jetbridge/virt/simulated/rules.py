@@ -11,11 +11,11 @@ from functools import lru_cache
 from typing import Protocol
 
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.pci.iommu import blocks_group, is_vfio
 from jetbridge.virt.capabilities import HostResources, parse_cpu_set
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated.hardware import Part
 from jetbridge.virt.simulated.state import Domain
-from jetbridge.virt.vfio import VFIO_DRIVERS, blocks_group
 from jetbridge.virt.vgpus import NO_TYPE
 from jetbridge.virt.xml import Element, child_text, parse_xml
 
@@ -273,10 +273,9 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
         part = parts.get(use.address)
         if part is None:
             raise _absent(use.address)
-        if part.pci.is_bridge:
-            raise Refused("internal error: Non-endpoint PCI devices cannot be assigned to guests")
+        _check_endpoint(part, use)
         _check_free(use.address, part, holders)
-        if not use.managed and not use.lent and machine.driver_of(use.address) not in VFIO_DRIVERS:
+        if not use.managed and not use.lent and not is_vfio(machine.driver_of(use.address)):
             if not part.vgpu_types:
                 raise Refused(
                     f"Requested operation is not valid: Unmanaged PCI device {use.address} must be manually detached from the host"
@@ -291,6 +290,15 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
             continue
         _check_without_vfs(parts[use.address], holders, machine)
         _check_group(parts[use.address], wanted.keys(), machine)
+
+
+def _check_endpoint(part: Part, use: PciUse) -> None:
+    if part.pci.iommu_group is None and not use.lent:
+        raise Refused("unsupported configuration: host doesn't support passthrough of host PCI devices")
+    if part.off_bus:
+        raise Refused(f"internal error: Unknown PCI header type '127' for device '{use.address}'")
+    if part.pci.is_bridge:
+        raise Refused("internal error: Non-endpoint PCI devices cannot be assigned to guests")
 
 
 def _check_free(address: str, part: Part, holders: Mapping[str, str]) -> None:

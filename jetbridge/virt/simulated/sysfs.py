@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import struct
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
@@ -57,7 +58,7 @@ class _Folder:
     entry: Callable[[str], _Node | None]
 
 
-_Node = str | _Link | _Folder
+_Node = str | bytes | _Link | _Folder
 
 
 def _folder(entries: Mapping[str, _Node]) -> _Folder:
@@ -102,6 +103,10 @@ class SimulatedHostFiles:
         if not isinstance(node, str):
             return None
         return self._source.written(self._real(path)) or node
+
+    def read_bytes(self, path: str, size: int) -> bytes | None:
+        node = self._find(path)
+        return node[:size] if isinstance(node, bytes) else None
 
     def list_dir(self, path: str) -> Sequence[str]:
         node = self._find(path)
@@ -177,6 +182,8 @@ class SimulatedHostFiles:
             "numa_node": f"{-1 if pci.numa_node is None else pci.numa_node}\n",
             "driver_override": "(null)\n",
             "resource": _resource(part),
+            "config": _config(part),
+            "aer_dev_fatal": f"DLP {part.aer_fatal}\nTOTAL_ERR_FATAL {part.aer_fatal}\n",
         }
         if not pci.is_bridge:
             entries["reset_method"] = "flr bus\n"
@@ -283,6 +290,14 @@ def _type_files(kind: MdevType, limit: int | None) -> dict[str, _Node]:
         "device_api": f"{kind.device_api or 'vfio-pci'}\n",
         "available_instances": f"{kind.available}\n",
     }
+
+
+def _config(part: Part) -> bytes:
+    """A read that no device answers returns all ones. So do the id registers of a healthy VF."""
+    if part.off_bus:
+        return b"\xff" * 64
+    ids = ("ffff", "ffff") if part.pci.parent_addr else (part.pci.vendor_id, part.pci.product_id)
+    return struct.pack("<HH60x", *(int(each, 16) for each in ids))
 
 
 def _resource(part: Part) -> str:

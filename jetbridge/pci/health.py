@@ -1,0 +1,196 @@
+"""Decides which devices cannot be delivered to a guest, and why. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from jetbridge.errors import PciConfigInvalidSpec
+from jetbridge.pci.address import PciAddress
+from jetbridge.pci.device_spec import DeviceSpec, first_match
+from jetbridge.pci.iommu import Report, Reports, blocking_members, companions_of, group_members, is_vfio
+from jetbridge.pci.problem import DISABLED, FATAL_ERRORS, START_FAILED, Problem
+
+# QEMU names the first device in these errors, but their cause is the guest, another guest or the host.
+_NOT_THE_DEVICE = re.compile(
+    r"cannot allocate memory|memory listener|dma_map|map_dma|set ?up container|set iommu|address space|in use by"
+    r"|permission denied|not permitted|too many open files|not viable|manually detached|/dev/vfio/vfio|caching-mode",
+    re.IGNORECASE,
+)
+
+
+class DeviceState(NamedTuple):
+    """What sysfs shows of a function beyond its node device."""
+
+    responds: bool = True
+    fatal_errors: int = 0
+    has_vgpu_type: bool | None = None  # None: not a vendor vGPU function
+
+
+@dataclass(frozen=True)
+class HealthRecord:
+    """What is remembered about an address, even while its device is absent."""
+
+    ids: str
+    serial: str | None = None
+    fatal_errors: int = 0  # at the last inventory
+    hold: Problem | None = None  # lasts until the device is enabled or replaced
+
+
+def allowed_by(specs: Sequence[DeviceSpec], reports: Reports) -> dict[str, DeviceSpec]:
+    """Return the first matching device_spec line of each function that has one."""
+    allowed = {}
+    for address, report in reports.items():
+        with suppress(PciConfigInvalidSpec):  # a 32-bit PCI domain
+            if (spec := first_match(specs, report)) is not None:
+                allowed[str(PciAddress.parse(address))] = spec
+    return allowed
+
+
+def undeliverable(
+    reports: Reports, allowed: Mapping[str, DeviceSpec], states: Mapping[str, DeviceState]
+) -> dict[str, Problem]:
+    """Return the problem of each allowed function with which a guest could not start."""
+    unmanaged = {address for address, spec in allowed.items() if spec.tags.get("managed") == "false"}
+    detachable = {address for address in allowed.keys() - unmanaged if not reports[address].get("parent_addr")}
+    problems = {}
+    for address, spec in allowed.items():
+        report, state = reports[address], states.get(address, DeviceState())
+        problem = not_responding(address, state) or no_iommu_group(report)
+        if problem is None and not works_without_vfio(address, reports, spec):
+            problem = _driver_problem(report, state, managed=address not in unmanaged) or group_not_viable(
+                address, reports, () if report.get("parent_addr") else detachable
+            )
+        if problem is not None:
+            problems[address] = problem
+    return problems
+
+
+def works_without_vfio(address: str, reports: Reports, spec: DeviceSpec) -> bool:
+    """Return whether only vDPA or macvtap can use the function. Both leave it on its host driver."""
+    report = reports[address]
+    in_group_of_pf = report.get("parent_addr") in report.get("iommu_members", ())
+    return report["dev_type"] == "vdpa" or (in_group_of_pf and "physical_network" in spec.tags)
+
+
+def not_responding(address: str, state: DeviceState) -> Problem | None:
+    if state.responds:
+        return None
+    cause = f"{address} has fallen off the bus: its configuration space reads as all ones."
+    return Problem("off_bus", cause, "Power-cycle the host. If it happens again, reseat or replace the card.")
+
+
+def no_iommu_group(report: Report) -> Problem | None:
+    if report["iommu_group"]:
+        return None
+    return Problem(
+        "no_iommu_group",
+        f"{report['address']} has no IOMMU group: VFIO needs one.",
+        "Switch the IOMMU on in the firmware and boot with intel_iommu=on (Intel) or without amd_iommu=off (AMD).",
+    )
+
+
+def _driver_problem(report: Report, state: DeviceState, *, managed: bool) -> Problem | None:
+    address = report["address"]
+    if state.has_vgpu_type is False:
+        return Problem(
+            "no_vgpu_type",
+            f"{address} has no vGPU type.",
+            f"Write an id from creatable_vgpu_types to /sys/bus/pci/devices/{address}/nvidia/current_vgpu_type,"
+            " or offer the card with [devices]enabled_mdev_types instead of [pci]device_spec.",
+        )
+    if managed or state.has_vgpu_type or is_vfio(report["driver"]):
+        return None
+    driver = f"is on driver {report['driver']}" if report["driver"] else "has no driver"
+    return Problem(
+        "wrong_driver",
+        f"{address} {driver}, and its device_spec line has managed=no.",
+        f"Bind it to vfio-pci (driverctl set-override {address} vfio-pci), or set managed=yes.",
+    )
+
+
+def group_not_viable(address: str, reports: Reports, detachable: Collection[str]) -> Problem | None:
+    """``detachable``: the functions that libvirt may take from their host driver for the same guest."""
+    for member, driver in blocking_members(address, reports).items():
+        if member not in detachable:
+            allow = "Allow it in [pci]device_spec, or bind" if member in companions_of(address, reports) else "Bind"
+            return Problem(
+                "group_not_viable",
+                f"IOMMU group {reports[address]['iommu_group']} of {address} is not viable:"
+                f" it also holds {member} [{ids_of(reports[member])}] on driver {driver}.",
+                f"{allow} it to vfio-pci (driverctl set-override {member} vfio-pci).",
+            )
+    return None
+
+
+def accelerator_problems(reports: Reports, accelerators: Collection[str], pci: Collection[str]) -> dict[str, Problem]:
+    """Return the problems of functions that the accelerator service assigns. It assigns at most one of a group."""
+    problems = {}
+    for address in accelerators:
+        problem = no_iommu_group(reports[address]) or group_not_viable(address, reports, ())
+        for member in group_members(address, reports):
+            if problem is None and (member in pci or (member in accelerators and member < address)):
+                problem = Problem(
+                    "group_shared",
+                    f"{address} shares IOMMU group {reports[address]['iommu_group']} with {member}.",
+                    "Offer both with [pci]device_spec, or move one card to a slot with its own group.",
+                )
+        if problem is not None:
+            problems[address] = problem
+    return problems
+
+
+def inherited(problems: Mapping[str, Problem], reports: Reports, allowed: Collection[str]) -> dict[str, Problem]:
+    """Extend problems from a PF to its VFs, and from an allowed companion function to its GPU."""
+    found = dict(problems)
+    for address, report in reports.items() if problems else ():
+        of_card = problems.get(report.get("parent_addr", ""))
+        if of_card is not None and (of_card.condition != "unusable" or of_card.code == "off_bus"):
+            found.setdefault(address, of_card)
+        for companion in companions_of(address, reports):
+            if companion in allowed and companion in problems:
+                found.setdefault(address, problems[companion])
+    return found
+
+
+def ids_of(report: Report) -> str:
+    return f"{report['vendor_id']}:{report['product_id']}"
+
+
+def next_record(record: HealthRecord | None, report: Report, state: DeviceState, host: str) -> HealthRecord:
+    """Return the record after an inventory. Errors that a device had when it was first seen are not new."""
+    serial = report.get("serial")
+    if record is None or record.ids != ids_of(report) or (serial and record.serial and serial != record.serial):
+        return HealthRecord(ids_of(report), serial, state.fatal_errors)
+    hold, address = record.hold, report["address"]
+    if hold is None and state.fatal_errors > record.fatal_errors:
+        cause = f"{address} has new fatal PCIe (AER) errors: {state.fatal_errors - record.fatal_errors}."
+        hold = Problem(FATAL_ERRORS, cause, f"Check the kernel log and the card, then run {_enable(host, address)}.")
+    return replace(record, serial=serial or record.serial, fatal_errors=state.fatal_errors, hold=hold)
+
+
+def disabled(host: str, address: str, reason: str | None) -> Problem:
+    cause = f"{address} was disabled: {reason.rstrip('.')}." if reason else f"{address} was disabled."
+    return Problem(DISABLED, cause, f"To offer it again, run {_enable(host, address)}.")
+
+
+def start_failed(host: str, address: str, error: str) -> Problem:
+    cause = f"A guest failed to start with {address}: {' '.join(error.split()).rstrip('.')}."
+    return Problem(START_FAILED, cause, f"Reset or repair the device, then run {_enable(host, address)}.")
+
+
+def _enable(host: str, address: str) -> str:
+    return f"`jetbridge devices enable {host} {address}`"
+
+
+def blamed(error: str, devices: Iterable[str]) -> list[str]:
+    """Return the PCI addresses or mdev UUIDs that a failed start names as its cause."""
+    if _NOT_THE_DEVICE.search(error):
+        return []
+    # libvirt passes on all of QEMU's output, including harmless notes about devices.
+    notes = re.compile(r"warning:|info:|no available reset mechanism|Cannot reset device|Cannot read device rom")
+    fatal = "\n".join(line for line in error.splitlines() if not notes.search(line))
+    return [device for device in devices if device in fatal]

@@ -1,0 +1,40 @@
+"""The reason why a device is not offered."""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+DISABLED, START_FAILED, FATAL_ERRORS = "disabled", "start_failed", "fatal_errors"
+
+
+class Problem(NamedTuple):
+    """``code`` is stable. ``cause`` and ``fix`` are complete sentences."""
+
+    code: str
+    cause: str
+    fix: str
+
+    @property
+    def condition(self) -> str:
+        """Return the condition that operators see. Only ``unusable`` ends without their action."""
+        return {DISABLED: "disabled", START_FAILED: "quarantined", FATAL_ERRORS: "quarantined"}.get(
+            self.code, "unusable"
+        )
+
+    @property
+    def text(self) -> str:
+        return f"{self.cause} {self.fix}"
+
+    def public_text(self, address: str) -> str:
+        """Return a text for any tenant: without an operator's note or another server's error."""
+        if self.condition == "unusable":
+            return self.text
+        return f"{address} is {self.condition}; `jetbridge devices` shows why."
+
+    def to_text(self) -> str:
+        return json.dumps(self._asdict())
+
+
+def problem_from_text(text: str | None) -> Problem | None:
+    return None if text is None else Problem(**json.loads(text))
