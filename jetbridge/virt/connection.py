@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, Protocol
 
+from jetbridge.virt.consoles import Consoles
+from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.disks import Disks
 from jetbridge.virt.folders import GuestFolders
 
@@ -26,7 +28,7 @@ class DomainInfo:
 
 @dataclass(frozen=True)
 class HypervisorEvent:
-    """``kind``: domain-started, domain-stopped, device-added, device-removed. ``name``: the domain's or node device's."""
+    """``kind``: domain-started, domain-stopped, device-added, device-removed, network-changed. ``name``: the object's."""
 
     kind: str
     name: str
@@ -68,6 +70,12 @@ class HypervisorConnection(Protocol):
     @property
     def host(self) -> str: ...
 
+    @property
+    def dhcp(self) -> Dhcp: ...
+
+    @property
+    def consoles(self) -> Consoles: ...
+
     def close(self) -> None: ...
 
     def version(self) -> HypervisorVersion: ...
@@ -75,8 +83,12 @@ class HypervisorConnection(Protocol):
     # --- the host ---
     def capabilities(self) -> str: ...
 
-    def domain_capabilities(self) -> str | None:
+    def domain_capabilities(self, virt_type: str | None = None) -> str | None:
         """None where the hypervisor has none to tell (libvirt's test driver)."""
+        ...
+
+    def guest_cpu_features(self, virt_type: str) -> Sequence[str]:
+        """Return the CPU features that guests can use. Empty if only the capabilities document lists them."""
         ...
 
     def node_devices(self) -> Sequence[str]:

@@ -11,10 +11,13 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Literal
 
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.folders import OWNER_FILE
 from jetbridge.virt.transfer import Progress, Remote
+
+ScratchKind = Literal["ephemeral", "swap"]
 
 GIB = 1024**3
 _STORAGE_ID = ".storage-id"
@@ -47,6 +50,22 @@ class Disks(ABC):
     def root_disk(self, folder: str) -> Path:
         """Return the path of a guest folder's root disk, whether or not it exists."""
         return self.root / folder / self._disk_name
+
+    def scratch_disk(self, folder: str, kind: ScratchKind) -> Path:
+        return self.root / folder / f"{kind}.qcow2"
+
+    def provide_scratch_disk(self, folder: str, kind: ScratchKind, size_mb: int, *, formatted: bool = True) -> None:
+        """Create a stopped guest's ephemeral or swap disk, or adapt it to a new size. Ephemeral data is always kept."""
+        disk = self.scratch_disk(folder, kind)
+        operation = f"creating {disk}"
+        with self._file_errors(operation):
+            if disk.exists() and kind == "ephemeral":
+                self.grow(disk, size_mb // 1024)
+            elif not size_mb:
+                disk.unlink(missing_ok=True)
+            elif not disk.exists() or self.virtual_size(disk) != size_mb * 1024**2:
+                with self.staging(disk, operation) as staging:
+                    publish(self._create_blank(staging, size_mb, kind if formatted else None), disk, replace=True)
 
     def storage_id(self) -> str:
         """Return an ID that is equal on all hosts that mount the same ``root``."""
@@ -133,6 +152,10 @@ class Disks(ABC):
 
         ``domain`` is the running guest that has the disk open, if there is one.
         """
+
+    @abstractmethod
+    def _create_blank(self, folder: Path, size_mb: int, content: ScratchKind | None) -> Path:
+        """Write an empty disk into ``folder``, formatted for ``content``, and return its path."""
 
     @abstractmethod
     def _resize(self, disk: Path, size_gb: int) -> None: ...

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
+from typing import cast
 
 import os_traits
 
@@ -34,7 +35,7 @@ _X86_NAMES = {
 
 def host_traits(
     resources: HostResources,
-    cpu_features: Iterable[str],
+    cpu_features: Sequence[str],
     domain_capabilities: str | None,
     version: HypervisorVersion,
     virt_type: str,
@@ -54,7 +55,8 @@ def host_traits(
         "COMPUTE_VIOMMU_MODEL_AUTO": libvirt >= 8_003_000,
         "COMPUTE_NET_VIF_MODEL_IGB": libvirt >= 9_003_000 and version.hypervisor >= 8_000_000,
     }
-    found = cpu_traits(arch, cpu_features).union(trait for trait, holds in conditions.items() if holds)
+    features = cpu_features or cast(Sequence[str], resources.cpu_info.get("features", ()))
+    found = cpu_traits(arch, filter(None, features)).union(trait for trait, holds in conditions.items() if holds)
     return found | _security_traits(domain_capabilities) if domain_capabilities else found
 
 

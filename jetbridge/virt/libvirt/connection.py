@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import logging
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,9 @@ from jetbridge.virt.connection import (
     NetworkInfo,
 )
 from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.libvirt import guest_support
+from jetbridge.virt.libvirt.consoles import LibvirtConsoles
+from jetbridge.virt.libvirt.dhcp import LibvirtDhcp
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.files import LocalHostFiles
@@ -56,6 +60,8 @@ class LibvirtConnection:
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
         self.disks = QcowDisks(host, self.folders.root, _ROOT_DISK, self._session)
         self._libvirt = self._session.libvirt
+        self.dhcp = LibvirtDhcp(self._session)
+        self.consoles = LibvirtConsoles(self._session)
 
     @property
     def host(self) -> str:
@@ -75,16 +81,13 @@ class LibvirtConnection:
     def capabilities(self) -> str:
         return self._session.call("capabilities", lambda virt: str(virt.getCapabilities()), repeatable=True)
 
-    def domain_capabilities(self) -> str | None:
-        def ask(virt: Any) -> str | None:
-            try:
-                return str(virt.getDomainCapabilities(None, None, None, None, 0))
-            except self._libvirt.libvirtError as error:
-                if error.get_error_code() == self._libvirt.VIR_ERR_NO_SUPPORT:
-                    return None
-                raise
-
+    def domain_capabilities(self, virt_type: str | None = None) -> str | None:
+        ask = partial(guest_support.domain_capabilities, self._libvirt, virt_type=virt_type)
         return self._session.call("domain_capabilities", ask, repeatable=True)
+
+    def guest_cpu_features(self, virt_type: str) -> Sequence[str]:
+        ask = partial(guest_support.cpu_features, self._libvirt, virt_type=virt_type)
+        return self._session.call("guest_cpu_features", ask, repeatable=True)
 
     def node_devices(self) -> Sequence[str]:
         def ask(virt: Any) -> tuple[int, list[str]]:
@@ -113,7 +116,8 @@ class LibvirtConnection:
 
         def ask(virt: Any) -> list[tuple[NetworkInfo, str | None]]:
             listed = (
-                self._session.unless_gone(self._describe(network), "NETWORK") for network in virt.listAllNetworks(0)
+                self._session.unless_gone(self._describe(network), "NETWORK")
+                for network in self._session.networks(virt)
             )
             return [network for network in listed if network is not None]
 

@@ -11,11 +11,16 @@ from typing import Any
 
 from lxml import etree
 
-from jetbridge.virt.disks import GIB, DiskExport, Disks, publish
+from jetbridge.virt.disks import GIB, DiskExport, Disks, ScratchKind, publish
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.transfer import Progress, Remote, copy_verified
 
 _POLL_SECONDS = 0.2
+# cloud-init mounts the file system with this label on /mnt.
+_FORMATTERS = {
+    "ephemeral": ("/sbin/mkfs.ext4", "-qF", "-L", "ephemeral0", "-E", "lazy_itable_init,lazy_journal_init"),
+    "swap": ("/sbin/mkswap", "-L", "swap"),
+}
 
 
 class QcowDisks(Disks):
@@ -47,6 +52,15 @@ class QcowDisks(Disks):
             disk = backup
         self._convert(disk, target)
         return "qcow2"
+
+    def _create_blank(self, folder: Path, size_mb: int, content: ScratchKind | None) -> Path:
+        raw, disk = folder / "raw", folder / "disk"
+        with raw.open("wb") as sparse:
+            sparse.truncate(size_mb * 1024**2)
+        if content is not None:
+            self._run(f"formatting the {content} disk", *_FORMATTERS[content], raw)
+        self._run("qemu-img convert", "qemu-img", "convert", "-f", "raw", "-O", "qcow2", raw, disk)
+        return disk
 
     def _resize(self, disk: Path, size_gb: int) -> None:
         self._qemu_img("resize", disk, f"{size_gb}G")
@@ -114,8 +128,11 @@ class QcowDisks(Disks):
 
     def _qemu_img(self, command: str, *arguments: str | Path) -> str:
         """Run without a timeout, because the duration grows with the disk. The format is never probed."""
-        with self._file_errors(f"qemu-img {command}"):
-            done = subprocess.run(["qemu-img", command, "-f", "qcow2", *arguments], capture_output=True, text=True)
+        return self._run(f"qemu-img {command}", "qemu-img", command, "-f", "qcow2", *arguments)
+
+    def _run(self, operation: str, *command: str | Path) -> str:
+        with self._file_errors(operation):
+            done = subprocess.run(command, capture_output=True, text=True)
         if done.returncode:
-            raise self._error(f"qemu-img {command}", (done.stderr or done.stdout).strip())
+            raise self._error(operation, (done.stderr or done.stdout).strip())
         return done.stdout

@@ -108,6 +108,15 @@ class Session:
                 return None
             raise
 
+    def networks(self, virt: Any) -> list[Any]:
+        """List libvirt's networks. A host without the network driver or without virtnetworkd has none."""
+        try:
+            return list(virt.listAllNetworks(0))
+        except self.libvirt.libvirtError as error:
+            if error.get_error_code() == self.libvirt.VIR_ERR_NO_SUPPORT or "virtnetworkd" in str(error):
+                return []
+            raise
+
     @contextlib.contextmanager
     def optional(self) -> Iterator[None]:
         """Around what some drivers don't have (libvirt's test driver: keep-alive)."""
@@ -139,7 +148,9 @@ class Session:
             if self._virt is not None:
                 logger.warning("host %s: the connection to %s broke: connecting again", self._host, self._uri)
                 self._forget()
-            virt = self.libvirt.open(self._uri)
+            # libvirt reads SASL credentials of these kinds from its auth.conf. The callback declines to prompt.
+            kinds = [self.libvirt.VIR_CRED_AUTHNAME, self.libvirt.VIR_CRED_PASSPHRASE, self.libvirt.VIR_CRED_REALM]
+            virt = self.libvirt.openAuth(self._uri, [kinds, lambda _credentials, _data: -1, None], 0)
             with self.optional():
                 virt.setKeepAlive(_KEEPALIVE_SECONDS, _KEEPALIVE_COUNT)
             self._virt = virt
@@ -203,6 +214,12 @@ class Session:
         def on_device(_virt: Any, device: Any, event: int, _detail: int, _opaque: Any) -> None:
             self._emit(device_kinds.get(event), device.name())
 
+        def on_network(_virt: Any, network: Any, _event: int, _detail: int, _opaque: Any) -> None:
+            self._emit("network-changed", network.name())
+
+        with contextlib.suppress(lib.libvirtError):  # the network driver is optional
+            networks = virt.networkEventRegisterAny(None, lib.VIR_NETWORK_EVENT_ID_LIFECYCLE, on_network, None)
+            self._undoes.append(lambda: virt.networkEventDeregisterAny(networks))
         with self.optional():
             domains = virt.domainEventRegisterAny(None, lib.VIR_DOMAIN_EVENT_ID_LIFECYCLE, on_domain, None)
             self._undoes.append(lambda: virt.domainEventDeregisterAny(domains))

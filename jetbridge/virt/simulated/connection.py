@@ -17,6 +17,8 @@ from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, 
 from jetbridge.virt.files import existing
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.simulated import mdevs
+from jetbridge.virt.simulated.consoles import SimulatedConsoles
+from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.guest import (
     POWER_DOWN,
@@ -76,6 +78,8 @@ class SimulatedConnection:
 
     def __init__(self, machine: SimulatedMachine) -> None:
         self._machine = machine
+        self.dhcp = SimulatedDhcp(machine)
+        self.consoles = SimulatedConsoles(machine)
         self.folders = GuestFolders(machine.store.folder / "guests", machine.host)
         self.disks = SimulatedDisks(machine.host, self.folders.root, _ROOT_DISK, self._call)
 
@@ -102,9 +106,12 @@ class SimulatedConnection:
         with self._call("capabilities"):
             return self._machine.capabilities()
 
-    def domain_capabilities(self) -> str | None:
+    def domain_capabilities(self, virt_type: str | None = None) -> str | None:
         with self._call("domain_capabilities"):
             return self._machine.hardware.domain_capabilities or DOMAIN_CAPABILITIES
+
+    def guest_cpu_features(self, virt_type: str) -> Sequence[str]:
+        return ()
 
     def node_devices(self) -> Sequence[str]:
         """As right or wrong as the fleet's ``discovery`` says: whoever reads it must check that it is whole

@@ -12,7 +12,7 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
-from jetbridge.virt.disks import GIB, DiskExport, Disks, publish
+from jetbridge.virt.disks import GIB, DiskExport, Disks, ScratchKind, publish
 from jetbridge.virt.transfer import Progress, Remote
 
 _SNAPSHOT = b"simulated disk\n"
@@ -47,7 +47,7 @@ class SimulatedDisks(Disks):
         return Path(base) if base else None
 
     def virtual_size(self, disk: Path) -> int:
-        return int(_load(disk)["size_gb"]) * GIB
+        return int(_load(disk)["size_gb"] * GIB)
 
     def flatten(self, disk: Path) -> None:
         with self._call("flatten_disk", domain=disk.parent.name), self.staging(disk, f"flattening {disk}") as folder:
@@ -58,6 +58,11 @@ class SimulatedDisks(Disks):
             content = _SNAPSHOT + read_data(disk).encode()
             target.write_bytes(content + bytes(-len(content) % _SECTOR))
         return "raw"
+
+    def _create_blank(self, folder: Path, size_mb: int, content: ScratchKind | None) -> Path:
+        disk = folder / "disk"
+        disk.write_text(json.dumps({"simulated": content, "base": None, "size_gb": size_mb / 1024}))
+        return disk
 
     def _resize(self, disk: Path, size_gb: int) -> None:
         with self._call("grow_disk", domain=disk.parent.name), self.staging(disk, f"resizing {disk}") as folder:

@@ -51,6 +51,7 @@ DOMAIN_CAPABILITIES = """<domainCapabilities>
         <value>no</value>
       </enum>
       <enum name='secure'>
+        <value>yes</value>
         <value>no</value>
       </enum>
     </loader>
@@ -77,6 +78,15 @@ DOMAIN_CAPABILITIES = """<domainCapabilities>
         <value>vfio</value>
       </enum>
     </hostdev>
+    <tpm supported='yes'>
+      <enum name='backendModel'>
+        <value>emulator</value>
+      </enum>
+      <enum name='backendVersion'>
+        <value>1.2</value>
+        <value>2.0</value>
+      </enum>
+    </tpm>
   </devices>
 </domainCapabilities>
 """

@@ -61,6 +61,7 @@ class Memory:
     files: dict[str, str] = field(default_factory=dict)
     last_id: int = 0
     last_group: int = 0
+    dhcp: dict[str, dict[str, str]] = field(default_factory=dict)  # network -> MAC -> reserved address
 
 
 MOST_BYTES = 65536
@@ -111,6 +112,7 @@ class Store:
                 drivers=values["drivers"],
                 failures=values["failures"],
                 files=values["files"],
+                dhcp=values.get("dhcp", {}),
                 last_id=values["last_id"],
                 last_group=values.get("last_group", len(values["mdevs"])),
             )
