@@ -98,6 +98,22 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
     )
 
 
+def nearest_cpu_nodes(capabilities_xml: str) -> Mapping[int, int | None]:
+    """Map each NUMA node without CPUs to the nearest node with CPUs, or to None if the distances are unknown."""
+    return _read(_UUID.sub("", capabilities_xml, count=1)).cpu_nodes
+
+
+def _nearest_cpu_nodes(root: Element, cells: tuple[HostCell, ...]) -> dict[int, int | None]:
+    with_cpus = {cell.id for cell in cells if cell.cpus}
+
+    def nearest(node: int) -> int | None:
+        siblings = root.findall(f"host/topology/cells/cell[@id='{node}']/distances/sibling")
+        distances = {_number(each, "id"): _number(each, "value") for each in siblings}
+        return min(sorted(with_cpus & distances.keys()), key=distances.__getitem__, default=None)
+
+    return {cell.id: nearest(cell.id) for cell in cells if with_cpus and not cell.cpus}
+
+
 def _usable(cell: HostCell, dedicated: frozenset[int], shared: frozenset[int]) -> HostCell:
     return HostCell(
         id=cell.id,
@@ -116,6 +132,7 @@ class _Host:
     cpus: frozenset[int]
     cells: tuple[HostCell, ...]
     cpu_info: Mapping[str, object]
+    cpu_nodes: Mapping[int, int | None]
 
 
 @lru_cache(maxsize=512)
@@ -138,7 +155,9 @@ def _read(xml: str) -> _Host:
         info: dict[str, object] = {key: child_text(root, f"host/cpu/{key}") for key in ("arch", "model", "vendor")}
         info["topology"] = sizes
         info["features"] = [feature.get("name") for feature in root.findall("host/cpu/feature")]
-        return _Host(cpus, cells, info)
+        if (width := root.find("host/cpu/maxphysaddr[@bits]")) is not None:
+            info["address_bits"] = _number(width, "bits")
+        return _Host(cpus, cells, info, _nearest_cpu_nodes(root, cells))
     except ValueError as error:
         raise HypervisorError(f"The hypervisor's capabilities document can't be used: {error}") from error
 

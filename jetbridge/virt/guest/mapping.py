@@ -19,8 +19,11 @@ from lxml import etree
 from jetbridge.errors import GuestXmlInvalid
 from jetbridge.numa.cpulist import format_cpu_list
 
-NAMESPACES: Mapping[str, str] = {"jetbridge": "urn:jetbridge:guest:1"}
-"""Prefix to namespace of the elements in ``<metadata>``: libvirt keeps those of foreign namespaces as they are."""
+NAMESPACES: Mapping[str, str] = {
+    "jetbridge": "urn:jetbridge:guest:1",
+    "qemu": "http://libvirt.org/schemas/domain/qemu/1.0",
+}
+"""XML namespaces by prefix."""
 
 
 @dataclass(frozen=True)

@@ -15,6 +15,8 @@ class GuestOptions:
     shared_cpus: frozenset[int] | None = None
     vnc: bool = False
     secure_boot: bool = False
+    max_vcpus: int | None = None
+    address_bits: int | None = None  # of the host's CPU
 
     @property
     def x86(self) -> bool:

@@ -51,7 +51,8 @@ def _keep_addresses(new: Element, old: Element) -> None:
 
 
 def _keep_controllers(new: Element, old: Element) -> None:
-    missing_ports = len(new.findall(_ROOT_PORTS)) - len(old.findall(_ROOT_PORTS))
+    # Ports with an index belong to the generated layout, which the old one replaces.
+    missing_ports = sum(port.get("index") is None for port in new.findall(_ROOT_PORTS)) - len(old.findall(_ROOT_PORTS))
     _replace(new, _PCI_CONTROLLERS, [])
     declared = {controller.get("type") for controller in new.findall("controller")}
     new.extend([deepcopy(each) for each in old.findall("controller") if each.get("type") not in declared])

@@ -136,10 +136,29 @@ class Disk:
 
 
 @dataclass(frozen=True)
+class GuestAddress:
+    """A PCI address in the guest. ``bus`` is the index of a controller."""
+
+    bus: int = value("@bus", hexadecimal(2), default=0)
+    slot: int = value("@slot", hexadecimal(2), default=0)
+    function: int = value("@function", hexadecimal(1), default=0)
+    multifunction: bool | None = value("@multifunction", ON_OFF, default=None)
+
+
+@dataclass(frozen=True)
+class QemuArgument:
+    text: str = value("@value")
+
+
+@dataclass(frozen=True)
 class Controller:
     kind: str = value("@type")
     index: int | None = value("@index", INTEGER, default=None)
     model: str | None = value("@model", default=None)
+    window_kib: int | None = value("pcihole64[@unit='KiB']", INTEGER, default=None)
+    bus_number: int | None = value("target/@busNr", INTEGER, default=None)
+    node: int | None = value("target/node", INTEGER, default=None)
+    guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
 
 
 @dataclass(frozen=True)
@@ -185,6 +204,7 @@ class Interface:
     packed_ring: bool | None = value("driver/@packed", ON_OFF, default=None)
     inbound: Bandwidth | None = child("bandwidth/inbound", Bandwidth)
     outbound: Bandwidth | None = child("bandwidth/outbound", Bandwidth)
+    guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
 
 
 @dataclass(frozen=True)
@@ -202,6 +222,7 @@ class PciHostdev:
 
     managed: bool = value("@managed", YES_NO, default=False)  # libvirt reads a missing attribute as no
     source: HostAddress = child("source/address", HostAddress, default=REQUIRED)
+    guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
 
 
 PCI_HOSTDEV = "hostdev[@mode='subsystem'][@type='pci']"
@@ -217,6 +238,7 @@ class MdevHostdev:
     display: bool | None = value("@display", ON_OFF, default=None)
     ramfb: bool | None = value("@ramfb", ON_OFF, default=None)
     uuid: str = value("source/address/@uuid")
+    guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
 
 
 MDEV_HOSTDEV = "hostdev[@mode='subsystem'][@type='mdev']"
@@ -340,6 +362,17 @@ class GuestSpec:
     mdevs: tuple[MdevHostdev, ...] = children(f"devices/{MDEV_HOSTDEV}", MdevHostdev)
     balloon: Balloon | None = child("devices/memballoon", Balloon)
     rngs: tuple[Rng, ...] = children("devices/rng", Rng)
+    qemu_arguments: tuple[QemuArgument, ...] = children("qemu:commandline/qemu:arg", QemuArgument)
+
+    @property
+    def pcie(self) -> bool:
+        return "q35" in self.machine or self.machine.startswith("virt")
+
+    @property
+    def vfio_devices(self) -> tuple[str, ...]:
+        """Return the host address or mdev UUID of each assigned device."""
+        addresses = (*(each.source for each in self.hostdevs), *(each.address for each in self.interfaces))
+        return (*(str(address) for address in addresses if address), *(each.uuid for each in self.mdevs))
 
     @property
     def uefi(self) -> bool:

@@ -19,9 +19,11 @@ from jetbridge.virt.guest.address import read_address
 from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
 from jetbridge.virt.guest.options import GuestOptions
+from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts, with_pci_layout
 from jetbridge.virt.guest.peripherals import with_peripherals
 from jetbridge.virt.guest.placement import Placement, placement
 from jetbridge.virt.guest.platform import with_cpu_tuning, with_features, with_firmware
+from jetbridge.virt.guest.sizing import with_address_space, with_vcpu_support
 from jetbridge.virt.guest.spec import (
     Controller,
     Cpu,
@@ -80,12 +82,14 @@ def guest_spec(
     vgpus: Sequence[GuestVgpu] = (),
     accelerators: Sequence[GuestAccelerator] = (),
     settings: GuestSettings | None = None,
+    facts: Facts | None = None,
 ) -> Translation:
     """The guest of ``server``.
 
     ``devices`` are the server's, each with the ``request_id`` it was claimed for; ``topology`` is as fitted by the claim,
     ``host`` the host's cells and ``nics`` the server's, which the devices of port requests belong to; a device whose request
     does not exist is left out with a warning. ``settings`` defaults to those of the flavor and ``image_properties``.
+    ``facts`` describe the vGPUs and accelerators.
 
     Raises ``PciDeviceUnsupportedHypervisor``, ``PciDeviceWrongAddressFormat``, ``NotSupported`` (an image property that
     can't be met).
@@ -143,7 +147,21 @@ def guest_spec(
     guest = with_features(guest, settings, options)
     guest = with_cpu_tuning(guest, settings)
     guest = with_peripherals(guest, settings, options, files.console_log)
-    return Translation(guest, (*device_warnings, *settings.warnings))
+    facts = {**(facts or {}), **_facts(requests, devices)}
+    guest = with_pci_layout(with_vcpu_support(guest, options), facts)
+    guest, size_warnings = with_address_space(guest, facts, options)
+    return Translation(guest, (*device_warnings, *size_warnings, *settings.warnings))
+
+
+def _facts(requests: Sequence[PciRequest], devices: Sequence[PciDevice]) -> Facts:
+    ports = {request.request_id for request in requests if request.from_port}  # each can be detached alone
+    return {
+        device.address: DeviceFacts.of(
+            {**device.extra_info, "address": device.address, "numa_node": device.numa_node},
+            own_slot=device.parent_addr is not None or device.request_id in ports,
+        )
+        for device in devices
+    }
 
 
 def _hostdevs(

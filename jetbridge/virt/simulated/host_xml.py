@@ -110,7 +110,8 @@ def capabilities_document(host: FleetHost) -> str:
       <arch>x86_64</arch>
       <model>Icelake-Server</model>
       <vendor>Intel</vendor>
-{topology}      <feature name='vmx'/>
+{topology}      <maxphysaddr mode='emulate' bits='46'/>
+      <feature name='vmx'/>
       <feature name='avx2'/>
       <feature name='avx512f'/>
       <pages unit='KiB' size='4'/>

@@ -1,0 +1,132 @@
+"""Builds the guest's PCI tree so that it mirrors the host's cards, switches and NUMA nodes.
+
+GPU drivers expect a card's functions in one slot. NCCL and UCX judge the distance between devices by this tree.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from jetbridge.pci.iommu import slot_of
+from jetbridge.virt.guest.spec import Controller, GuestAddress, GuestSpec
+
+_BUS_NUMBERS = 256
+_SLOTS = 32
+_BUILT_IN_DEVICES = 6  # USB, SCSI, serial, balloon, RNG and the bridge for conventional PCI
+
+
+@dataclass(frozen=True)
+class DeviceFacts:
+    """The place and size of an assigned device on its host. Functions with the same ``card`` share a guest slot."""
+
+    numa_node: int | None = None
+    switch: str | None = None
+    base_class: str = ""
+    mmio64_mb: int = 0
+    card: str | None = None
+
+    @classmethod
+    def of(cls, report: Mapping[str, Any], *, own_slot: bool = True) -> DeviceFacts:
+        card = None if own_slot else slot_of(report["address"])
+        size = int(report.get("mmio64_mb", 0))
+        return cls(report["numa_node"], report.get("switch"), report.get("class", "")[:4], size, card)
+
+
+Facts = Mapping[str, DeviceFacts]
+"""By PCI address or mdev UUID."""
+
+_Card = list[str]
+_Branch = list[_Card]
+"""The cards below one root port. Several are joined by a switch."""
+
+
+def with_pci_layout(guest: GuestSpec, facts: Facts) -> GuestSpec:
+    """Give fixed addresses to the devices whose place matters. libvirt places the others."""
+    cards: dict[str, _Card] = {}
+    for key in guest.vfio_devices:
+        if key in facts:
+            cards.setdefault(facts[key].card or key, []).append(key)
+    tree = _Tree()
+    if not guest.pcie:
+        for number, card in enumerate(card for card in cards.values() if len(card) > 1):
+            tree.plug(card, bus=0, slot=_SLOTS - 1 - number)
+        return _with_addresses(guest, tree.addresses)
+    # The guest learns the node of an expander bus from ACPI.
+    nodes = {node: cell.cell for cell in guest.cell_memory for node in cell.host_nodes} if guest.acpi else {}
+    by_node: dict[int | None, list[_Branch]] = {}
+    for branch in _branches(list(cards.values()), facts):
+        host_node = facts[branch[0][0]].numa_node
+        node = None if host_node is None else nodes.get(host_node)
+        if node is not None or len(branch) > 1 or len(branch[0]) > 1:
+            by_node.setdefault(node, []).append(branch)
+    if not by_node:
+        return guest
+    # libvirt adds its spare hot-plug port only to domains that declare no PCI controller.
+    others = len(guest.disks) + len(guest.interfaces) + len(guest.hostdevs) + len(guest.mdevs)
+    placed = sum(len(card) for branches in by_node.values() for branch in branches for card in branch)
+    declared = [each for each in guest.controllers if each.model != "pcie-root"]
+    for _ in range(others - placed + _BUILT_IN_DEVICES + 1 - sum(each.kind == "pci" for each in declared)):
+        tree.add("pcie-root-port")
+    for branch in by_node.pop(None, ()):
+        tree.add_branch(branch)
+    for node in sorted(by_node.keys() - {None}, key=lambda node: -(node or 0)):
+        tree.add_expander(node, by_node[node])
+    return replace(_with_addresses(guest, tree.addresses), controllers=(*tree.controllers, *declared))
+
+
+def _branches(cards: Sequence[_Card], facts: Facts) -> list[_Branch]:
+    """Join the cards of a host switch if they are of different classes, such as a GPU and a NIC."""
+    by_switch: dict[str, _Branch] = {}
+    for card in cards:
+        by_switch.setdefault(facts[card[0]].switch or card[0], []).append(card)
+    branches = []
+    for group in by_switch.values():
+        mixed = len({facts[card[0]].base_class for card in group}) > 1
+        branches += [group] if mixed else [[card] for card in group]
+    return branches
+
+
+class _Tree:
+    """In libvirt, the bus of an address is the index of the controller above it."""
+
+    def __init__(self) -> None:
+        self.controllers = [Controller("pci", 0, "pcie-root")]
+        self.addresses: dict[str, GuestAddress] = {}
+        self._lowest_bus_number = _BUS_NUMBERS
+
+    def add(self, model: str, parent: int | None = None, position: int = 0) -> int:
+        address = None if parent is None else GuestAddress(parent, position % _SLOTS, position // _SLOTS)
+        self.controllers.append(Controller("pci", len(self.controllers), model, guest_address=address))
+        return len(self.controllers) - 1
+
+    def add_expander(self, node: int | None, branches: Sequence[_Branch]) -> None:
+        expander = self.add("pcie-expander-bus")
+        for position, branch in enumerate(branches):
+            self.add_branch(branch, expander, position)
+        self._lowest_bus_number -= len(self.controllers) - expander  # each controller takes one bus number
+        self.controllers[expander] = replace(self.controllers[expander], bus_number=self._lowest_bus_number, node=node)
+
+    def add_branch(self, branch: _Branch, parent: int | None = None, position: int = 0) -> None:
+        port = self.add("pcie-root-port", parent, position)
+        if len(branch) == 1:
+            self.plug(branch[0], port)
+            return
+        switch = self.add("pcie-switch-upstream-port", port)
+        for number, card in enumerate(branch):
+            self.plug(card, self.add("pcie-switch-downstream-port", switch, number))
+
+    def plug(self, card: _Card, bus: int, slot: int = 0) -> None:
+        first, *others = sorted(card)
+        self.addresses[first] = GuestAddress(bus, slot, 0, multifunction=bool(others) or None)
+        self.addresses |= {address: GuestAddress(bus, slot, int(address[-1])) for address in others}
+
+
+def _with_addresses(guest: GuestSpec, addresses: Mapping[str, GuestAddress]) -> GuestSpec:
+    return replace(
+        guest,
+        hostdevs=tuple(replace(each, guest_address=addresses.get(str(each.source))) for each in guest.hostdevs),
+        mdevs=tuple(replace(each, guest_address=addresses.get(each.uuid)) for each in guest.mdevs),
+        interfaces=tuple(replace(each, guest_address=addresses.get(str(each.address))) for each in guest.interfaces),
+    )

@@ -1,0 +1,89 @@
+"""Sizes the virtual machine for large BARs and many vCPUs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.errors import ComputeResourcesUnavailable, NotSupported
+from jetbridge.virt.guest.options import GuestOptions
+from jetbridge.virt.guest.pci_layout import Facts
+from jetbridge.virt.guest.platform import with_iommu
+from jetbridge.virt.guest.spec import Controller, Cpu, GuestSpec, QemuArgument
+
+_GIB = 1024  # sizes are in MiB
+_DEFAULT_WINDOW = 32 * _GIB  # of QEMU's q35 and of OVMF
+_DEFAULT_ADDRESS_BITS = 40  # of an emulated CPU
+_MAX_XAPIC_ID = 254
+
+
+def with_vcpu_support(guest: GuestSpec, options: GuestOptions) -> GuestSpec:
+    """Add the IOMMU that delivers interrupts to more than 255 vCPUs."""
+    if options.max_vcpus is not None and guest.vcpus > options.max_vcpus:
+        raise ComputeResourcesUnavailable(
+            reason=f"the flavor has {guest.vcpus} vCPUs, and this hypervisor supports {options.max_vcpus}."
+            " Use a smaller flavor or a newer QEMU"
+        )
+    if not options.x86 or _highest_apic_id(guest) <= _MAX_XAPIC_ID:
+        return guest
+    if guest.virt_type == "kvm" and guest.pcie and (guest.iommu is None or guest.iommu.model == "intel"):
+        return with_iommu(guest, "intel")
+    if guest.vcpus <= _MAX_XAPIC_ID + 1:
+        return guest
+    raise NotSupported(
+        reason=f"{guest.vcpus} vCPUs need an Intel IOMMU with extended interrupts. Use KVM and a q35 machine type,"
+        " and leave hw:viommu_model unset or set it to intel"
+    )
+
+
+def _highest_apic_id(guest: GuestSpec) -> int:
+    """APIC ids have gaps: the counts of threads and cores are rounded up to powers of two."""
+    shape = guest.cpu.topology if guest.cpu else None
+    if shape is None:
+        return guest.vcpus - 1
+    core = (shape.sockets - 1) * _power_of_two(shape.cores) + shape.cores - 1
+    return core * _power_of_two(shape.threads) + shape.threads - 1
+
+
+def with_address_space(guest: GuestSpec, facts: Facts, options: GuestOptions) -> tuple[GuestSpec, tuple[str, ...]]:
+    """Set a 64-bit PCI window and an address width that hold all BARs. Return the guest and any warnings."""
+    sizes = [facts[key].mmio64_mb for key in guest.vfio_devices if key in facts and facts[key].mmio64_mb]
+    # A bridge window is aligned to its largest BAR, so a small second BAR doubles the space that a card takes.
+    needed = sum(map(_power_of_two, sizes)) + _GIB
+    if needed <= _DEFAULT_WINDOW or not options.x86:
+        return guest, ()
+    window = _power_of_two(needed)
+    # Firmware aligns the window to its size, above the memory and the 32-bit hole.
+    end = (-(-(guest.memory_kib // 1024 + 4 * _GIB) // window) + 1) * window
+    bits = (end * 2**20 - 1).bit_length()
+    cpu = _with_address_width(guest.cpu or Cpu(), bits, options)
+    subject = f"Server {guest.uuid} has {sum(sizes) // _GIB} GiB of PCI BARs"
+    available = cpu.address_bits or options.address_bits
+    if available is not None and available < bits:
+        # QEMU would refuse this window. The firmware's own, tighter layout may still fit.
+        return guest, (
+            f"{subject}, which need {bits} address bits; its CPU has {available}, so some devices may not work."
+            " Use fewer devices, or raise hw:maxphysaddr_bits if the flavor or image sets it.",
+        )
+    root = Controller("pci", 0, "pcie-root" if guest.pcie else "pci-root", window_kib=window * 1024)
+    others = (each for each in guest.controllers if each.model != root.model)
+    guest = replace(guest, cpu=cpu, controllers=(root, *others))
+    if not guest.uefi:
+        return guest, (
+            f"{subject} and boots with BIOS. GPU vendors require UEFI: set hw_firmware_type=uefi on the image.",
+        )
+    # OVMF ignores QEMU's window, and libvirt has no element for this setting.
+    words = ("-fw_cfg", f"name=opt/ovmf/X-PciMmio64Mb,string={window}")
+    return replace(guest, qemu_arguments=tuple(map(QemuArgument, words))), ()
+
+
+def _with_address_width(cpu: Cpu, bits: int, options: GuestOptions) -> Cpu:
+    # A libvirt that reports no width predates <maxphysaddr>. With KVM, the guest has the host's width anyway.
+    if cpu.address_mode is not None or options.address_bits is None:
+        return cpu
+    if options.virt_type == "kvm":
+        return replace(cpu, address_mode="passthrough")
+    return replace(cpu, address_mode="emulate", address_bits=max(bits, _DEFAULT_ADDRESS_BITS))
+
+
+def _power_of_two(number: int) -> int:
+    return 1 << (number - 1).bit_length()

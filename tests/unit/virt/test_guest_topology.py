@@ -1,0 +1,90 @@
+"""The guest's PCI tree, address space and interrupt routing follow from its devices and size."""
+
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.errors import ComputeResourcesUnavailable, NotSupported
+from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
+from jetbridge.virt.guest.address import read_address
+from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
+from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.sizing import with_address_space, with_vcpu_support
+from jetbridge.virt.guest.spec import CellMemory, Cpu, CpuCell, CpuTopology, GuestSpec, PciHostdev
+
+HOST = GuestOptions(address_bits=46, max_vcpus=288)
+EIGHT_GPUS = {f"0000:{n + 1:02x}:00.0": DeviceFacts(n // 4, mmio64_mb=131072) for n in range(8)}
+MIXED = {
+    "0000:11:00.0": DeviceFacts(0, "switch", "0x03", card="gpu"),
+    "0000:11:00.1": DeviceFacts(0, "switch", "0x04", card="gpu"),
+    "0000:12:00.0": DeviceFacts(0, "switch", "0x02"),
+    "0000:91:00.0": DeviceFacts(1),
+    "0000:a1:00.0": DeviceFacts(None),
+}
+
+
+def guest_with(facts, nodes=(), **changes):
+    """``nodes``: the host node of each guest node."""
+    guest = GuestSpec(
+        virt_type="kvm",
+        name="guest",
+        uuid="00000000-0000-4000-8000-000000000001",
+        memory_kib=262144,
+        vcpus=2,
+        acpi=True,
+        cpu=Cpu(cells=tuple(CpuCell(n, frozenset({n}), 131072) for n in range(len(nodes)))),
+        cell_memory=tuple(CellMemory(cell=n, host_nodes=frozenset({node})) for n, node in enumerate(nodes)),
+        hostdevs=tuple(PciHostdev(source=read_address(address)) for address in facts),
+    )
+    return replace(guest, **changes)
+
+
+def above(guest, device):
+    """Return the controllers above a device, nearest first."""
+    if device.guest_address is None:
+        return []
+    (parent,) = (each for each in guest.controllers if (each.kind, each.index) == ("pci", device.guest_address.bus))
+    return [parent, *above(guest, parent)]
+
+
+def test_the_tree_mirrors_cards_switches_and_nodes():
+    guest = with_pci_layout(guest_with(MIXED, nodes=(1, 0)), MIXED)
+    gpu, audio, nic, far, unknown = (above(guest, each) for each in guest.hostdevs)
+    assert gpu == audio
+    assert (gpu[1].model, gpu[1]) == ("pcie-switch-upstream-port", nic[1])
+    assert (gpu[-1].node, far[-1].node, unknown) == (1, 0, [])
+    assert (gpu[-1].bus_number, far[-1].bus_number) == (251, 249)
+
+
+@pytest.mark.parametrize("machine", ["q35", "pc"])
+def test_functions_of_a_card_share_a_slot(machine):
+    gpu, audio, *_ = (
+        each.guest_address for each in with_pci_layout(guest_with(MIXED, machine=machine), MIXED).hostdevs
+    )
+    assert gpu.multifunction
+    assert audio == replace(gpu, function=1, multifunction=None)
+
+
+def test_an_existing_guest_keeps_its_layout():
+    old = guest_with(MIXED, nodes=(0, 1))
+    assert parse_domain(keep_layout(build_domain(with_pci_layout(old, MIXED)), build_domain(old))) == old
+
+
+def test_a_cpu_that_is_too_narrow_gets_a_warning_and_no_window():
+    guest = guest_with(EIGHT_GPUS, firmware="efi")
+    sized, (warning,) = with_address_space(guest, EIGHT_GPUS, replace(HOST, address_bits=39))
+    assert sized == guest
+    assert "need 42 address bits; its CPU has 39" in warning
+
+
+@pytest.mark.parametrize(("sockets", "cores", "iommu"), [(255, 1, False), (256, 1, True), (3, 80, True)])
+def test_high_apic_ids_get_an_iommu(sockets, cores, iommu):
+    guest = guest_with({}, vcpus=sockets * cores, cpu=Cpu(topology=CpuTopology(sockets, cores, 1)))
+    assert (with_vcpu_support(guest, HOST).iommu is not None) == iommu
+
+
+def test_too_many_vcpus_are_refused():
+    with pytest.raises(ComputeResourcesUnavailable, match="supports 288"):
+        with_vcpu_support(guest_with({}, vcpus=289), HOST)
+    with pytest.raises(NotSupported, match="q35"):
+        with_vcpu_support(guest_with({}, vcpus=256, machine="pc"), HOST)
