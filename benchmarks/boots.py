@@ -1,14 +1,15 @@
-"""Boots and deletes per second of the whole service, with simulated hypervisors: `python -m benchmarks.boots`.
+"""Measures boots and deletes of the whole service on simulated hosts of eight GPUs, at three fixed rates.
 
-Starts `jetbridge up` (or, with --separate, every service by itself on PostgreSQL and RabbitMQ) on a fleet of hosts of eight GPUs, and boots and deletes at
-fixed rates, the aim (20 a second by the alias model, 10 in Placement mode) and parts of it. Taken are the times from the request to ACTIVE, and what was
-reached.
+ratio_cpu: Nova's CPU for a boot and its delete divided by ours, both with 10 hosts and including Placement.
+ratio_hosts: our CPU for a boot and its delete with --hosts divided by that with 10 hosts.
 """
 
 from __future__ import annotations
 
 import argparse
+import json
 import statistics
+import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -16,13 +17,16 @@ from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
-from benchmarks.measure import report
+from benchmarks.measure import ratio, report
 from benchmarks.profiled import profiled
 from benchmarks.running import GPUS, Client, Service, all_in_one
 from benchmarks.separate import separate_services
+from tests.peer.process import PYTHON as NOVA_PYTHON
 
 PARTS = (0.5, 0.75, 1.1)
-"""Of the rate that is aimed at. A little more than all of it, since the last deletes end after the last boot began."""
+"""Fractions of --rate."""
+SMALL_FLEET = 10
+NOVA_BOOTS = 12
 WINDOW_SECONDS = 5.0
 RESTS = 0.15
 """As much of a core as Placement takes while nothing happens, and more."""
@@ -110,6 +114,23 @@ def measured(
     return {**figures, "rss_mb": service.rss_mb()}
 
 
+def cpu_ms(figures: dict[str, Any]) -> float:
+    """Return the services' mean CPU per boot and delete over all rates. Periodic work during the run is included."""
+    rates = figures["rates"]
+    each = [sum(ms for process, ms in rate["cpu_ms_each"].items() if process != "client") for rate in rates]
+    return round(statistics.fmean(each, [rate["boots"] for rate in rates]), 1)
+
+
+def nova_cpu_ms(mode: str) -> float:
+    script = Path(__file__).with_name("nova_boot.py")
+    done = subprocess.run(
+        [NOVA_PYTHON, "-P", script, str(SMALL_FLEET), str(NOVA_BOOTS), mode], capture_output=True, text=True
+    )
+    if done.returncode:
+        raise SystemExit(f"Nova's boot failed. Run make setup-peer.\n{done.stderr[-3000:]}")
+    return next(json.loads(line)["cpu_ms"] for line in done.stdout.splitlines() if line.startswith("{"))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--hosts", type=int, default=1000)
@@ -121,17 +142,33 @@ def main() -> None:
     )
     parser.add_argument("--database", help="SQLAlchemy URL; absent: SQLite in the state folder")
     parser.add_argument("--profile", type=Path, help="Write where the service's time went to this file.")
+    parser.add_argument("--rate", type=float, default=8, help="Boots per second.")
+    parser.add_argument("--kept", type=Path, help="Keep the state folders here, so that later runs start quickly.")
     options = parser.parse_args()
     if options.separate and options.profile:
         parser.error("--profile looks into one process: leave out --separate")
     placement = options.mode == "placement"
-    service_of = (
-        separate_services(options.hosts, placement)
-        if options.separate
-        else all_in_one(options.hosts, placement, options.database)
-    )
-    with service_of as service:
-        figures = measured(service, options.singles, options.seconds, 10 if placement else 20, options.profile)
+
+    def run(hosts: int, profile: Path | None = None) -> dict[str, Any]:
+        kept = options.kept and options.kept / f"{options.mode}-{hosts}"
+        started = (
+            separate_services(hosts, placement)
+            if options.separate
+            else all_in_one(hosts, placement, options.database, kept)
+        )
+        with started as service:
+            return measured(service, options.singles, options.seconds, options.rate, profile)
+
+    # The small fleet goes first: with --database, the large one then adds hosts to it.
+    small = run(SMALL_FLEET) if options.hosts != SMALL_FLEET else None
+    figures = run(options.hosts, options.profile)
+    ours = cpu_ms(small or figures)
+    figures |= {"cpu_ms": cpu_ms(figures), "cpu_ms_10_hosts": ours, "ratio_hosts": round(cpu_ms(figures) / ours, 2)}
+    if NOVA_PYTHON.exists():
+        nova = nova_cpu_ms(options.mode)
+        figures |= {"nova_cpu_ms": nova, "ratio_cpu": ratio(nova, ours)}
+    else:
+        print("Nova is not installed, so there is no ratio_cpu. Run make setup-peer.", file=sys.stderr)
     deployment = "separate services" if options.separate else "all in one"
     report(
         {

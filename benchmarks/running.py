@@ -89,6 +89,7 @@ def all_in_one(
         (folder / "fleet.yaml").write_text(fleet(hosts, placement))
         command = [sys.executable, "-m", "jetbridge.cli.main", "up"]
         command += ["--fleet", str(folder / "fleet.yaml"), "--state-dir", str(folder / "state"), "--port", "0"]
+        command += ["--placement-port", "0"]
         if database is not None:
             command += ["--database", database]
         start = time.monotonic()

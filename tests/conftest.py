@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 import hypothesis
 import pytest
 
+from jetbridge.cli import memory
 from tests.servers.databases import SERVERS, DatabaseServer
 from tests.servers.rabbitmq import RabbitNode
 
@@ -32,6 +33,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     config.hook.pytest_deselected(items=[item for item in items if not _selected(item)])
     items[:] = filter(_selected, items)
+
+
+def pytest_collection_finish() -> None:
+    memory.settle()  # keeps the collector from walking every imported module and collected test
 
 
 def _selected(item: pytest.Item) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 
@@ -66,6 +67,11 @@ class InFlight:
             self._expected.pop(compute_node_id, None)  # it counted the server without them
         sent = _Sent(spec, self._monotonic(), providers, of_several)
         self._sent.setdefault(compute_node_id, {})[spec.instance_uuid] = sent
+
+    def allocated(self, compute_node_id: int) -> Counter[str]:
+        """Count the request groups that each provider of a host serves for servers that have not claimed yet."""
+        sent = self._sent.get(compute_node_id, {}).values()
+        return Counter(provider for one in sent for providers in one.providers.values() for provider in providers)
 
     def forget(self, uuids: Collection[str]) -> None:
         """They are on their way no more."""

@@ -47,6 +47,7 @@ from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.inflight import InFlight
 from jetbridge.scheduler.leaving import emptied
 from jetbridge.scheduler.memo import Memo
+from jetbridge.scheduler.offers import Offer, offers_of
 from jetbridge.scheduler.placement import Placing
 from jetbridge.scheduler.placement_reasons import NO_ROOM
 from jetbridge.scheduler.select import (
@@ -342,7 +343,7 @@ class SchedulerManager:
         client = self._placement
         packing = self._choosing.packing
         return lambda spec: self._beside_others(
-            spec, Placing(client, context, spec, packing, cards=self._cards).place, of_several=of_several
+            spec, Placing(client, context, spec, packing, cards=self._cards), of_several=of_several
         )
 
     def _existing(self) -> Sequence[Existing]:
@@ -353,20 +354,28 @@ class SchedulerManager:
             for kind in kinds
         ]
 
+    def _offers(self, state: HostState) -> Sequence[Offer]:
+        with self._database.read() as conn:
+            records = providers.of_node(conn, state.compute_node_id)
+        return offers_of(records, state.pools or (), self._in_flight.allocated(state.compute_node_id))
+
     def _cards(self, state: HostState) -> Sequence[Card]:
         with self._database.read() as conn:
             return cards_of(providers.of_node(conn, state.compute_node_id), state.hypervisor_hostname)
 
-    def _beside_others(self, spec: RequestSpec, place: Place, *, of_several: bool) -> Place:
-        """``place``, which waits for Placement, while others choose: they count the server where it tries. When two choose the same all
+    def _beside_others(self, spec: RequestSpec, placing: Placing, *, of_several: bool) -> Place:
+        """``placing.place``, which waits for Placement, while others choose: they count the server where it tries. When two choose the same all
         the same, Placement refuses one of them, and else its claim."""
 
         def placed(state: HostState) -> Selection | Reason:
             self._in_flight.add(state.compute_node_id, spec, of_several=of_several)
+            offers = self._offers(state) if spec.pci_requests and self._devices_in_placement else ()
             with self._letting_others():
-                answer = place(state)
+                answer = placing.place(state, offers)
             if isinstance(answer, Reason):
                 self._in_flight.forget({spec.instance_uuid})
+            else:
+                self._in_flight.add(state.compute_node_id, spec, answer.providers, of_several=of_several)
             return answer
 
         return placed

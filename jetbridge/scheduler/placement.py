@@ -1,8 +1,7 @@
-"""Recording a choice in Placement: which of a host's providers serve the server, and its allocation.
+"""Chooses the providers of a host that serve a server, and writes its allocation.
 
-Placement is asked which providers of the chosen host could serve each distinct group, never to combine them: the number of
-requests does not grow with the number of devices, and the devices are chosen here, with their NUMA nodes. Its yes is not yet ownership: the
-host's claim decides (docs/concepts/pci-in-placement.md).
+PCI devices are first chosen from our own rows (``offers.py``). Otherwise Placement is queried once per distinct request group.
+The scheduler combines the providers itself, with their NUMA nodes. The host's claim has the final word.
 """
 
 from __future__ import annotations
@@ -35,6 +34,7 @@ from jetbridge.scheduler.assign import Shares, assigned, packed, split
 from jetbridge.scheduler.cards import MOST_ASKED_ABOUT, CardsOf, no_cards, rooms_of
 from jetbridge.scheduler.filters.base import merged
 from jetbridge.scheduler.filters.numa import numa_limits
+from jetbridge.scheduler.offers import Offer
 
 logger = logging.getLogger(__name__)
 
@@ -99,14 +99,14 @@ class Placing:
         self._needs: tuple[_Need, ...] = ()  # known once all hosts were asked about
         self._aggregates: dict[str, frozenset[str]] = {}  # of hosts
 
-    def place(self, state: HostState) -> Selection | Reason:
+    def place(self, state: HostState, offers: Sequence[Offer] = ()) -> Selection | Reason:
         """The host with its providers, recorded; or why not. Raises ``PlacementUnavailable``."""
         for need in self._needs:
             if state.uuid not in need.roots:
                 return need.reason(wired=self._wired(need.group, state))
         try:
             try:
-                return self._placed(state)
+                return self._placed_from(offers, state) or self._placed(state)
             except Refused:
                 if not self._gave_back():
                     raise
@@ -127,6 +127,31 @@ class Placing:
         if holds:
             self._client.delete_allocations(self._spec.instance_uuid)
         return holds
+
+    def _placed_from(self, offers: Sequence[Offer], state: HostState) -> Selection | None:
+        """Allocate devices without a query. Return None if only Placement can decide, or can explain a refusal."""
+        if not offers or self._others:
+            return None
+        for _ in range(TRIES):
+            eligible = {
+                group.requester_id: [offer.provider for offer in offers if offer.serves(group)]
+                for group in self._suffixed
+            }
+            try:
+                shares = self._shared(
+                    state, eligible, {offer.provider: offer.free for offer in offers}, loose_first=False
+                )
+                self._record(shares)
+            except Refused:
+                break
+            except PlacementConflict as conflict:
+                remaining = [offer for offer in offers if offer.provider not in conflict.message]
+                if len(remaining) == len(offers):
+                    break
+                offers = remaining
+            else:
+                return Selection(state.host, state.compute_node_id, state.generation, shares.providers)
+        return None
 
     def _placed(self, state: HostState) -> Selection:
         free: dict[str, int] = {}

@@ -6,6 +6,7 @@ standard input says what to serve; that the input ends means that the parent has
 
 from __future__ import annotations
 
+import gc
 import logging
 import os
 import signal
@@ -54,6 +55,7 @@ def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
         asyncore_use_poll=True,
         clear_untrusted_proxy_headers=True,
     )
+    gc.freeze()  # full collections then skip everything that was loaded at start
     server.run()
 
 

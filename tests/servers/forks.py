@@ -5,6 +5,7 @@ from __future__ import annotations
 import atexit
 import contextlib
 import faulthandler
+import gc
 import os
 import shutil
 import signal
@@ -100,6 +101,7 @@ def serve(path: str, prepare: Callable[[], Run]) -> None:
     os.rename(temporary, path)
     threading.Thread(target=_end_with_parent, daemon=True).start()
     run = prepare()
+    gc.freeze()  # or each child's first collection would copy every page
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # nobody waits for the children here
     while True:
         connection, _ = server.accept()

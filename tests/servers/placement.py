@@ -75,7 +75,12 @@ def forks() -> Fork:
 
 
 def _prepare() -> Run:
+    import sqlalchemy.dialects.sqlite
+    import sqlalchemy.orm
+
     from jetbridge.service import placement_child
+
+    sqlalchemy.orm.configure_mappers()
 
     def run(connection: socket.socket, text: str, files: list[int]) -> None:
         listener, lifeline, log = files

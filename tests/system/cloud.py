@@ -29,6 +29,7 @@ from tests.servers.placement import forks
 from tests.system import foreign
 
 DEADLINE = 60.0
+TLS = httpx.create_ssl_context()  # shared, because loading the certificates is slow
 T4 = {"vendor_id": "10de", "product_id": "1eb8"}
 T4_ALIAS = {"name": "GPU", **T4, "device_type": "type-PCI"}
 
@@ -94,7 +95,7 @@ class Cloud:
         self.url = ""
         self.deadline = DEADLINE
         self.foreign: dict[str, dict[str, Any]] = {}
-        self.client = httpx.Client()
+        self.client = httpx.Client(verify=TLS)
 
     @property
     def placement_url(self) -> str:
@@ -133,7 +134,10 @@ class Cloud:
         self.url = service.start()
         self.service = service
         self.client = httpx.Client(
-            base_url=f"{self.url}/compute/v2.1", headers={"OpenStack-API-Version": "compute 2.96"}, timeout=DEADLINE
+            base_url=f"{self.url}/compute/v2.1",
+            headers={"OpenStack-API-Version": "compute 2.96"},
+            timeout=DEADLINE,
+            verify=TLS,
         )
 
     def stop(self) -> None:
