@@ -11,6 +11,8 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 
+from jetbridge import limits
+
 MAX_INT = 0x7FFFFFFF
 
 
@@ -119,7 +121,7 @@ MetadataKey = Annotated[
     str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9\-_:. ]+$"), AfterValidator(_storable)
 ]
 MetadataValue = Annotated[str, StringConstraints(max_length=255), AfterValidator(_storable)]
-Metadata = dict[MetadataKey, MetadataValue]
+Metadata = Annotated[dict[MetadataKey, MetadataValue], BeforeValidator(limits.METADATA.check)]
 
 
 def _tag(text: str) -> str:

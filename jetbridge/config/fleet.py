@@ -12,6 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NoReturn
 
+from jetbridge import limits
 from jetbridge.config.fleet_fields import Section, read_yaml
 from jetbridge.config.named_sections import section_name
 from jetbridge.errors import InvalidFleet
@@ -45,7 +46,7 @@ __all__ = [
     "templates",
 ]
 
-MAX_HOSTS = 100_000
+MAX_HOSTS = limits.FLEET_HOSTS.maximum
 DEFAULT_VCPUS = 64
 DEFAULT_MEMORY_MB = 262_144
 _HOST_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,254}")

@@ -13,6 +13,7 @@ from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import images, instances
+from jetbridge.db.tables_access import deleted_images
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
 
@@ -26,12 +27,18 @@ def insert(conn: Connection, image: Image) -> None:
     """Raises ``Conflict`` when the id is taken."""
     if conn.execute(sa.select(_t.id).where(_t.id == image.id)).first() is not None:
         raise Conflict(f"Image ID {image.id} already exists!")
+    if was_deleted(conn, image.id):
+        raise Conflict(f"Image ID {image.id} belonged to a deleted image and cannot be used again. Leave the id out.")
     conn.execute(images.insert().values(_columns(image)))
 
 
-def get(conn: Connection, image_id: str) -> Image:
+def was_deleted(conn: Connection, image_id: str) -> bool:
+    return conn.execute(sa.select(deleted_images).where(deleted_images.c.id == image_id)).first() is not None
+
+
+def get(conn: Connection, image_id: str, *, lock: bool = False) -> Image:
     """Raises ``NotFound``."""
-    row = conn.execute(_ONE, {"image": image_id}).first()
+    row = conn.execute(_ONE.with_for_update() if lock else _ONE, {"image": image_id}).first()
     if row is None:
         raise NotFound(f"No image found with ID {image_id}")
     return _image(row)
@@ -58,6 +65,7 @@ def delete(conn: Connection, image_id: str) -> None:
     """Raises ``NotFound``."""
     if conn.execute(images.delete().where(_t.id == image_id)).rowcount == 0:
         raise NotFound(f"No image found with ID {image_id}")
+    conn.execute(deleted_images.insert().values(id=image_id))
 
 
 def servers_using(conn: Connection, image_id: str) -> tuple[str, ...]:

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import sqlite3
-from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+import os
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 import sqlalchemy as sa
-from sqlalchemy.exc import DBAPIError
 
 from jetbridge.db import server_labels
-from jetbridge.db.retry import first_line
 from jetbridge.db.tables import instances
 from jetbridge.errors import Invalid
 from jetbridge.model.server import PowerState, TaskState, VmState
@@ -76,7 +73,7 @@ class ServerFilter:
 
 
 def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
-    """On a query over ``instances``."""
+    """Return the conditions on ``instances``. The caller applies ``name_pattern`` through ``name_matcher``."""
     equal: dict[sa.Column[Any], Any] = {
         _t.project_id: wanted.project_id,
         _t.user_id: wanted.user_id,
@@ -96,8 +93,6 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
         found.append(_t.deleted != 0 if wanted.deleted else _t.deleted == 0)
     if wanted.name is not None:
         found.append(sa.func.lower(_t.display_name).contains(wanted.name.lower(), autoescape=True))
-    if wanted.name_pattern is not None:
-        found.append(_t.display_name.regexp_match(f"(?i){wanted.name_pattern}"))
     if wanted.uuids is not None:
         found.append(_t.uuid.in_(sorted(wanted.uuids)))
     if wanted.vm_states is not None:
@@ -113,28 +108,22 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
     return found
 
 
-@contextmanager
-def refused_pattern(wanted: ServerFilter) -> Iterator[None]:
-    """Around a query with ``conditions``: a regular expression that its database doesn't take is the caller's mistake. Which ones it takes
-    differs: PostgreSQL's are POSIX's with additions, MariaDB's PCRE's, SQLite's those of Python. Raises ``Invalid``."""
+def name_matcher(pattern: str) -> Callable[[str], bool]:
+    """Compile a name filter with RE2, which matches in linear time. The databases' engines do not. Raises ``Invalid``."""
+    import re2
+
+    options = re2.Options()
+    options.case_sensitive = options.log_errors = False
+    options.never_capture = True
+    options.max_mem = 256 * 1024
     try:
-        yield
-    except DBAPIError as error:
-        if wanted.name_pattern is None or not _is_about_pattern(error.orig):
-            raise
+        compiled = re2.compile(pattern, options)
+    except re2.error as error:
         raise Invalid(
-            f"Invalid regular expression {wanted.name_pattern!r} for the names of servers: the database does not take it"
-            f" ({first_line(error)}). Use characters, ., [...], |, (...), *, + and ? only."
-        ) from error
-
-
-def _is_about_pattern(error: BaseException | None) -> bool:
-    """https://www.postgresql.org/docs/current/errcodes-appendix.html: invalid_regular_expression;
-    https://mariadb.com/kb/en/mariadb-error-codes/: ER_REGEXP_ERROR."""
-    if isinstance(error, sqlite3.Error):
-        return "user-defined function" in str(error)  # SQLAlchemy's REGEXP for SQLite is the one we have
-    arguments: tuple[object, ...] = getattr(error, "args", ())
-    return getattr(error, "sqlstate", None) == "2201B" or arguments[:1] == (1139,)
+            f"Invalid regular expression {pattern!r} for the name filter: {os.fsdecode(error.args[0])!r}."
+            " Use RE2 syntax, which has no back-references or look-around."
+        ) from None
+    return lambda name: compiled.search(name) is not None
 
 
 def in_task_states(states: Collection[TaskState | None]) -> sa.ColumnElement[bool]:

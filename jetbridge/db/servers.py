@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cache
+from itertools import islice
 from typing import Any, TypedDict, Unpack
 
 import sqlalchemy as sa
@@ -27,7 +28,7 @@ from jetbridge.db.codec import (
 )
 from jetbridge.db.connection import is_writer
 from jetbridge.db.paging import EVERYTHING, Page, paged
-from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, refused_pattern
+from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, name_matcher
 from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
 from jetbridge.db.server_filter import ServerFilter as ServerFilter
 from jetbridge.db.tables import claims, instance_extra, instances
@@ -185,18 +186,20 @@ def of_node(conn: Connection, compute_node_id: int) -> tuple[Server, ...]:
 
 
 def find(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tuple[Server, ...]:
-    """Newest first. The page's marker is a UUID. Raises ``Invalid`` for an unknown marker or sort key, and for a ``name_pattern`` that the
-    database doesn't take."""
-    query = _select().where(*conditions(wanted))
-    with refused_pattern(wanted):
-        return _load(conn, _ordered(conn, query, page))
+    """Newest first. The page's marker is a UUID. Raises ``Invalid`` for an unknown marker or sort key, and for an invalid ``name_pattern``."""
+    if wanted.name_pattern is not None:
+        wanted = replace(wanted, uuids=frozenset(find_uuids(conn, wanted, page)))
+    return _load(conn, _ordered(conn, _select().where(*conditions(wanted)), page))
 
 
 def find_uuids(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tuple[str, ...]:
     """As ``find``, but only the UUIDs."""
-    query = sa.select(_t.uuid).where(*conditions(wanted))
-    with refused_pattern(wanted):
+    query = sa.select(_t.uuid, _t.display_name).where(*conditions(wanted))
+    if wanted.name_pattern is None:
         return tuple(conn.execute(_ordered(conn, query, page)).scalars())
+    matches = name_matcher(wanted.name_pattern)
+    rows = conn.execute(_ordered(conn, query, replace(page, limit=None))).all()
+    return tuple(islice((uuid for uuid, name in rows if matches(name)), page.limit))
 
 
 def _ordered(conn: Connection, query: Select[Any], page: Page) -> Select[Any]:

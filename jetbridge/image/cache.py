@@ -23,6 +23,7 @@ from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
 from jetbridge.image.client import ImageClient
 from jetbridge.image.files import ImageFile
 from jetbridge.image.formats import DISK_FORMATS, inspect
+from jetbridge.image.permissions import restrict
 from jetbridge.model.context import RequestContext
 
 logger = logging.getLogger(__name__)
@@ -106,7 +107,7 @@ class ImageCache:
                     reason=f"The data of image {image['id']} does not match its {algorithm} checksum. Upload the image again"
                 )
             inspect(partial, image["disk_format"])
-            partial.chmod(0o644)  # QEMU runs as its own user
+            restrict(partial)
             partial.replace(entry)
         finally:
             partial.unlink(missing_ok=True)

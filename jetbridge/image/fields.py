@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, TypeGuard
 
+from jetbridge import limits
 from jetbridge.errors import Forbidden, Invalid
 from jetbridge.image.access import require_visibility
 from jetbridge.image.formats import DISK_FORMATS
@@ -53,7 +54,6 @@ BASE = frozenset(
 )
 _MAX_TEXT = 255
 _MAX_NUMBER = 2**31 - 1
-_MAX_PROPERTIES = 128
 
 
 def new_image(context: RequestContext, body: Mapping[str, Any], image_id: str) -> Image:
@@ -101,9 +101,7 @@ def with_field(context: RequestContext, image: Image, name: str, value: Any) -> 
         case "tags":
             return replace(image, tags=_tags(value))
     properties = {**image.properties, _property_name(name): _text(name, value)}
-    if len(properties) > _MAX_PROPERTIES:
-        raise Invalid(reason=f"an image has at most {_MAX_PROPERTIES} properties")
-    return replace(image, properties=properties)
+    return replace(image, properties=limits.IMAGE_PROPERTIES.check(properties))
 
 
 def patched(context: RequestContext, image: Image, operations: Any) -> Image:
@@ -145,7 +143,7 @@ def tag(text: str) -> str:
 def _tags(value: Any) -> tuple[str, ...]:
     if not isinstance(value, list):
         raise Invalid(reason=f"tags={value!r} is not a list")
-    return tuple(dict.fromkeys(tag(_text("tags", item)) for item in value))
+    return tuple(dict.fromkeys(tag(_text("tags", item)) for item in limits.IMAGE_TAGS.check(value)))
 
 
 def _text(name: str, value: Any) -> str:

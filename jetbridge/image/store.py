@@ -8,29 +8,33 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import fcntl
 import hashlib
 import logging
 import os
 import shutil
+import tempfile
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
 
+from jetbridge import limits
 from jetbridge.db import images as rows
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, TooLarge
 from jetbridge.image import tiny
 from jetbridge.image.formats import inspect
+from jetbridge.image.permissions import restrict
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.image import Image, ImageStatus, Visibility
 
 logger = logging.getLogger(__name__)
 
-MAX_BYTES = 1 << 40
+MAX_BYTES = limits.IMAGE_BYTES.maximum
 """No image is larger than this (1 TiB): of the upload, and of the disk a guest sees."""
 
 TINY_ID = str(uuid.uuid5(uuid.NAMESPACE_DNS, "tiny.images.jetbridge"))
@@ -45,7 +49,7 @@ def utc_now() -> datetime:
 
 
 class ImageDirectory:
-    """``folder`` is made when it doesn't exist. One process at a time uploads into it."""
+    """``folder`` is made when it doesn't exist. Several processes can share it."""
 
     def __init__(
         self,
@@ -82,15 +86,16 @@ class ImageDirectory:
 
     def disk_format(self, image_id: str) -> str | None:
         """Of the image's data, with which it never changes: asked for every server that boots from it. Raises ``NotFound`` as ``path``."""
-        # Once an image is deleted its id can be another's.
-        return self._format_of_file(image_id, self.path(image_id).stat().st_mtime_ns)
+        return self._format_of_file(self.path(image_id).name)
 
-    def _read_format(self, image_id: str, written: int) -> str | None:
+    def _read_format(self, image_id: str) -> str | None:
         return self.get(image_id).disk_format
 
     # --- descriptions ---
     def create(self, image: Image) -> Image:
         """Describe an image that gets its data later. Raises ``Conflict`` when its id is taken."""
+        if image.id != TINY_ID and (self.folder / image.id).exists():  # it may back a guest that a restore forgot
+            raise Conflict(f"Image ID {image.id} already exists!")
         image = replace(image, status=ImageStatus.QUEUED, created_at=self.clock(), updated_at=self.clock())
         self.database.write(lambda conn: rows.insert(conn, image))
         logger.info("image %s (%s) of project %s described", image.id, image.name, image.owner)
@@ -100,7 +105,7 @@ class ImageDirectory:
         """Replace the image by ``change(image)``, which may raise; nobody else's change is lost."""
 
         def write(conn: Any) -> Image:
-            before = rows.get(conn, image_id)
+            before = rows.get(conn, image_id, lock=True)
             after = change(before)
             if after.disk_format != before.disk_format and before.status is not ImageStatus.QUEUED:
                 raise Invalid(reason="disk_format can't change once an image has data: upload it as a new image")
@@ -144,7 +149,7 @@ class ImageDirectory:
                 raise Invalid(reason=f"image {image_id} needs disk_format and container_format before its data")
             return replace(image, status=ImageStatus.SAVING)
 
-        return Upload(self, self.update(image_id, reserve))
+        return Upload(self, self.get(image_id).id, reserve)
 
     def upload(self, image_id: str, chunks: Iterable[bytes]) -> Image:
         """Take the data, inspect it, make the image active. What fails leaves the image queued and nothing behind.
@@ -168,8 +173,9 @@ class ImageDirectory:
         """
         self._recover()
         marker = self.folder / _INSTALLED
-        if marker.exists():
-            return
+        with self.database.read() as conn:
+            if marker.exists() or rows.was_deleted(conn, TINY_ID):
+                return
         known = {image.id: image for image in self.list()}
         if TINY_ID not in known:
             self.create(
@@ -190,25 +196,58 @@ class ImageDirectory:
         marker.touch()
 
     def _recover(self) -> None:
-        images = {image.id: image for image in self.list()}
-        for image in images.values():
-            if image.status is ImageStatus.SAVING:
-                logger.warning("the upload of image %s was interrupted: it waits for its data again", image.id)
-                self.update(image.id, lambda image: replace(image, status=ImageStatus.QUEUED))
+        """Remove what interrupted uploads and deletes left. A file that the database does not know is kept."""
         for path in self.folder.iterdir():
-            active = path.name in images and images[path.name].status is ImageStatus.ACTIVE
-            if path.name.endswith(_UPLOADING) or (_is_uuid(path.name) and not active):
+            if path.name.endswith(_UPLOADING):
+                _remove_if_abandoned(path)
+            elif _is_uuid(path.name):
+                self._recover_file(path)
+        for image in self.list():
+            if image.status is ImageStatus.SAVING:
+                with contextlib.suppress(NotFound):
+                    self.update(image.id, self._requeue)
+
+    def _recover_file(self, path: Path) -> None:
+        with self.database.read() as conn:
+            deleted = rows.was_deleted(conn, path.name)
+        try:
+            if deleted:
                 path.unlink(missing_ok=True)
+            elif path.stat().st_mode & 0o004:
+                restrict(path)
+        except OSError as error:
+            logger.warning("Could not %s image file %s: %s", "remove" if deleted else "restrict access to", path, error)
+
+    def _requeue(self, image: Image) -> Image:
+        """Let the image take data again, unless an upload is running or has finished."""
+        if image.status is not ImageStatus.SAVING or any(self.folder.glob(f"{image.id}.*{_UPLOADING}")):
+            return image
+        logger.warning("The upload of image %s did not finish. The image is queued again", image.id)
+        (self.folder / image.id).unlink(missing_ok=True)
+        return replace(image, status=ImageStatus.QUEUED)
+
+
+def _remove_if_abandoned(path: Path) -> None:
+    with contextlib.suppress(BlockingIOError, FileNotFoundError), path.open("r+b") as file:
+        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        path.unlink()
 
 
 class Upload:
-    """Data on its way in. ``close`` without ``finish`` before undoes it."""
+    """One upload into its own temporary file, which stays locked while it runs. ``close`` without ``finish`` undoes it."""
 
-    def __init__(self, directory: ImageDirectory, image: Image) -> None:
-        self.image = image
+    def __init__(self, directory: ImageDirectory, image_id: str, reserve: Callable[[Image], Image]) -> None:
         self._directory = directory
-        self._path = directory.folder / f"{image.id}{_UPLOADING}"
-        self._file = self._path.open("wb")
+        descriptor, name = tempfile.mkstemp(_UPLOADING, f"{image_id}.", directory.folder)
+        self._path = Path(name)
+        self._file = os.fdopen(descriptor, "wb")
+        try:
+            fcntl.flock(self._file, fcntl.LOCK_EX)
+            self.image = directory.update(image_id, reserve)
+        except BaseException:
+            self._path.unlink(missing_ok=True)
+            self._file.close()
+            raise
         self._size = 0
         self._md5 = hashlib.md5(usedforsecurity=False)
         self._sha512 = hashlib.sha512()
@@ -235,12 +274,10 @@ class Upload:
         with self._disk_errors():
             self._file.flush()
             os.fsync(self._file.fileno())
-            self._file.close()
         inspected = inspect(self._path, self.image.disk_format)
         if inspected.virtual_size > self._directory.max_bytes:
             raise TooLarge(noun="The image's disk", limit=self._directory.max_bytes)
-        self._path.chmod(0o644)
-        self._path.replace(self._directory.folder / self.image.id)
+        restrict(self._path)
         facts: Mapping[str, Any] = {
             "status": ImageStatus.ACTIVE,
             "size": self._size,
@@ -249,22 +286,28 @@ class Upload:
             "os_hash_algo": "sha512",
             "os_hash_value": self._sha512.hexdigest(),
         }
-        try:
-            image = self._directory.update(self.image.id, lambda image: replace(image, **facts))
-        except NotFound:
-            (self._directory.folder / self.image.id).unlink(missing_ok=True)
-            raise
+        image = self._directory.update(self.image.id, partial(self._publish, facts))
         self._finished = True
         logger.info("image %s (%s) is active: %d bytes of %s", image.id, image.name, self._size, image.disk_format)
         return image
 
+    def _publish(self, facts: Mapping[str, Any], image: Image) -> Image:
+        """Rename the file while the image's row is locked, so that an active image's data is never replaced."""
+        if (image.status, image.disk_format) != (ImageStatus.SAVING, self.image.disk_format):
+            raise Conflict(f"Image {image.id} changed during the upload and is now {image.status}.")
+        target = self._directory.folder / image.id
+        # A repeated transaction finds the file renamed already.
+        if not (target.exists() and os.path.samestat(target.stat(), os.fstat(self._file.fileno()))):
+            self._path.replace(target)
+        return replace(image, **facts)
+
     def close(self) -> None:
-        self._file.close()
-        if self._finished:
-            return
         self._path.unlink(missing_ok=True)
-        with contextlib.suppress(NotFound):  # deleted meanwhile
-            self._directory.update(self.image.id, lambda image: replace(image, status=ImageStatus.QUEUED))
+        with contextlib.suppress(OSError):  # a full disk refuses the buffered rest of a failed upload
+            self._file.close()
+        if not self._finished:
+            with contextlib.suppress(NotFound):  # deleted meanwhile
+                self._directory.update(self.image.id, self._directory._requeue)
 
     @contextlib.contextmanager
     def _disk_errors(self) -> Any:

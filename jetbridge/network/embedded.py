@@ -17,6 +17,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, NotFound, PortInUse
 from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port
+from jetbridge.network.nics import DEFAULT
 from jetbridge.pci.port import VnicType, without_binding
 
 _NAMESPACE = uuid.UUID("0e0c6a0e-6c0a-5c5d-8f3c-3b6d2f9a5d11")
@@ -61,9 +62,15 @@ class EmbeddedPorts:
         return self.network(made.id)
 
     def update_network(self, key: str, changes: provider_networks.Changes) -> Network:
-        """Raises ``NotFound``, ``Forbidden`` for a network that only hosts have."""
-        network = self._made(key)
-        self._database.write(lambda conn: provider_networks.update(conn, network.id, **changes))
+        """Change a network. A host's network is recorded at its first change. Raises ``NotFound``."""
+        network = self.network(key)
+
+        def write(conn: Connection) -> None:
+            if all(made.id != network.id for made in provider_networks.listing(conn)):
+                provider_networks.create(conn, network)
+            provider_networks.update(conn, network.id, **changes)
+
+        self._database.write(write)
         return self.network(network.id)
 
     def delete_network(self, key: str) -> None:
@@ -209,7 +216,10 @@ def _networks(conn: Connection) -> tuple[Network, ...]:
     kinds: dict[str, list[str]] = {}
     for row in networks.listing(conn):
         kinds.setdefault(row.name, []).append(row.kind)
-    found = {name: Network(network_id(name), name) for name in kinds}
+    # A host's bridge may lead to the management network, so no project has it until an administrator shares it.
+    found = {name: Network(network_id(name), name, project_id="", shared=False) for name in kinds}
+    if DEFAULT in found:
+        found[DEFAULT] = Network(network_id(DEFAULT), DEFAULT)
     found |= {network.name: network for network in provider_networks.listing(conn)}
     return tuple(replace(found[name], kinds=tuple(kinds.get(name, ()))) for name in sorted(found))
 

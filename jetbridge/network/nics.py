@@ -104,7 +104,7 @@ def _choose(ports: Ports, context: RequestContext, wish: Wish) -> Chosen:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
         raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: take the policy off the port")
-    return Chosen(ports.network(port.network_id), port, wish.tag)
+    return Chosen(seen_network(ports, context, port.network_id), port, wish.tag)
 
 
 def _auto(known: Sequence[Network]) -> Network:

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import contextlib
 import logging
+import re
 import sys
 from io import TextIOWrapper
+from logging.handlers import WatchedFileHandler
 from pathlib import Path
+from typing import Any
 
 from jetbridge.service.statedir import owner_only
 
@@ -31,11 +34,23 @@ class LineFormatter(logging.Formatter):
             who += f"[instance: {server}] "
         record.who = who
         record.shown_name = SHOWN_NAMES.get(record.name, record.name)
+        record.exc_text = None  # another formatter may have cached an unescaped traceback
         return super().format(record)
 
+    def formatMessage(self, record: logging.LogRecord) -> str:
+        return escaped(super().formatMessage(record))
 
-class LogFile(logging.FileHandler):
-    """A log that can't be written (its disk is full) says so once on the terminal, and never in the way of the work."""
+    def formatException(self, ei: Any) -> str:
+        return "\n".join(f"  {escaped(line)}" for line in super().formatException(ei).split("\n"))
+
+
+def escaped(text: str) -> str:
+    """Escape control characters, so that a user's text cannot forge a log line or control a terminal."""
+    return re.sub(r"[\x00-\x08\x0a-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]", lambda found: ascii(found[0])[1:-1], text)
+
+
+class LogFile(WatchedFileHandler):
+    """Reopens the file after a rotation. A write failure is reported once on the terminal and never stops the work."""
 
     _complained = False
 
@@ -43,6 +58,12 @@ class LogFile(logging.FileHandler):
         return TextIOWrapper(
             open(self.baseFilename, "ab", opener=owner_only), encoding=self.encoding, errors=self.errors
         )
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            super().emit(record)
+        except OSError:  # from reopening
+            self.handleError(record)
 
     def handleError(self, record: logging.LogRecord) -> None:
         if not self._complained:

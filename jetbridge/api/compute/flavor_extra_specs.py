@@ -6,6 +6,7 @@ from typing import Any
 
 from fastapi import APIRouter, Response
 
+from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.extra_specs import SpecKey, SpecValue, check_extra_specs, warn_of_ineffective
 from jetbridge.api.compute.flavors import visible
@@ -63,7 +64,7 @@ def delete(flavor_id: str, key: str, call: ComputeCall) -> Response:
 
 
 def _set(call: Call, flavor_id: str, specs: dict[str, str]) -> None:
-    check_extra_specs(specs, call.version)
+    check_extra_specs(limits.EXTRA_SPECS.check(specs), call.version)
     call.services.database.write(lambda conn: db.set_extra_specs(conn, flavor_id, specs))
     warn_of_ineffective(flavor_id, specs, call.context.request_id)
 

@@ -22,7 +22,7 @@ from jetbridge.api.fields import MAX_INT, Description
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.api.validation import describe_validation, shorten
-from jetbridge.db import actions
+from jetbridge.db import actions, server_locks
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -39,6 +39,8 @@ from jetbridge.pci.port import ACCELERATOR_VNICS
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
+
+OVERRIDE_LOCK = "os_compute_api:os-lock-server:unlock:unlock_override"
 
 
 class Reboot(fields.Body):
@@ -172,6 +174,10 @@ def _unlock(call: Call, server_id: str, argument: Any) -> Response:
 def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -> Response:
     def write(conn: Connection) -> None:
         server = find(call, server_id, conn)
+        if server_locks.holder(conn, server.uuid) == server_locks.ADMIN:
+            call.require(OVERRIDE_LOCK)
+        holder = server_locks.ADMIN if call.allowed(OVERRIDE_LOCK) else server_locks.OWNER
+        server_locks.set_holder(conn, server.uuid, holder if locked else None)
         db.update(conn, server.uuid, locked=locked, locked_reason=reason)
         name = "lock" if locked else "unlock"
         context = call.context

@@ -7,6 +7,7 @@ from typing import Any
 from fastapi import APIRouter, Response
 from pydantic import Field
 
+from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.server_requests import MOST_TAGS, Tags
@@ -37,6 +38,8 @@ def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, repl
     def write(conn: Connection) -> dict[str, str]:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
+        if not replace and values.keys() - server.metadata.keys():
+            limits.METADATA.check({*server.metadata, *values})
         labels.set_metadata(conn, server.uuid, values, replace=replace)
         return dict(find(call, server_id, conn).metadata)
 

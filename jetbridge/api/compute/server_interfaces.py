@@ -7,6 +7,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Response
 from pydantic import Field
 
+from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.servers import SOURCE, find
@@ -84,6 +85,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
         )
     if wanted.fixed_ips and not wanted.net_id:
         raise Invalid("Invalid input for field/attribute fixed_ips: they belong to a net_id. Give the network, too.")
+    limits.NICS.check((*find(call, server_id).networks, wanted))
     server = _begin(call, server_id, "attach_interface")
     payload = {
         "server_uuid": server.uuid,

@@ -9,6 +9,7 @@ from typing import Any
 
 from fastapi import Request
 
+from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_views import states_of
 from jetbridge.api.paging import MAX_LIMIT, STRICT_SINCE
@@ -114,7 +115,7 @@ class Filters:
 
     def tags(self, name: str) -> frozenset[str] | None:
         text = self.text(name)
-        return None if text is None else frozenset(tag for tag in text.split(",") if tag)
+        return None if text is None else frozenset(tag for tag in limits.FILTER_VALUES.check(text.split(",")) if tag)
 
 
 def server_filter(filters: Filters) -> ServerFilter | None:
@@ -129,7 +130,7 @@ def server_filter(filters: Filters) -> ServerFilter | None:
         project_id=_project(filters),
         user_id=filters.text("user_id"),
         name_pattern=check_pattern("name", filters.text("name", "display_name")),
-        uuids=None if uuid is None else frozenset(uuid.split(",")),
+        uuids=None if uuid is None else frozenset(limits.FILTER_VALUES.check(uuid.split(","))),
         host=filters.text("host"),
         node=filters.text("node"),
         vm_states=vm_states,
@@ -242,5 +243,6 @@ def _sort(filters: Filters, keys: Sequence[str], directions: Sequence[str]) -> l
         direction = directions[min(position, len(directions) - 1)] if directions else "desc"
         if direction not in ("asc", "desc"):
             raise Invalid(f"Invalid sort_dir={direction!r}: use asc or desc.")
-        pairs.append((known[key], "asc" if direction == "asc" else "desc"))
+        if known[key] not in dict(pairs):  # a repeated key changes nothing but the size of the query
+            pairs.append((known[key], "asc" if direction == "asc" else "desc"))
     return pairs

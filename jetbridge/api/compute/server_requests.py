@@ -9,13 +9,14 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
 
+from jetbridge import limits
 from jetbridge.api.fields import Body, Description, HostName, Hostname, IpAddress, Line, Metadata, Name, Tag, Text, Uuid
 from jetbridge.api.fields import _no_boolean as no_boolean
 from jetbridge.api.microversions import Version, check_request
 from jetbridge.errors import Invalid
 
-MOST_SERVERS = 1000
-MOST_TAGS = 50
+MOST_SERVERS = limits.SERVERS.maximum
+MOST_TAGS = limits.SERVER_TAGS.maximum
 NETWORKS_SINCE = 37
 UNHELD_HINTS: Mapping[str, str] = {
     "group": "server groups don't exist here",
@@ -56,7 +57,7 @@ def _empty_is_false(value: Any) -> Any:
     return False if value in ("", None) else value
 
 
-UserData = Annotated[str, StringConstraints(max_length=65535), AfterValidator(_user_data)]
+UserData = Annotated[str, StringConstraints(max_length=limits.USER_DATA.maximum), AfterValidator(_user_data)]
 FlavorRef = Annotated[
     Text,
     BeforeValidator(_flavor_ref),
@@ -92,7 +93,9 @@ class NewServer(Body):
     flavorRef: FlavorRef
     imageRef: ImageRef = ""
     block_device_mapping_v2: tuple[BlockDevice, ...] | None = None
-    networks: Literal["none", "auto"] | tuple[NetworkItem, ...] | None = None
+    networks: Annotated[
+        Literal["none", "auto"] | tuple[NetworkItem, ...] | None, BeforeValidator(limits.NICS.check)
+    ] = None
     min_count: ServerCount | None = None
     max_count: ServerCount | None = None
     return_reservation_id: bool = False

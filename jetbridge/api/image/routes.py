@@ -12,6 +12,7 @@ from fastapi import APIRouter, Body, Depends, Request, Response
 from fastapi.responses import FileResponse, JSONResponse
 from starlette.concurrency import run_in_threadpool
 
+from jetbridge import limits
 from jetbridge.api.call import ContextOf
 from jetbridge.api.image import views
 from jetbridge.api.policy import needs
@@ -226,7 +227,7 @@ def _add_tags_and_members(routes: APIRouter, images: ImageDirectory) -> None:
     @routes.put("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
     def add_tag(image_id: str, tag: str, context: ContextOf) -> None:
         fields.tag(tag)
-        change_tags(image_id, context, lambda image: tuple(dict.fromkeys((*image.tags, tag))))
+        change_tags(image_id, context, lambda image: limits.IMAGE_TAGS.check(tuple(dict.fromkeys((*image.tags, tag)))))
 
     @routes.delete("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
     def remove_tag(image_id: str, tag: str, context: ContextOf) -> None:

@@ -16,6 +16,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from jetbridge import limits
 from jetbridge.api.errors import from_error
 from jetbridge.api.faults import fault
 from jetbridge.api.microversions import COMPUTE_HEADER, MINIMUM, SERVICE_HEADER, Version, negotiate
@@ -25,7 +26,7 @@ from jetbridge.model.events import Seam
 
 logger = logging.getLogger(__name__)
 
-BODY_LIMIT = 1024 * 1024
+BODY_LIMIT = limits.BODY_BYTES.maximum
 UPLOAD = re.compile(r"/image/v2/images/[^/]+/(file|stage)")
 SERVER = re.compile(r"/(compute/v2\.1|jetbridge/v1)/servers/(?P<server>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(/|$)")
 COMPUTE = "/compute"

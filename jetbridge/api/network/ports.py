@@ -9,8 +9,9 @@ from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Request, Response
 from fastapi.responses import JSONResponse
-from pydantic import AfterValidator, Field
+from pydantic import AfterValidator, BeforeValidator, Field
 
+from jetbridge import limits
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
@@ -61,7 +62,7 @@ class PortFields(Body):
     description: Description = ""
     admin_state_up: bool = True
     mac_address: Mac | None = None
-    fixed_ips: tuple[FixedIp, ...] = ()
+    fixed_ips: Annotated[tuple[FixedIp, ...], BeforeValidator(limits.FIXED_IPS.check)] = ()
     vnic_type: Vnic = VnicType.NORMAL
     profile: Annotated[Profile | None, Field(alias="binding:profile")] = None
     numa_affinity_policy: NumaPolicy | None = None

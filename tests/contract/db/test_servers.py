@@ -311,8 +311,7 @@ PATTERNS = [
 
 
 @pytest.mark.filterwarnings("ignore:Possible nested set:FutureWarning")
-def test_a_pattern_that_a_database_does_not_take_is_the_callers_mistake(database: Database) -> None:
-    """PostgreSQL and MariaDB refused some that Python takes, and the caller was told of an error inside."""
+def test_every_database_takes_the_same_patterns(database: Database) -> None:
     created(database, server("web-1"))
     refused: dict[str, list[str]] = {}
     for pattern in PATTERNS:
@@ -324,4 +323,4 @@ def test_a_pattern_that_a_database_does_not_take_is_the_callers_mistake(database
                     refused.setdefault(pattern, []).append(error.message)
     assert len(refused["("]) == 2
     assert all(repr(pattern) in message for pattern, messages in refused.items() for message in messages)
-    assert ("(?P<x>web)" in refused) == (database.kind == "postgresql")
+    assert "(?P<x>web)" not in refused

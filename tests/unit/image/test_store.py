@@ -175,9 +175,6 @@ def test_disk_format_is_read_once_for_each_file(images: ImageDirectory) -> None:
     images.delete(IMAGE_ID)
     with pytest.raises(NotFound):
         images.disk_format(IMAGE_ID)
-    images.create(described("qcow2"))  # who creates an image may choose its id
-    images.upload(IMAGE_ID, [qcow2(virtual_size=MIB)])
-    assert images.disk_format(IMAGE_ID) == "qcow2"
 
 
 @pytest.mark.parametrize("key", ["../jetbridge.sqlite3", "..", "", ".builtin-installed", "x", IMAGE_ID])
@@ -226,6 +223,56 @@ def test_an_upload_cut_by_a_crash_can_be_made_again(
 
 
 def test_file_of_a_deleted_image_goes_at_the_next_start(images: ImageDirectory) -> None:
+    images.create(described("raw"))
+    images.delete(IMAGE_ID)
     (images.folder / IMAGE_ID).write_bytes(b"the process died between row and file")
     images.install_builtin()
     assert files_of(images) == sorted([".builtin-installed", TINY_ID])
+
+
+def test_a_file_that_a_restored_database_does_not_know_is_kept(images):
+    (images.folder / IMAGE_ID).write_bytes(b"backs a running guest")
+    images.install_builtin()
+    with pytest.raises(Conflict):
+        images.create(described("raw"))
+    assert images.path(IMAGE_ID).read_bytes() == b"backs a running guest"
+
+
+def test_an_open_upload_cannot_outlive_its_image(images):
+    images.create(described("raw"))
+    with images.begin_upload(IMAGE_ID) as stale:
+        images.delete(IMAGE_ID)
+        with pytest.raises(Conflict, match="deleted image"):
+            images.create(described("qcow2"))
+        stale.write(b"late")
+        with pytest.raises(NotFound):
+            stale.finish()
+    assert files_of(images) == []
+
+
+def test_an_active_image_never_changes(images):
+    images.create(described("raw"))
+    with images.begin_upload(IMAGE_ID) as stale:
+        images.update(IMAGE_ID, lambda image: replace(image, status=ImageStatus.QUEUED))
+        images.upload(IMAGE_ID, [b"inspected"])
+        stale.write(b"x" * MIB)
+        with pytest.raises(Conflict):
+            stale.finish()
+    assert (images.get(IMAGE_ID).status, images.path(IMAGE_ID).read_bytes()) == ("active", b"inspected")
+
+
+def test_the_start_of_another_process_leaves_a_running_upload_alone(images):
+    images.create(described("raw"))
+    with images.begin_upload(IMAGE_ID) as upload:
+        upload.write(b"data")
+        ImageDirectory(images.database, images.folder).install_builtin()
+        assert upload.finish().status is ImageStatus.ACTIVE
+
+
+def test_other_users_cannot_read_new_or_upgraded_image_files(images):
+    images.install_builtin()
+    path = images.path(TINY_ID)
+    assert path.stat().st_mode & 0o007 == 0
+    path.chmod(0o644)
+    images.install_builtin()
+    assert path.stat().st_mode & 0o007 == 0

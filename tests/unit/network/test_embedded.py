@@ -83,7 +83,9 @@ def test_a_network_that_somebody_made_is_one_with_that_of_the_hosts(database: Da
         ports.delete_network("br-data")
     ports.delete_port(port.id)
     ports.delete_network("br-data")
-    assert ports.networks() == (Network(network_id("br-data"), "br-data", kinds=("bridge",)),)
+    assert ports.networks() == (
+        Network(network_id("br-data"), "br-data", project_id="", shared=False, kinds=("bridge",)),
+    )
     with pytest.raises(Forbidden, match="that of hosts"):
         ports.delete_network("br-data")
 
