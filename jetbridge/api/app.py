@@ -7,7 +7,7 @@ from fastapi.telemetry import TelemetryConfig
 
 from jetbridge import __version__
 from jetbridge.accelerator.service import AcceleratorService
-from jetbridge.api import errors, openapi
+from jetbridge.api import errors, openapi, placement
 from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.identity import routes as identity
@@ -18,6 +18,7 @@ from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestFrame
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
+from jetbridge.db.tokens import StoredTokens
 
 OWN_TRACES_ONLY: TelemetryConfig = {"tracing": False, "metrics": False, "logs": False}
 """Journeys and metrics are our own: FastAPI's would be a second of each, and it looks for somebody who wants them with every request."""
@@ -50,16 +51,17 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     (raises ``InvalidConfiguration`` then)."""
     app = _application()
     app.state.services = services
+    authenticator = authenticator or Authenticator.from_settings(services.settings)
+    authenticator.tokens = StoredTokens(services.database)
     errors.install(app)
     openapi.install(app)
     for door in (compute_routes, identity, image, network, status, capacity, hosts, servers, vgpus):
         app.include_router(door.router(services))
+    app.include_router(placement.router(services))
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))
     # The last added is the outermost.
-    app.add_middleware(
-        AuthenticationMiddleware, authenticator=authenticator or Authenticator.from_settings(services.settings)
-    )
-    app.add_middleware(HostGuard, listen=services.listen)
+    app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
+    app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
     app.add_middleware(RequestFrame, seams=services.seams)
     return app

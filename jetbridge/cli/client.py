@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -11,10 +11,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlsplit
 
+from jetbridge.cli.clouds import DEFAULT_CLOUD, Login, read_cloud
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.cli.options import clouds_asked, state_dir_or_default
 
 if TYPE_CHECKING:
+    import ssl
+
     import httpx
 
 DEFAULT_URL = "http://127.0.0.1:8774"
@@ -38,6 +41,32 @@ class Client:
     seconds: float = SECONDS
     guessed: Path | None = None
     """The file that does not exist and would have named the address."""
+    verify: bool | str = True
+    """Whether to check the service's certificate, or the file of the authorities to trust."""
+    login: Login | None = None
+    """Used once, when the service turns out to need Keystone."""
+    from_catalog: bool = False
+    """``base`` is a guess from the cloud's auth_url. If it is wrong, the catalog has the address."""
+
+    def trust(self) -> ssl.SSLContext | bool:
+        import ssl
+
+        if self.verify is False:
+            return False
+        try:
+            return ssl.create_default_context(cafile=None if self.verify is True else Path(self.verify).expanduser())
+        except OSError as error:
+            raise CliError(
+                f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
+            ) from None
+
+    def log_in(self, keystone_url: str | None = None) -> None:
+        assert self.login is not None
+        (token, base), self.login = self.login(keystone_url), None
+        self.close()
+        self.__dict__.pop("_http", None)
+        self.base, self.user = base or self.base, None
+        self._http.headers["X-Auth-Token"] = token
 
     @cached_property
     def _http(self) -> httpx.Client:
@@ -49,7 +78,7 @@ class Client:
             auth=(self.user, self.password or "") if self.user else None,
             timeout=self.seconds,
             trust_env=parts.hostname not in _LOCAL,  # a proxy can't reach this machine's loopback
-            verify=parts.scheme != "http",  # certificates take a while to load
+            verify=parts.scheme != "http" and self.trust(),  # certificates take a while to load
         )
 
     def close(self) -> None:
@@ -88,7 +117,12 @@ class Client:
 
         try:
             answer = self._http.request(method, path, params=dict(parameters), json=body, headers=headers)
-        except httpx.ConnectError:
+        except httpx.ConnectError as error:
+            if "SSL" in str(error):
+                raise CliError(
+                    f"TLS to {self.base} failed: {error}. Use the certificate's name, and give its authority in OS_CACERT",
+                    UNREACHABLE,
+                ) from None
             guess = other = ""
             if self.guessed:
                 guess = f" (the default: {self.guessed} does not exist)"
@@ -102,6 +136,10 @@ class Client:
             raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except httpx.TransportError as error:
             raise CliError(f"{self.base} does not speak HTTP with us: {error}", UNREACHABLE) from None
+        challenge = re.fullmatch(r'Keystone uri="(.+)"', answer.headers.get("www-authenticate", ""))
+        if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in answer.headers)):
+            self.log_in(challenge[1] if challenge else None)
+            return self.send(method, path, parameters, body, headers)
         return self._understood(answer)
 
     def _understood(self, answer: Any) -> Any:
@@ -158,7 +196,10 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     """The service that the options name: by ``url``, else by a clouds.yaml (``clouds_asked``), else the default address. If somebody named
     the folder or the file and it isn't there, that is refused (``CliError``): another service may listen at the default."""
     path = clouds_asked(state_dir)
-    cloud: Mapping[str, Any] | None = {} if url else _cloud(path)
+    name = (None if state_dir else os.environ.get("OS_CLOUD")) or DEFAULT_CLOUD
+    cloud = {} if url else read_cloud(path, name)
+    if cloud is None and name != DEFAULT_CLOUD:
+        raise CliError(f"no clouds.yaml defines the cloud {name!r}: correct or unset OS_CLOUD, or give --url", USAGE)
     guessed = path if cloud is None else None
     if guessed and (state_dir or guessed != state_dir_or_default(None) / "clouds.yaml"):
         namer = "this --state-dir" if state_dir else "the folder that OS_CLIENT_CONFIG_FILE names"
@@ -171,27 +212,18 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     if not isinstance(auth, Mapping):
         auth = {}
     # OS_* may belong to another cloud: they are only for a service that asks for them.
-    environment = os.environ if cloud.get("auth_type") == "http_basic" else {}
-    by_token = str(auth.get("auth_url", DEFAULT_URL)).partition("/identity")[0]
-    base = url or str(cloud.get("compute_endpoint_override", by_token)).partition("/compute")[0]
-    return Client(
-        base=base.rstrip("/"),
+    environment = os.environ if cloud.get("auth_type") == "http_basic" or "auth_url" in auth else {}
+    override, auth_url = cloud.get("compute_endpoint_override"), str(auth.get("auth_url", DEFAULT_URL))
+    given = {key: value for key, value in (("username", user), ("password", password)) if value}
+    client = Client(
+        base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(override or auth_url))).rstrip("/"),
         user=user or auth.get("username") or environment.get("OS_USERNAME"),
         password=password or auth.get("password") or environment.get("OS_PASSWORD"),
         guessed=guessed,
+        verify=cloud.get("verify") is not False and (cloud.get("cacert") or os.environ.get("OS_CACERT") or True),
+        login=Login(path if cloud else None, name, {**auth, **given}),
+        from_catalog="auth_url" in auth and not override,
     )
-
-
-def _cloud(path: Path) -> Mapping[str, Any] | None:
-    """None: there is no such file, as before the first start."""
-    try:
-        text = path.read_text(encoding="utf-8")
-    except OSError:
-        return None
-    import yaml
-
-    with contextlib.suppress(yaml.YAMLError, AttributeError, KeyError, TypeError):
-        cloud = yaml.safe_load(text)["clouds"]["jetbridge"]
-        if isinstance(cloud, Mapping):
-            return cloud
-    raise CliError(f"{path} can't be understood: give --url, or start the service anew with {START}")
+    if client.from_catalog and not (client.password and urlsplit(auth_url).path.startswith("/identity")):
+        client.log_in()
+    return client

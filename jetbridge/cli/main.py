@@ -10,6 +10,7 @@ import typer
 
 from jetbridge.cli import (
     audit,
+    backup,
     database,
     devices,
     fleet,
@@ -21,6 +22,7 @@ from jetbridge.cli import (
     services,
     status,
     up,
+    users,
     vgpu,
 )
 from jetbridge.cli.demo import command as demo
@@ -62,6 +64,9 @@ app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
+app.add_typer(users.user, name="user", rich_help_panel=_RUN)
+app.command(rich_help_panel=_RUN)(backup.backup)
+app.command(rich_help_panel=_RUN)(backup.restore)
 app.add_typer(database.db, name="db", rich_help_panel=_RUN)
 app.command(rich_help_panel=_LOOK)(status.version)
 

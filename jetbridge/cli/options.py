@@ -8,6 +8,8 @@ from typing import Annotated
 
 import typer
 
+from jetbridge.cli.clouds import standard_file
+
 
 def default_state_dir() -> Path:
     """~/.local/state/jetbridge, or below XDG_STATE_HOME where that is set (XDG Base Directory Specification)."""
@@ -37,7 +39,9 @@ def clouds_asked(state_dir: Path | None) -> Path:
 def _clouds_of_clients() -> Path | None:
     """The clouds.yaml by which other clients find a Jetbridge; None: they have no such variables. It may not exist."""
     named = os.environ.get("OS_CLIENT_CONFIG_FILE")
-    return Path(named).absolute() if named and os.environ.get("OS_CLOUD") == "jetbridge" else None
+    if not (cloud := os.environ.get("OS_CLOUD")):
+        return None
+    return Path(named).absolute() if named else standard_file(cloud)
 
 
 _SERVICE = "Which service"

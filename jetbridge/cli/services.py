@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import signal
 import threading
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -118,8 +117,7 @@ def compute(
 
     settings, loaded = _load(config_file, fleet)
     process = ComputeProcess(settings, loaded, state_dir_or_default(state_dir), host or ())
-    # Reading takes a while and asks the database: nothing for a signal handler.
-    signal.signal(signal.SIGHUP, lambda number, frame: threading.Thread(target=process.reload, name="reload").start())
+    process.on_hangup.append(lambda: threading.Thread(target=process.reload, name="reload").start())
     _serve(process, stop)
 
 
@@ -172,7 +170,7 @@ def _serve(process: Process, stop: StopSignal) -> None:
     try:
         memory.settle()
         typer.echo(f"ready {where}")
-        stop.wait()
+        stop.wait(process.hangup)
         note(stopping(process.builds_under_way()))
     finally:
         process.stop()

@@ -6,6 +6,7 @@ import logging
 import os
 import signal
 import sys
+from collections.abc import Callable
 from queue import Empty, SimpleQueue
 from types import FrameType
 
@@ -20,25 +21,28 @@ class StopSignal:
     """
 
     def __init__(self) -> None:
-        self._asked: SimpleQueue[None] = SimpleQueue()
+        self._asked: SimpleQueue[int] = SimpleQueue()
         self._again = False
         signal.signal(signal.SIGTERM, self._handle)
         signal.signal(signal.SIGINT, self._handle)
+        signal.signal(signal.SIGHUP, lambda number, frame: self._asked.put(number))
 
-    def wait(self) -> None:
-        """Until the first, which may have come before."""
+    def wait(self, on_hangup: Callable[[], None] = lambda: None) -> None:
+        """Wait for a stop signal, which may have arrived already. Call ``on_hangup`` for each SIGHUP."""
         while True:
             try:
                 # The handler runs when this thread moves: it does so also when another thread was given the signal.
-                return self._asked.get(timeout=LOOK_SECONDS)
+                if self._asked.get(timeout=LOOK_SECONDS) != signal.SIGHUP:
+                    return
             except Empty:
                 continue
+            on_hangup()
 
     def _handle(self, number: int, frame: FrameType | None) -> None:
         if self._again:
             raise KeyboardInterrupt
         self._again = True
-        self._asked.put(None)
+        self._asked.put(number)
 
 
 def leave(*, at_once: bool) -> None:

@@ -74,6 +74,7 @@ def up(
     another one. Without --fleet it manages this machine through libvirt. State (database,
     log, images, clouds.yaml) is kept in the state folder. Prints a line to
     paste for `openstack`, then [bold]ready URL[/bold]. SIGTERM or Ctrl-C stops it.
+    SIGHUP reloads users, policy and certificate, and reopens the log.
 
     [bold]Examples[/bold]
 
@@ -119,7 +120,7 @@ def up(
             note(f"clients need OS_USERNAME and OS_PASSWORD too, of a user in {settings.http_basic_auth_user_file}")
         typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(str(folder / 'clouds.yaml'))} OS_CLOUD=jetbridge")
         typer.echo(f"ready {base_url}")
-        stop.wait()
+        stop.wait(service.hangup)
         note(stopping(service.builds_under_way()))
     finally:
         service.stop()

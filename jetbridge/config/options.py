@@ -305,11 +305,11 @@ def _services() -> list[Setting]:
             "auth_strategy",
             cfg.StrOpt(
                 "auth_strategy",
-                choices=["none", "http_basic"],
-                help="none: whoever reaches the port is the administrator (refused on other than loopback addresses). http_basic: name and "
-                "password from [api]http_basic_auth_user_file.",
+                choices=["none", "http_basic", "keystone"],
+                help="none: every caller is the administrator (loopback addresses only). http_basic: the users of "
+                "[api]http_basic_auth_user_file. keystone: tokens, validated as [keystone_authtoken] says.",
             ),
-            "none or http_basic",
+            "none, http_basic or keystone",
         ),
         Setting(
             "api",
@@ -396,7 +396,15 @@ SETTINGS: tuple[Setting, ...] = (
 SECTIONS_WITHOUT_OPTIONS_YET: tuple[str, ...] = ()
 """Sections for parts that this version doesn't have: read, and what they say has no effect."""
 
-SECTIONS_OF_FILES_ALONE = ("database", "cyborg", "placement", "neutron", "glance", rabbit_options.SECTION)
+SECTIONS_OF_FILES_ALONE = (
+    auth_options.KEYSTONE,
+    "database",
+    "cyborg",
+    "placement",
+    "neutron",
+    "glance",
+    rabbit_options.SECTION,
+)
 """Not for fleet files, and never suggested to be taken over from another system's file."""
 
 OF_HOSTS = frozenset({("neutron", "physnets")})

@@ -129,6 +129,26 @@ class Settings:
     ignored_filters: tuple[str, ...] = ()  # [jetbridge]
     # [oslo_policy]
     policy_file: str | None = None
+    # [api]
+    api_ssl_cert_file: str | None = None
+    api_ssl_key_file: str | None = None
+    api_ssl_ca_file: str | None = None
+    api_public_endpoint: str | None = None
+    # [keystone_authtoken]
+    keystone_authtoken_auth_type: str = "password"
+    keystone_authtoken_auth_url: str | None = None
+    keystone_authtoken_username: str | None = None
+    keystone_authtoken_password: str | None = field(default=None, repr=False)
+    keystone_authtoken_project_name: str | None = None
+    keystone_authtoken_user_domain_name: str = "Default"
+    keystone_authtoken_project_domain_name: str = "Default"
+    keystone_authtoken_region_name: str | None = None
+    keystone_authtoken_cafile: str | None = None
+    keystone_authtoken_insecure: bool = False
+    keystone_authtoken_www_authenticate_uri: str | None = None
+    keystone_authtoken_interface: str = "internal"
+    keystone_authtoken_token_cache_time: int = 300
+    keystone_authtoken_service_token_roles: tuple[str, ...] = ("service",)
     # [glance] and [image_cache]
     glance_endpoint_override: str | None = None
     glance_auth_type: str = "none"  # none, http_basic, password

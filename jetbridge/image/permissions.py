@@ -25,8 +25,8 @@ _NO_ID = 0xFFFFFFFF
 
 
 def restrict(path: Path) -> None:
-    """Let only this process's user and QEMU read the file."""
-    readers = {os.geteuid()}
+    """Let only the current owner and QEMU read the file."""
+    readers = {path.stat().st_uid}
     for name in QEMU_USERS:
         with suppress(KeyError):
             readers.add(pwd.getpwnam(name).pw_uid)

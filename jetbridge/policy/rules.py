@@ -111,6 +111,7 @@ IDENTITY: Mapping[str, str] = {
 }
 
 JETBRIDGE: Mapping[str, str] = {
+    "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
     **_each("jetbridge:hosts:", ADMIN, "list", "scan"),
     **_each("jetbridge:devices:", ADMIN, "list", "clean"),

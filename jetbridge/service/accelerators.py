@@ -48,7 +48,7 @@ class OwnDoor:
     def __init__(self, service: AcceleratorService) -> None:
         # Nobody knows a password, and tokens end with the process.
         users = {OURSELVES.user_name: PasswordEntry(OURSELVES, b"")}
-        self._authenticator = Authenticator(users, _decoy=b"")
+        self._authenticator = Authenticator(users)
         self._server = HttpServer("127.0.0.1", 0)
         self._service = service
 

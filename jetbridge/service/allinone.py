@@ -24,6 +24,7 @@ from jetbridge.service.front import open_front
 from jetbridge.service.http import HttpServer
 from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
+from jetbridge.service.tls import Certificate
 from jetbridge.sessions import is_configured
 from jetbridge.steps.runtime import Observer, nobody
 
@@ -72,14 +73,15 @@ class AllInOne(Process):
         self.state.take()
         self._undo.callback(self.state.release)
         self._open_log(self.state.log)
-        server = HttpServer(self._listen, self._port)
+        server = HttpServer(self._listen, self._port, Certificate.from_settings(settings))
         self._undo.callback(server.stop)
         if embeds:
             self.embedded = EmbeddedPlacement(
                 authenticator,
                 self.state.placement_database,
                 self.state.placement_log,
-                self._listen,
+                # Its own port has neither TLS nor Keystone. Clients then use the API's /placement.
+                "127.0.0.1" if settings.api_ssl_cert_file or authenticator.keystone else self._listen,
                 self._placement_port,
                 self._spawn,
             )

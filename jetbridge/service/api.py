@@ -14,13 +14,13 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.service.front import open_front
 from jetbridge.service.http import HttpServer
 from jetbridge.service.separate import SeparateProcess
+from jetbridge.service.tls import Certificate
 
 
 class ApiProcess(SeparateProcess):
     """``port`` 0: any free one. Of ``fleet`` only the options for everybody count here, its aliases above all."""
 
     role = "api"
-    most = 1
     asks_placement = False
 
     def __init__(
@@ -43,9 +43,10 @@ class ApiProcess(SeparateProcess):
         authenticator = Authenticator.from_settings(settings)
         with naming_origin(settings, "pci", "alias"):
             aliases = parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement)
-        server = HttpServer(self._listen, self._port)
+        server = HttpServer(self._listen, self._port, Certificate.from_settings(settings))
         self._undo.callback(server.stop)
         self._open(server.port)
-        self.images.install_builtin()
+        with self.state.alone("images"):
+            self.images.install_builtin()
         self._live()
         return open_front(self, server, self._listen, authenticator, aliases, self._undo.callback)

@@ -9,6 +9,7 @@ from jetbridge.api.app import create_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
 from jetbridge.pci.request import AliasTable
+from jetbridge.service import operator_files
 from jetbridge.service.http import HttpServer
 from jetbridge.service.process import Process, new_id
 from jetbridge.service.statedir import write_clouds
@@ -46,13 +47,17 @@ def open_front(
     )
     on_stop(server.stop)
     server.start(app)
+    process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
+    operator_files.record(process.state.path, process.settings)
     write_clouds(
         process.state.clouds,
-        server.base_url,
+        (process.settings.api_public_endpoint or server.base_url).rstrip("/"),
         process.settings.auth_strategy,
         process.embedded.url if process.embedded else process.settings.placement_endpoint_override,
         process.settings.neutron_endpoint_override,
         None if process.accelerators else process.settings.cyborg_endpoint_override,
+        authenticator.keystone.url if authenticator.keystone else None,
+        process.settings.api_ssl_ca_file,
     )
     logger.info(
         "Serving on %s, state in %s, database %s", server.base_url, process.state.path, process.database.shown_url

@@ -11,6 +11,7 @@ from fastapi import FastAPI
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from jetbridge.errors import JetbridgeError
+from jetbridge.service.tls import Certificate
 
 START_SECONDS = 30.0
 STOP_SECONDS = 5
@@ -41,19 +42,19 @@ def _refused(listen: str, port: int, error: OSError, instead: str) -> JetbridgeE
     return JetbridgeError(f"Can't listen on {listen} port {port}: {error.strerror or error}. Give another {instead}")
 
 
-def reachable_at(listen: str, port: int) -> str:
+def reachable_at(listen: str, port: int, scheme: str = "http") -> str:
     """The URL by which clients of this machine reach an address."""
     host = {"0.0.0.0": "127.0.0.1", "::": "[::1]"}.get(listen)
     if host is None:
         host = f"[{listen}]" if ":" in listen else listen
-    return f"http://{host}:{port}"
+    return f"{scheme}://{host}:{port}"
 
 
 def leads_to(url: str, port: int) -> bool:
     """Whether an http URL is that of a port of this machine, by whatever name."""
     try:
         parts = urlsplit(url)
-        if parts.scheme != "http" or not parts.hostname or (parts.port or 80) != port:
+        if not parts.hostname or (parts.port or {"http": 80, "https": 443}.get(parts.scheme)) != port:
             return False
         addresses = {info[4][0] for info in socket.getaddrinfo(parts.hostname, port, type=socket.SOCK_STREAM)}
     except (OSError, ValueError):
@@ -74,7 +75,8 @@ class HttpServer:
     """Takes the address when made (port 0: any free one), serves from ``start`` on. Raises ``JetbridgeError`` when the
     address can't be had."""
 
-    def __init__(self, listen: str, port: int) -> None:
+    def __init__(self, listen: str, port: int, certificate: Certificate | None = None) -> None:
+        self._certificate = certificate
         self._socket = bound(listen, port, "--listen or --port (0: any free one)")
         self.port: int = self._socket.getsockname()[1]
         self._listen = listen
@@ -84,7 +86,13 @@ class HttpServer:
     @property
     def base_url(self) -> str:
         """Where clients of this machine reach it."""
-        return reachable_at(self._listen, self.port)
+        return reachable_at(self._listen, self.port, "https" if self._certificate else "http")
+
+    def reload_certificate(self) -> None:
+        """Use the files' current content for new connections. Raises ``InvalidConfiguration`` and keeps the old one."""
+        if self._certificate and self._server and self._server.config.ssl:
+            self._certificate.check()
+            self._certificate.load_into(self._server.config.ssl)
 
     def start(self, app: FastAPI) -> None:
         """Returns when it answers. Raises ``JetbridgeError``."""
@@ -98,6 +106,9 @@ class HttpServer:
             app,
             http=_BoundedProtocol,
             log_config=None,
+            ssl_certfile=self._certificate.cert_file if self._certificate else None,
+            ssl_keyfile=self._certificate.key_file if self._certificate else None,
+            ssl_ciphers="ECDHE+AESGCM:ECDHE+CHACHA20",
             access_log=False,
             lifespan="off",
             server_header=False,

@@ -65,6 +65,7 @@ class EmbeddedPlacement:
             listen=listen,
             users=None if authenticator.users is None else tuple(user.line for user in authenticator.users.values()),
             own_token=self.own_token,
+            password_file=str(authenticator.password_file) if authenticator.password_file else None,
         )
         self._log = log
         self._spawn = spawn

@@ -14,13 +14,14 @@ import socket
 import sys
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 import waitress.server
 
 from jetbridge.api.middleware.auth import Authenticator, basic_credentials, parse_user
 from jetbridge.api.middleware.guards import complaint_about, is_loopback
-from jetbridge.errors import Unauthorized
+from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.placement.application import load_application
 from jetbridge.placement.door import Caller, Door
 from jetbridge.service.placement_config import ChildConfig
@@ -38,6 +39,9 @@ def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
     logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(levelname)s %(name)s %(message)s", force=True)
     entries = None if config.users is None else [parse_user(line) for line in config.users]
     authenticator = Authenticator(None if entries is None else {entry.principal.user_name: entry for entry in entries})
+    if config.password_file:
+        with suppress(InvalidConfiguration):  # the parent logs the cause, and keeps its users too
+            authenticator = Authenticator(Path(config.password_file))
     loopback = is_loopback(config.listen)
     door = Door(
         load_application(Path(config.database)),

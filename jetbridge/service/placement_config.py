@@ -16,6 +16,8 @@ class ChildConfig:
     listen: str
     users: tuple[str, ...] | None
     own_token: str
+    password_file: str | None = None
+    """Replaces ``users`` whenever it is valid."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self))

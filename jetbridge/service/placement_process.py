@@ -7,6 +7,7 @@ from pathlib import Path
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.settings import Settings
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.service.placement import EmbeddedPlacement, spawn_process
 from jetbridge.service.process import Process
 
@@ -22,6 +23,10 @@ class PlacementProcess(Process):
         self._port = port
 
     def _start(self) -> str:
+        if self.settings.auth_strategy == "keystone":
+            raise InvalidConfiguration(
+                reason="jetbridge placement does not support [api]auth_strategy=keystone. Use the cloud's Placement"
+            )
         check_listen(self.settings, self._listen)
         authenticator = Authenticator.from_settings(self.settings)
         self.state.take_role(self.role, 1)

@@ -98,6 +98,7 @@ class Process:
         self._owner = new_owner()
         self._undo = ExitStack()
         self._started = False
+        self.on_hangup: list[Callable[[], object]] = []
         self._ending = threading.Event()
 
     def start(self) -> str:
@@ -119,6 +120,20 @@ class Process:
         """Finish what is under way and let everything go, the last started first. Again: nothing happens."""
         self._hurry()
         self._undo.close()
+
+    def hangup(self) -> None:
+        """Handle SIGHUP. A file that cannot be reloaded is logged, and its previous content stays in use."""
+        logger.info("Received SIGHUP: reopening the log and reloading files")
+        for reload in self.on_hangup:
+            try:
+                reload()
+            except JetbridgeError as error:
+                logger.error("Reload failed: %s", error.message)
+
+    def is_own_url(self, url: str | None, port: int) -> bool:
+        """Whether a service URL in the options leads to this API, directly or through its public endpoint."""
+        public = self.settings.api_public_endpoint
+        return url is not None and (bool(public and url.startswith(f"{public.rstrip('/')}/")) or leads_to(url, port))
 
     def builds_under_way(self) -> int:
         """How many builds of this process ``stop`` would wait for, asked on the way to it; 0 too where the database doesn't say."""
@@ -188,7 +203,7 @@ class Process:
         """``port``: this process has the service there, unless the options name another. One file of options may be that of all processes:
         this one finds itself in it. Before the bus, so that builds that end while it stops can still give back what they had."""
         url = self.settings.cyborg_endpoint_override
-        ourselves = port is not None and url is not None and leads_to(url, port)
+        ourselves = port is not None and self.is_own_url(url, port)
         client = None if ourselves else external_client(self.settings, self.seams)
         if client is None and port is not None:
             self.accelerators = embedded_service(self.database, lambda: self.bus, new_id)

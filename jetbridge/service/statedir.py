@@ -13,6 +13,7 @@ from typing import IO
 import yaml
 
 from jetbridge.errors import JetbridgeError
+from jetbridge.service.clouds import cloud_entry
 
 DATABASE_NOTE = "database.url"
 
@@ -183,15 +184,15 @@ def write_clouds(
     placement_url: str | None = None,
     network_url: str | None = None,
     accelerator_url: str | None = None,
+    keystone_url: str | None = None,
+    ca_file: str | None = None,
 ) -> None:
-    """Write a clouds.yaml whose cloud ``jetbridge`` is this service. ``placement_url`` None: no Placement that its clients could ask.
-    ``network_url``, ``accelerator_url``: of services elsewhere.
+    """Write a clouds.yaml without secrets. Raises ``JetbridgeError``.
 
-    Clients that ask no Keystone need an endpoint and an override per service (openstacksdk, Configuring OpenStack SDK
-    Applications). Placement's is the endpoint itself, for osc-placement looks at no other. A password never stands in the file: OS_USERNAME and OS_PASSWORD give it.
-    Raises ``JetbridgeError`` when it can't be written.
+    The cloud ``jetbridge`` uses tokens and the catalog. ``jetbridge-direct`` uses neither, for outside services that do
+    not accept our tokens. Its endpoint is Placement's, because osc-placement ignores overrides.
     """
-    cloud = {
+    direct = {
         "auth_type": auth_strategy,
         "auth": {"endpoint": placement_url or base_url},
         "compute_endpoint_override": f"{base_url}/compute/v2.1",
@@ -200,8 +201,12 @@ def write_clouds(
         "network_endpoint_override": network_url or f"{base_url}/network",
         "accelerator_endpoint_override": accelerator_url or f"{base_url}/accelerator/v2",
     }
-    temporary = path.with_suffix(".new")
+    trust = {"cacert": str(Path(ca_file).absolute())} if ca_file else {}
+    clouds = {"jetbridge": cloud_entry(base_url, auth_strategy, keystone_url) | trust}
+    if keystone_url is None:
+        clouds["jetbridge-direct"] = {**direct, **trust}
+    temporary = path.with_suffix(f".{os.getpid()}.new")
     with writing(path):
-        temporary.write_text(yaml.safe_dump({"clouds": {"jetbridge": cloud}}, sort_keys=False), encoding="utf-8")
+        temporary.write_text(yaml.safe_dump({"clouds": clouds}, sort_keys=False), encoding="utf-8")
         temporary.chmod(0o600)
         temporary.replace(path)

@@ -103,7 +103,7 @@ class Cloud:
         if self.settings.placement_endpoint_override is not None:
             return self.settings.placement_endpoint_override
         known = yaml.safe_load((self.state / "clouds.yaml").read_text())
-        return str(known["clouds"]["jetbridge"]["auth"]["endpoint"])
+        return str(known["clouds"]["jetbridge-direct"]["auth"]["endpoint"])
 
     @property
     def database_url(self) -> URL:

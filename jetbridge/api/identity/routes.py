@@ -5,15 +5,19 @@ from __future__ import annotations
 import hashlib
 import time
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Annotated, Any
 
+from anyio import to_thread
 from fastapi import APIRouter, Body, Depends, Request, Response
 from fastapi.responses import JSONResponse
 
-from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, principal_of
+from jetbridge.api import placement, policy
+from jetbridge.api.identity import forwarding
+from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
-from jetbridge.errors import Forbidden, Invalid, NotFound, Unauthorized
+from jetbridge.errors import Invalid, NotFound, Unauthorized
 
 REGION = "RegionOne"
 DOMAIN = {"id": "default", "name": "Default"}
@@ -32,6 +36,8 @@ AuthenticatorOf = Annotated[Authenticator, Depends(authenticator_of)]
 
 def router(services: ApiServices) -> APIRouter:
     """Everything under /identity."""
+    if services.settings.auth_strategy == "keystone":
+        return forwarding.router
     routes = APIRouter(prefix="/identity", include_in_schema=False)
     _add_documents(routes)
     _add_tokens(routes)
@@ -71,7 +77,9 @@ def _add_documents(routes: APIRouter) -> None:
 # --- tokens ---------------------------------------------------------------------------------------
 
 
-def authenticate(authenticator: Authenticator, body: Mapping[str, Any]) -> Principal:
+def authenticate(
+    authenticator: Authenticator, body: Mapping[str, Any], client: str = "an unknown address"
+) -> Principal:
     """Who the body of POST /auth/tokens is. Raises ``Invalid``, ``Unauthorized``."""
     auth = _mapping(body, "auth")
     identity = _mapping(auth, "identity")
@@ -84,7 +92,7 @@ def authenticate(authenticator: Authenticator, body: Mapping[str, Any]) -> Princ
             name = names.get(user["id"], "")
         if not isinstance(name, str) or not isinstance(password, str):
             raise Invalid(reason="auth.identity.password.user needs name (or id) and password")
-        principal = authenticator.check_password(name, password)
+        principal = authenticator.check_password(name, password, client)
     elif methods == ["token"]:
         token = _mapping(identity, "token").get("id")
         if not isinstance(token, str):
@@ -115,7 +123,7 @@ def _mapping(parent: Mapping[str, Any], key: str) -> Mapping[str, Any]:
     return value
 
 
-def token_view(principal: Principal, ends: float, base: str, method: str = "password") -> dict[str, Any]:
+def token_view(principal: Principal, ends: float, request: Request, method: str = "password") -> dict[str, Any]:
     return {
         "token": {
             "methods": [method],
@@ -128,7 +136,7 @@ def token_view(principal: Principal, ends: float, base: str, method: str = "pass
             "project": {"id": principal.project_id, "name": principal.project_name, "domain": DOMAIN},
             "is_domain": False,
             "roles": [{"id": _stable("role", role), "name": role} for role in sorted(principal.roles)],
-            "catalog": catalog(base),
+            "catalog": catalog(request),
             "audit_ids": [_stable("audit", principal.user_id, str(ends))[:22]],
             "issued_at": _time(time.time()),
             "expires_at": _time(ends),
@@ -142,30 +150,35 @@ def _time(seconds: float) -> str:
 
 def _add_tokens(routes: APIRouter) -> None:
     @routes.post("/v3/auth/tokens")
-    def issue(request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]) -> Response:
-        principal = authenticate(authenticator, body)
-        token, ends = authenticator.issue_token(principal)
-        view = token_view(principal, ends, _base(request), body["auth"]["identity"]["methods"][0])
+    async def issue(
+        request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
+    ) -> Response:
+        principal = await to_thread.run_sync(
+            authenticate, authenticator, body, client_of(request), limiter=request.state.bcrypt_threads
+        )
+        identity = body["auth"]["identity"]
+        (method,) = identity["methods"]
+        parent = identity["token"]["id"] if method == "token" else None
+        token, ends = await to_thread.run_sync(authenticator.issue_token, principal, parent)
+        view = token_view(principal, ends, request, method)
         return JSONResponse(view, status_code=201, headers={"X-Subject-Token": token})
 
     @routes.get("/v3/auth/tokens")
     @routes.head("/v3/auth/tokens")
-    def validate(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Response:
+    def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
         token = _subject(request)
         try:
             owner, ends = authenticator.check_token(token)
         except Unauthorized as error:
             raise NotFound(f"The token could not be found: {error.message}") from None
-        if owner != principal and not _is_admin(principal):
-            raise Forbidden(reason="this token is somebody else's")
-        return JSONResponse(token_view(owner, ends, _base(request)), headers={"X-Subject-Token": token})
+        policy.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
+        return JSONResponse(token_view(owner, ends, request), headers={"X-Subject-Token": token})
 
     @routes.delete("/v3/auth/tokens", status_code=204)
-    def revoke(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> None:
+    def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
         token = _subject(request)
         owner, _ = authenticator.check_token(token)
-        if owner != principal and not _is_admin(principal):
-            raise Forbidden(reason="this token is somebody else's")
+        policy.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
         authenticator.revoke_token(token)
 
 
@@ -176,15 +189,21 @@ def _subject(request: Request) -> str:
     return token
 
 
-def _is_admin(principal: Principal) -> bool:
-    return "admin" in principal.roles
-
-
 # --- catalog --------------------------------------------------------------------------------------
 
 
-def catalog(base: str) -> list[dict[str, Any]]:
-    """``base``: http://HOST:PORT, as the caller sees it."""
+def _services(request: Request) -> list[tuple[str, str, str]]:
+    """Return the type, name and URL of each service, as the caller reaches it."""
+    services: ApiServices = request.app.state.services
+    outside = {
+        "network": services.settings.neutron_endpoint_override,
+        "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
+    }
+    served = [*SERVICES, ("placement", "placement", placement.PREFIX)] if placement.is_served(services) else SERVICES
+    return [(kind, name, outside.get(kind) or f"{_base(request)}{path}") for kind, name, path in served]
+
+
+def catalog(request: Request) -> list[dict[str, Any]]:
     return [
         {
             "id": _stable("service", kind),
@@ -196,26 +215,26 @@ def catalog(base: str) -> list[dict[str, Any]]:
                     "interface": interface,
                     "region": REGION,
                     "region_id": REGION,
-                    "url": f"{base}{path}",
+                    "url": url,
                 }
                 for interface in ("public", "internal", "admin")
             ],
         }
-        for kind, name, path in SERVICES
+        for kind, name, url in _services(request)
     ]
 
 
 def _add_catalog(routes: APIRouter) -> None:
     @routes.get("/v3/auth/catalog")
     def show_catalog(request: Request) -> Any:
-        return {"catalog": catalog(_base(request)), "links": {"self": str(request.url)}}
+        return {"catalog": catalog(request), "links": {"self": str(request.url)}}
 
     @routes.get("/v3/services")
     def list_services(request: Request) -> Any:
         wanted = {"type": request.query_params.get("type"), "name": request.query_params.get("name")}
         found = [
             {"id": _stable("service", kind), "type": kind, "name": name, "enabled": True}
-            for kind, name, _ in SERVICES
+            for kind, name, _ in _services(request)
             if wanted["type"] in (None, kind) and wanted["name"] in (None, name)
         ]
         return {"services": found, "links": _links(request)}
@@ -224,7 +243,7 @@ def _add_catalog(routes: APIRouter) -> None:
     def list_endpoints(request: Request) -> Any:
         found = [
             {**endpoint, "service_id": entry["id"], "enabled": True}
-            for entry in catalog(_base(request))
+            for entry in catalog(request)
             for endpoint in entry["endpoints"]
         ]
         return {"endpoints": found, "links": _links(request)}
@@ -269,7 +288,8 @@ def user_view(principal: Principal) -> dict[str, Any]:
 
 def _seen_by(principal: Principal, authenticator: Authenticator) -> Iterable[Principal]:
     """Admins see everybody, others themselves."""
-    return authenticator.principals() if _is_admin(principal) else (principal,)
+    context = replace(principal.context(""), policy=authenticator.policy())
+    return authenticator.principals() if policy.allowed(context, "identity:list_users") else (principal,)
 
 
 def _projects(principals: Iterable[Principal]) -> list[dict[str, Any]]:

@@ -6,15 +6,16 @@ A web page can reach a loopback address, but it cannot forge these headers.
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from urllib.parse import urlsplit
 
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.websockets import WebSocketClose
 
 from jetbridge.api.faults import fault
 from jetbridge.config.settings import Settings
-from jetbridge.errors import InvalidConfiguration
+from jetbridge.errors import Forbidden, InvalidConfiguration, JetbridgeError
 
 
 def is_loopback(host: str) -> bool:
@@ -37,7 +38,20 @@ def host_of(header: str) -> str:
 
 def check_listen(settings: Settings, listen: str) -> None:
     """Refuse to serve without passwords on an address that others can reach. Raises ``InvalidConfiguration``."""
-    if is_loopback(listen) or (settings.auth_strategy == "http_basic" and settings.http_basic_auth_user_file):
+    public = urlsplit(settings.api_public_endpoint or "http://localhost")
+    if public.path.strip("/"):
+        raise InvalidConfiguration(
+            reason=f"[api]public_endpoint={public.geturl()} has a path. Give only scheme, host and port"
+        )
+    if settings.auth_strategy == "keystone" or (
+        settings.auth_strategy == "http_basic" and settings.http_basic_auth_user_file
+    ):
+        return
+    if not is_loopback(public.hostname or ""):
+        raise InvalidConfiguration(
+            reason=f"[api]public_endpoint={public.geturl()} needs auth_strategy http_basic or keystone"
+        )
+    if is_loopback(listen):
         return
     raise InvalidConfiguration(
         reason=f"listen={listen} can be reached from other machines and [api]auth_strategy={settings.auth_strategy}"
@@ -48,38 +62,50 @@ def check_listen(settings: Settings, listen: str) -> None:
 
 
 def complaint_about(host: str | None, origins: Iterable[str], *, loopback: bool) -> str | None:
-    """What is wrong with a request's Host and Origins; None: nothing. Ports aren't compared.
+    """Return the reason to refuse a request, or None.
 
-    On a ``loopback`` address both must be loopback names; on any other, an Origin must be the Host asked.
+    On a ``loopback`` address the Host must be a loopback name. An Origin must have the Host's name and port.
     """
     if loopback and host is not None and not is_loopback(host_of(host)):
         return f"the Host {host!r} is not this machine: use localhost, 127.0.0.1 or ::1"
     for origin in origins:
-        try:
-            name = urlsplit(origin).hostname
-        except ValueError:
-            name = None
-        at_home = name is not None and (
-            is_loopback(name) if loopback else host is not None and name == host_of(host).lower()
-        )
-        if not at_home:
+        if host is None or not _same_origin(origin, host):
             return f"requests of the Origin {origin!r} are refused"
     return None
 
 
-class HostGuard:
-    """Answers 403 to requests whose Host or Origin is foreign, as ``complaint_about``."""
+def _same_origin(origin: str, host: str) -> bool:
+    try:
+        page, asked = urlsplit(origin), urlsplit(f"//{host}")
+        default = {"http": 80, "https": 443}[page.scheme]
+        return (page.hostname, page.port or default) == (asked.hostname, asked.port or default)
+    except (KeyError, ValueError):
+        return False
 
-    def __init__(self, app: ASGIApp, listen: str) -> None:
+
+def refuse(scope: Scope, error: JetbridgeError, headers: Mapping[str, str] | None = None) -> ASGIApp:
+    """Return the response that refuses an HTTP request or a WebSocket handshake."""
+    if scope["type"] == "websocket":
+        return WebSocketClose(1008)
+    return fault(scope["path"], error.http_status, error.message, code=error.code, headers=headers)
+
+
+class HostGuard:
+    """Refuses a foreign Host or Origin. Requests for ``public_endpoint`` may come through a proxy that ends TLS."""
+
+    def __init__(self, app: ASGIApp, listen: str, public_endpoint: str | None = None) -> None:
         self.app = app
         self.loopback = is_loopback(listen)
+        self.public = public_endpoint or ""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        complaint = None
-        if scope["type"] == "http":
+        app = self.app
+        if scope["type"] != "lifespan":
             headers = Headers(scope=scope)
-            complaint = complaint_about(headers.get("host"), headers.getlist("origin"), loopback=self.loopback)
-        if complaint is None:
-            await self.app(scope, receive, send)
-        else:
-            await fault(scope["path"], 403, complaint, code="Forbidden")(scope, receive, send)
+            public = _same_origin(self.public, headers.get("host", ""))
+            if public and scope["type"] == "http":
+                scope["scheme"] = urlsplit(self.public).scheme
+            loopback = self.loopback and not public
+            if complaint := complaint_about(headers.get("host"), headers.getlist("origin"), loopback=loopback):
+                app = refuse(scope, Forbidden(complaint))
+        await app(scope, receive, send)

@@ -127,7 +127,7 @@ def test_tokens_end(people: PasswordFile) -> None:
         authenticator.check_token(token)
 
 
-def test_a_token_of_another_process_is_not_taken(people: PasswordFile) -> None:
+def test_a_token_of_another_installation_is_not_taken(people: PasswordFile) -> None:
     people.add("ann", "pw", "p", "member")
     one, other = Authenticator.from_settings(people.settings), Authenticator.from_settings(people.settings)
     token, _ = one.issue_token(one.check_password("ann", "pw"))

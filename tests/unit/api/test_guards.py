@@ -56,9 +56,10 @@ def test_a_foreign_host_is_answered_403_on_loopback(tmp_path: Path, host: str) -
 @pytest.mark.parametrize(
     ("origin", "status"),
     [
-        ("http://localhost:3000", 200),
-        ("http://127.0.0.1", 200),
-        ("http://[::1]:9", 200),
+        ("http://127.0.0.1:8774", 200),
+        ("http://localhost:3000", 403),
+        ("http://127.0.0.1", 403),
+        ("http://[::1]:9", 403),
         ("https://evil.example", 403),
         ("http://localhost.evil.example", 403),
         ("null", 403),
@@ -66,7 +67,9 @@ def test_a_foreign_host_is_answered_403_on_loopback(tmp_path: Path, host: str) -
         ("http://[", 403),
     ],
 )
-def test_origin_must_be_this_machine_on_loopback(tmp_path: Path, origin: str, status: int) -> None:
+def test_origin_must_have_the_name_and_port_of_the_service_on_loopback(
+    tmp_path: Path, origin: str, status: int
+) -> None:
     with open_door(tmp_path, [image.router]) as door:
         assert door.get("/image/v2/images", headers={"Origin": origin}).status_code == status
 
@@ -78,7 +81,7 @@ def test_on_other_addresses_the_origin_must_be_the_host_asked(tmp_path: Path) ->
         tmp_path, [image.router], settings=people.settings, listen="0.0.0.0", url="http://gpu1:8774"
     ) as door:
         assert door.get("/image/v2/images", headers=ann).status_code == 200
-        assert door.get("/image/v2/images", headers={**ann, "Origin": "http://GPU1"}).status_code == 200
+        assert door.get("/image/v2/images", headers={**ann, "Origin": "http://GPU1:8774"}).status_code == 200
         assert door.get("/image/v2/images", headers={**ann, "Origin": "http://evil.example"}).status_code == 403
         assert door.get("/image/v2/images", headers={**ann, "Origin": "http://localhost"}).status_code == 403
 

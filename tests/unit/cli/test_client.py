@@ -129,19 +129,20 @@ def test_service_is_found_by_the_clouds_file_of_the_state_folder(tmp_path: Path)
     assert connect("http://other:1/", tmp_path / "nowhere").base == "http://other:1"
 
 
-@pytest.mark.parametrize(
-    ("cloud", "base", "user"), [("jetbridge", "http://192.0.2.10:8774", "alice"), ("devstack", DEFAULT_URL, None)]
-)
+@pytest.mark.parametrize("cloud", ["jetbridge", "lab"])
 def test_the_clouds_file_of_the_other_clients_leads_to_a_service_elsewhere(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, cloud: str, base: str, user: str | None
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, cloud: str
 ) -> None:
     """docs/how-to/authentication.md has this cloud for another machine; `openstack` understood it and `jetbridge` asked the default address."""
     auth = {"auth_url": "http://192.0.2.10:8774/identity/v3", "username": "alice", "password": "correct horse"}
-    clouds(tmp_path, auth_type="password", auth=auth)
+    (tmp_path / "clouds.yaml").write_text(json.dumps({"clouds": {cloud: {"auth": auth}}}))
     monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", str(tmp_path / "clouds.yaml"))
     monkeypatch.setenv("OS_CLOUD", cloud)
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "usual"))
-    assert (connect(None, None).base, connect(None, None).user) == (base, user)
+    assert (connect(None, None).base, connect(None, None).user) == ("http://192.0.2.10:8774", "alice")
+    monkeypatch.setenv("OS_CLOUD", "typo")
+    with pytest.raises(CliError, match="does not define the cloud 'typo'"):
+        connect(None, None)
 
 
 def test_a_clouds_file_that_the_other_clients_lack_as_well_never_means_the_service_at_the_default_address(

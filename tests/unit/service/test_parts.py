@@ -89,10 +89,10 @@ def test_a_state_folder_that_cannot_be_made_says_what_to_do(tmp_path: Path) -> N
 @pytest.mark.parametrize("strategy", ["none", "http_basic"])
 def test_clouds_yaml_has_an_endpoint_per_service_and_no_password(tmp_path: Path, strategy: str) -> None:
     write_clouds(tmp_path / "clouds.yaml", "http://127.0.0.1:8774", strategy)
-    cloud = yaml.safe_load((tmp_path / "clouds.yaml").read_text())["clouds"]["jetbridge"]
+    cloud = yaml.safe_load((tmp_path / "clouds.yaml").read_text())["clouds"]["jetbridge-direct"]
     assert cloud["auth_type"] == strategy
     assert cloud["compute_endpoint_override"] == "http://127.0.0.1:8774/compute/v2.1"
-    assert "password" not in (tmp_path / "clouds.yaml").read_text()
+    assert "password:" not in (tmp_path / "clouds.yaml").read_text().replace("password: not-checked", "")
     assert (tmp_path / "clouds.yaml").stat().st_mode & 0o077 == 0
 
 
@@ -181,7 +181,7 @@ def test_the_base_url_is_one_that_this_machine_reaches(listen: str, host: str) -
         ("http://localhost:8774", True),
         ("http://127.0.0.1:6666/v2", False),
         ("http://127.0.0.1/accelerator/v2", False),
-        ("https://127.0.0.1:8774/accelerator/v2", False),
+        ("https://127.0.0.1:8774/accelerator/v2", True),
         ("http://192.0.2.1:8774/accelerator/v2", False),
         ("http://nobody.invalid:8774/accelerator/v2", False),
         ("http://[::1:8774", False),

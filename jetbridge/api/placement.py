@@ -1,0 +1,60 @@
+"""Serves Placement at /placement, so that clients reach it with the API's tokens and TLS."""
+
+from __future__ import annotations
+
+from urllib.parse import quote
+
+from fastapi import APIRouter, Request, Response
+from keystoneauth1 import exceptions
+from starlette.concurrency import run_in_threadpool
+
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.errors import NotFound, PlacementUnavailable
+from jetbridge.placement.transport import Transport
+
+PREFIX = "/placement"
+VERSION = "openstack-api-version"
+
+
+def is_served(services: ApiServices) -> bool:
+    """A Placement that uses Keystone belongs to a cloud, which has its own catalog entry and policy for it."""
+    return services.placement is not None and services.settings.placement_auth_type != "password"
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+    if services.placement is None or not is_served(services):
+        return routes
+    transport = services.placement.transport
+
+    @routes.get("")
+    def versions(request: Request) -> Response:
+        return _forward(transport, request, "", b"")
+
+    @routes.api_route(
+        "/{path:path}", methods=["GET", "POST", "PUT", "DELETE"], dependencies=[needs("jetbridge:placement")]
+    )
+    async def forward(request: Request, path: str) -> Response:
+        if {"", ".."} & set(path.split("/")):
+            raise NotFound(f"The resource {request.url.path} could not be found.")
+        return await run_in_threadpool(_forward, transport, request, path, await request.body())
+
+    return routes
+
+
+def _forward(transport: Transport, request: Request, path: str, body: bytes) -> Response:
+    headers = {name: request.headers[name] for name in ("content-type", "accept") if name in request.headers}
+    headers["OpenStack-API-Version"] = request.headers.get(VERSION, "placement 1.0")
+    try:
+        response = transport.adapter.request(
+            f"/{quote(path)}", request.method, params=request.url.query, data=body, headers=headers, microversion=None
+        )
+    except exceptions.ClientException as error:
+        raise PlacementUnavailable(url=transport.url, reason=str(error)) from error
+    kept = {name: response.headers[name] for name in ("content-type", "vary", VERSION) if name in response.headers}
+    if location := response.headers.get("location"):
+        kept["location"] = location.replace(
+            transport.url.rstrip("/"), f"{str(request.base_url).rstrip('/')}{PREFIX}", 1
+        )
+    return Response(response.content, response.status_code, kept)

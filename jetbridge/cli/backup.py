@@ -1,0 +1,81 @@
+"""jetbridge backup and restore."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_asked
+
+Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")]
+
+
+def backup(
+    file: Archive,
+    with_images: Annotated[bool, typer.Option("--with-images", help="Include the images' data.")] = False,
+    as_json: Json = False,
+    config_file: ConfigFile = None,
+    state_dir: StateDir = None,
+) -> None:
+    """Back up the embedded databases, configuration, users and keys.
+
+    The service can keep running. Guest disks are not included.
+
+    [bold]Examples[/bold]
+
+      jetbridge backup monday.tar.gz --state-dir /var/lib/jetbridge
+    """
+    from jetbridge.cli.configuration import settings_of
+    from jetbridge.cli.output import note, print_json
+    from jetbridge.service import operator_files
+    from jetbridge.service.backup import write_backup
+
+    state = state_dir_asked(state_dir)
+    files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
+    images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
+    files.pop(images, None)
+    manifest = write_backup(file, state, files, images if with_images else None, note)
+    if as_json:
+        print_json(manifest.model_dump(mode="json"))
+        return
+    typer.echo(f"wrote {file}")
+    for part in manifest.left_out:
+        typer.echo(f"not included: {part}")
+
+
+def restore(
+    file: Archive,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False,
+    as_json: Json = False,
+    state_dir: StateDir = None,
+) -> None:
+    """Restore a backup. Stop the service first.
+
+    The current databases are moved aside. Other files are restored only where they are missing.
+    Guests are not touched.
+
+    [bold]Examples[/bold]
+
+      jetbridge restore monday.tar.gz --state-dir /var/lib/jetbridge
+    """
+    from jetbridge.cli.output import note, print_json
+    from jetbridge.service.restore import read_manifest, restore_backup
+
+    state, manifest = state_dir_asked(state_dir), read_manifest(file)
+    if not yes:
+        for entry in manifest.files:
+            note(f"{entry.purpose}: {state / entry.path}")
+        if not sys.stdin.isatty():
+            raise CliError(f"add --yes to restore these files as of {manifest.created}", USAGE)
+        typer.confirm(f"Restore these files as of {manifest.created}?", abort=True, err=True)
+    changes = restore_backup(file, state, note)
+    if as_json:
+        print_json({"changes": changes, "left_out": manifest.left_out})
+        return
+    for line in (*changes, *(f"not in the backup: {part}" for part in manifest.left_out)):
+        typer.echo(line)
+    typer.echo("Start the service, then run `jetbridge audit` to find guests that changed since the backup.")

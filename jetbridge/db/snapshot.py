@@ -1,0 +1,33 @@
+"""Copies an SQLite database while it is in use."""
+
+from __future__ import annotations
+
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from jetbridge.db.tables_access import auth_tokens
+from jetbridge.errors import DatabaseUnusable
+
+
+def snapshot(source: Path, target: Path) -> str | None:
+    """Write a consistent, checked copy and return its schema revision. Raises ``DatabaseUnusable``.
+
+    Tokens are left out, because a restore would revive those revoked since.
+    """
+    try:
+        with closing(sqlite3.connect(source)) as original, closing(sqlite3.connect(target)) as copy:
+            original.backup(copy)
+            (problem,) = copy.execute("PRAGMA quick_check(1)").fetchone()
+            if problem != "ok":
+                raise sqlite3.DatabaseError(problem)
+            tables = {name for (name,) in copy.execute("SELECT name FROM sqlite_master")}
+            if auth_tokens.name in tables:
+                copy.execute(str(auth_tokens.delete()))
+                copy.commit()
+            if "alembic_version" not in tables:
+                return None
+            revision: str | None = copy.execute("SELECT max(version_num) FROM alembic_version").fetchone()[0]
+            return revision
+    except sqlite3.DatabaseError as error:
+        raise DatabaseUnusable(url=source, reason=error) from error

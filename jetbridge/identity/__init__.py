@@ -1,0 +1,1 @@
+"""Authentication: the password file, tokens and Keystone."""

@@ -1,0 +1,187 @@
+"""Checks passwords and tokens according to ``[api]auth_strategy``."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import json
+import logging
+import secrets
+import threading
+import time
+from collections import OrderedDict
+from collections.abc import Callable, Mapping
+from functools import cache
+from pathlib import Path
+
+import bcrypt
+
+from jetbridge.config.settings import Settings
+from jetbridge.errors import InvalidConfiguration, Unauthorized
+from jetbridge.identity.keystone import Keystone
+from jetbridge.identity.tokens import MemoryTokens, TokenStore
+from jetbridge.identity.users import (
+    ADMIN,
+    BCRYPT_COST,
+    MAX_PASSWORD_BYTES,
+    PasswordEntry,
+    Principal,
+    read_password_file,
+)
+from jetbridge.model.token import Token
+from jetbridge.policy.engine import Policy, default_policy, policy_source
+from jetbridge.watched import WatchedFile
+
+logger = logging.getLogger(__name__)
+
+TOKEN_SECONDS = 3600
+KNOWN_PASSWORDS = 1024
+MAX_EXCHANGES = 32
+"""How often a token can be exchanged in a row. Each exchange adds a lookup to every request."""
+
+
+class Authenticator:
+    """``users`` is a fixed set of users, a password file that is reloaded when it changes, or None: every caller is admin.
+
+    Correct passwords are cached by a keyed hash, because bcrypt is slow by design.
+    """
+
+    def __init__(
+        self,
+        users: Mapping[str, PasswordEntry] | Path | None = None,
+        clock: Callable[[], float] = time.time,
+        policy: Callable[[], Policy] = default_policy,
+        keystone: Keystone | None = None,
+    ) -> None:
+        self.password_file = users.absolute() if isinstance(users, Path) else None
+        self._users = WatchedFile(users, read_password_file) if isinstance(users, Path) else users
+        self.clock = clock
+        self.policy = policy
+        self.keystone = keystone
+        self.tokens: TokenStore = MemoryTokens()
+        self._key = secrets.token_bytes(32)
+        self._known: OrderedDict[bytes, None] = OrderedDict()
+        self._lock = threading.Lock()
+
+    @classmethod
+    def from_settings(cls, settings: Settings) -> Authenticator:
+        """Raises ``InvalidConfiguration``."""
+        policy = policy_source(settings.policy_file)
+        match settings.auth_strategy:
+            case "none":
+                return cls(policy=policy)
+            case "keystone":
+                return cls({}, policy=policy, keystone=Keystone(settings))
+            case "http_basic":
+                if settings.http_basic_auth_user_file is None:
+                    raise InvalidConfiguration(
+                        reason="[api]auth_strategy=http_basic needs [api]http_basic_auth_user_file: the path of a"
+                        " file with lines user:bcrypt:project:roles"
+                    )
+                return cls(settings.http_basic_auth_user_file, policy=policy)
+            case other:
+                raise InvalidConfiguration(reason=f"[api]auth_strategy={other}: use none, http_basic or keystone")
+
+    @property
+    def users(self) -> Mapping[str, PasswordEntry] | None:
+        return self._users.current() if isinstance(self._users, WatchedFile) else self._users
+
+    @property
+    def open_to_all(self) -> bool:
+        return self._users is None
+
+    def principals(self) -> tuple[Principal, ...]:
+        users = self.users
+        return (ADMIN,) if users is None else tuple(entry.principal for entry in users.values())
+
+    def remembered(self, user: str, password: str) -> Principal | None:
+        """Return the user if this password is cached as correct. Does not run bcrypt."""
+        if (users := self.users) is None:
+            return ADMIN
+        if user not in users:
+            return None
+        key = self._cache_key(users[user], password)
+        with self._lock:
+            if key not in self._known:
+                return None
+            self._known.move_to_end(key)
+        return users[user].principal
+
+    def check_password(self, user: str, password: str, client: str = "an unknown address") -> Principal:
+        """Raises ``Unauthorized``, with the same message and delay for a wrong user and a wrong password."""
+        if known := self.remembered(user, password):
+            return known
+        entry = (self.users or {}).get(user)
+        secret = password.encode(errors="surrogatepass")
+        right = bcrypt.checkpw(secret[:MAX_PASSWORD_BYTES], entry.bcrypt_hash if entry else _decoy())
+        if entry is None or not right or len(secret) > MAX_PASSWORD_BYTES:
+            logger.warning("Authentication failed from %s for user %a", client, user[:255])
+            raise Unauthorized(reason="the user or the password is wrong")
+        with self._lock:
+            self._known[self._cache_key(entry, password)] = None
+            while len(self._known) > KNOWN_PASSWORDS:
+                self._known.popitem(last=False)
+        return entry.principal
+
+    def _cache_key(self, entry: PasswordEntry, password: str) -> bytes:
+        return hmac.digest(self._key, json.dumps([entry.line, password]).encode(), "sha256")
+
+    def issue_token(self, principal: Principal, parent: str | None = None) -> tuple[str, float]:
+        """Return a token and its expiry. A token exchanged for ``parent`` expires and is revoked with it."""
+        token, expires = secrets.token_hex(32), int(self.clock()) + TOKEN_SECONDS
+        if self.open_to_all:
+            return token, expires
+        credential = _credential(self._entry(principal.user_name))
+        if parent is not None:
+            chain = self._chain(parent)
+            if len(chain) > MAX_EXCHANGES:
+                raise Unauthorized(reason=f"the token was exchanged {MAX_EXCHANGES} times. Log in with the password")
+            expires, credential = chain[0].expires, chain[0].credential
+        stored = Token(_digest(token), principal.user_name, credential, parent and _digest(parent), expires)
+        self.tokens.add(stored, self.clock())
+        return token, expires
+
+    def check_token(self, token: str) -> tuple[Principal, float]:
+        """Return the token's user, with the user's current roles, and its expiry. Raises ``Unauthorized``."""
+        if self.open_to_all:
+            return ADMIN, self.clock() + TOKEN_SECONDS
+        stored = self._chain(token)[0]
+        entry = self._entry(stored.user_name)
+        if stored.credential != _credential(entry):
+            raise Unauthorized(reason="the user's password or project changed. Log in again")
+        return entry.principal, stored.expires
+
+    def revoke_token(self, token: str) -> None:
+        """Raises ``Unauthorized`` for an invalid token."""
+        self.check_token(token)
+        self.tokens.remove(_digest(token))
+
+    def _entry(self, user: str) -> PasswordEntry:
+        if entry := (self.users or {}).get(user):
+            return entry
+        raise Unauthorized(reason="the user was removed")
+
+    def _chain(self, token: str) -> list[Token]:
+        """Return the token and its ancestors, which must all be valid."""
+        chain = []
+        digest: str | None = _digest(token)
+        while digest is not None:
+            stored = self.tokens.get(digest)
+            if stored is None or stored.expires <= self.clock():
+                raise Unauthorized(reason="the token is unknown, revoked or expired")
+            chain.append(stored)
+            digest = stored.parent
+        return chain
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()
+
+
+def _credential(entry: PasswordEntry) -> str:
+    return _digest(f"{entry.bcrypt_hash.decode()}:{entry.principal.project_id}")
+
+
+@cache
+def _decoy() -> bytes:
+    return bcrypt.hashpw(b"nobody", bcrypt.gensalt(BCRYPT_COST))

@@ -1,0 +1,102 @@
+"""Validates Keystone tokens through keystonemiddleware, and forwards logins to Keystone."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import requests
+from keystoneauth1 import exceptions, loading, session
+from oslo_config import cfg
+
+from jetbridge.config.settings import Settings
+from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable, Unauthorized
+from jetbridge.identity.users import Principal
+from jetbridge.sessions import require_options, verify
+
+GROUP = "keystone_authtoken"
+TIMEOUT_SECONDS = 30
+CREDENTIALS = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
+
+
+def configure(conf: cfg.ConfigOpts, group: str, settings: Settings, **more: object) -> None:
+    """Put the service user of ``[keystone_authtoken]`` into a library's option group."""
+    conf.register_opts(loading.get_auth_plugin_conf_options("password"), group)
+    own = {name: getattr(settings, f"{GROUP}_{name}") for name in (*CREDENTIALS, "cafile", "insecure", "region_name")}
+    for name, value in {"auth_type": "password", **own, **more}.items():
+        # oslo.config expands $name in overrides too.
+        conf.set_override(name, value.replace("$", "$$") if isinstance(value, str) else value, group)
+
+
+def public_url(settings: Settings) -> str:
+    """Return Keystone's address for clients."""
+    return str(settings.keystone_authtoken_www_authenticate_uri or settings.keystone_authtoken_auth_url)
+
+
+class Keystone:
+    """Keystone is first contacted by a request. The constructor raises ``InvalidConfiguration``."""
+
+    def __init__(self, settings: Settings) -> None:
+        if not settings.keystone_authtoken_auth_url:
+            raise InvalidConfiguration(
+                reason=f"[api]auth_strategy=keystone needs auth_url and a service user in [{GROUP}] of jetbridge.conf."
+                " Without Keystone, use http_basic"
+            )
+        require_options(settings, GROUP, *CREDENTIALS)
+        import webob
+        from keystonemiddleware import auth_token
+
+        self.url = public_url(settings)
+        self._root = settings.keystone_authtoken_auth_url.rstrip("/").removesuffix("/v3")
+        self._session = session.Session(verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS)
+        conf = cfg.ConfigOpts()
+        conf([], project="jetbridge", default_config_files=[], default_config_dirs=[], use_env=False)
+        for group, options in auth_token.list_opts():
+            conf.register_opts(options, group)
+        configure(
+            conf,
+            GROUP,
+            settings,
+            www_authenticate_uri=self.url,
+            interface=settings.keystone_authtoken_interface,
+            token_cache_time=settings.keystone_authtoken_token_cache_time,
+            service_token_roles=list(settings.keystone_authtoken_service_token_roles),
+            service_token_roles_required=True,
+            service_type="compute",
+            http_connect_timeout=TIMEOUT_SECONDS,
+            http_request_max_retries=1,
+        )
+        self._middleware = auth_token.AuthProtocol(webob.Response(), {"oslo_config_config": conf})
+
+    def identify(self, method: str, path: str, headers: Mapping[str, str]) -> Principal:
+        """Validate the request's user and service tokens. Raises ``Unauthorized``, ``Forbidden``, ``ServiceUnavailable``."""
+        import webob
+
+        tokens = {name: headers[name] for name in ("x-auth-token", "x-service-token") if name in headers}
+        request = webob.Request.blank("/", method=method, headers=tokens)
+        request.path_info = path  # the access rules of application credentials match the method and the path
+        try:
+            status = request.get_response(self._middleware).status_int
+        except exceptions.ClientException as error:
+            raise self._unavailable(error) from error
+        if status == 401:
+            raise Unauthorized(reason=f"send a valid token from Keystone at {self.url}")
+        if status != 200:
+            raise self._unavailable("it is unreachable, or it rejects the service user")
+        user = request.environ["keystone.token_auth"].user
+        if not user.project_id:
+            raise Forbidden(reason="the token has no project scope. Log in to a project")
+        roles = frozenset(role.lower() for role in user.role_names)
+        return Principal(user.user_id, user.username, user.project_id, user.project_name, roles)
+
+    def forward(self, method: str, headers: Mapping[str, str], body: Any = None) -> requests.Response:
+        """Send a client's request to /v3/auth/tokens, with the client's own credentials only."""
+        tokens = {name: headers[name] for name in ("x-auth-token", "x-subject-token") if name in headers}
+        url = f"{self._root}/v3/auth/tokens"
+        try:
+            return self._session.request(url, method, json=body, headers=tokens, raise_exc=False, log=False)
+        except exceptions.ClientException as error:
+            raise self._unavailable(error) from error
+
+    def _unavailable(self, cause: object) -> ServiceUnavailable:
+        return ServiceUnavailable(reason=f"Keystone at {self._root} failed: {cause}. Check Keystone and [{GROUP}]")

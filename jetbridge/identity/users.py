@@ -1,0 +1,150 @@
+"""The password file.
+
+It has one user per line, ``user:bcrypt:project:roles``, with commas between the roles. Blank lines and lines that
+begin with ``#`` are skipped.
+"""
+
+from __future__ import annotations
+
+import difflib
+import logging
+import re
+import uuid
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+import bcrypt
+
+from jetbridge.errors import Invalid, InvalidConfiguration
+from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.textfile import NotText, read_text
+
+logger = logging.getLogger(__name__)
+
+BCRYPT_COST = 10
+MAX_PASSWORD_BYTES = 72
+"""bcrypt ignores further bytes."""
+ALL_ROLES = ("admin", "member", "reader", "service")
+_IMPLIED = {"admin": ("member", "reader"), "member": ("reader",)}
+_BCRYPT = re.compile(r"\$2[abxy]\$(0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}")
+_ROLE = re.compile(r"[a-z][a-z0-9_-]*")
+_NAMESPACE = uuid.UUID("7c0f2f0e-54a8-5d2b-9d43-6a1f0b1f6f51")
+
+
+@dataclass(frozen=True)
+class Principal:
+    """A user in a project, by ids and names."""
+
+    user_id: str
+    user_name: str
+    project_id: str
+    project_name: str
+    roles: frozenset[str]
+
+    def context(self, request_id: str) -> RequestContext:
+        return RequestContext(self.user_id, self.project_id, self.roles, request_id)
+
+
+ADMIN = Principal(ADMIN_ID, "admin", ADMIN_ID, "admin", frozenset(ALL_ROLES))
+NOBODY = Principal("", "", "", "", frozenset())
+"""Who reads the version documents, which need no authentication."""
+
+
+def stable_id(kind: str, name: str) -> str:
+    """The id of a user or project: the same on every start. ``admin`` has the id it has without authentication, so
+    that what was made before authentication was switched on stays the admin's."""
+    return ADMIN_ID if name == "admin" else uuid.uuid5(_NAMESPACE, f"{kind}:{name}").hex
+
+
+@dataclass(frozen=True)
+class PasswordEntry:
+    principal: Principal
+    bcrypt_hash: bytes
+
+    @property
+    def line(self) -> str:
+        """As it may stand in a password file."""
+        who = self.principal
+        return ":".join([who.user_name, self.bcrypt_hash.decode(), who.project_name, ",".join(sorted(who.roles))])
+
+
+def read_password_file(path: Path) -> Mapping[str, PasswordEntry]:
+    """Users by name. Raises ``InvalidConfiguration`` naming the file and the line."""
+    try:
+        lines = read_text(path).split("\n")
+    except (OSError, NotText) as error:
+        raise InvalidConfiguration(reason=f"[api]http_basic_auth_user_file={path}: {error}") from None
+    entries: dict[str, PasswordEntry] = {}
+    line_of: dict[str, int] = {}
+    for number, line in enumerate(lines, start=1):
+        if not line.strip() or line.lstrip().startswith("#"):
+            continue
+        try:
+            entry = parse_user(line.strip())
+            name = entry.principal.user_name
+            if name in entries:
+                raise ValueError(f"the user {name!r} stands on line {line_of[name]} already")
+        except ValueError as error:
+            raise InvalidConfiguration(
+                reason=f"{path} line {number}: {error}. Write user:bcrypt:project:roles"
+            ) from None
+        entries[name], line_of[name] = entry, number
+    if not entries:
+        raise InvalidConfiguration(reason=f"{path} names no user. Write user:bcrypt:project:roles, one per line")
+    return entries
+
+
+def parse_user(line: str) -> PasswordEntry:
+    """A line of a password file. Raises ``ValueError``."""
+    fields = line.split(":")
+    if len(fields) != 4:
+        raise ValueError(f"{len(fields)} fields instead of 4")
+    user, password, project, roles_text = (part.strip() for part in fields)
+    if not user or not project:
+        raise ValueError("user and project must not be empty")
+    if not _BCRYPT.fullmatch(password):
+        raise ValueError(
+            f"the second field of user {user!r} is not a bcrypt hash (make one with htpasswd -nBC 10 {user})"
+        )
+    roles = {role.strip() for role in roles_text.split(",") if role.strip()}
+    if not roles:
+        raise ValueError(f"user {user!r} has no role (admin, member, reader or service)")
+    _check_roles(user, roles)
+    implied = {more for role in roles for more in _IMPLIED.get(role, ())}
+    principal = Principal(
+        stable_id("user", user), user, stable_id("project", project), project, frozenset(roles | implied)
+    )
+    return PasswordEntry(principal, password.encode())
+
+
+def _check_roles(user: str, roles: set[str]) -> None:
+    """Report misspelt roles. Other names are allowed, because a policy file can use them. Raises ``ValueError``."""
+    for role in sorted(roles.difference(ALL_ROLES)):
+        near = difflib.get_close_matches(role.lower(), ALL_ROLES, n=1, cutoff=0.8)
+        if not _ROLE.fullmatch(role) or (near and roles.isdisjoint(ALL_ROLES)):
+            raise ValueError(f"{role!r} is not a role" + (f" (did you mean {near[0]}?)" if near else ""))
+        if near:
+            logger.warning("Password file: user %r has the unknown role %r; did you mean %s?", user, role, near[0])
+
+
+def hash_password(password: str) -> str:
+    """Raises ``Invalid`` for a password that could not be used to log in."""
+    if not password.isprintable() or not 0 < len(password.encode()) <= MAX_PASSWORD_BYTES:
+        raise Invalid(f"A password must be printable text of 1 to {MAX_PASSWORD_BYTES} bytes.")
+    return bcrypt.hashpw(password.encode(), bcrypt.gensalt(BCRYPT_COST)).decode()
+
+
+def user_line(name: str, password: str, project: str, roles: Iterable[str]) -> str:
+    """Return a line for the password file. Raises ``Invalid``."""
+    for field, value in (("user", name), ("project", project), ("role", joined := ",".join(roles))):
+        if not value.isprintable() or value != value.strip() or ":" in value or value.startswith("#"):
+            raise Invalid(
+                f"Invalid {field} name {value!r}: remove colons, outer spaces, control characters and a leading #."
+            )
+    line = f"{name}:{hash_password(password)}:{project}:{joined}"
+    try:
+        parse_user(line)
+    except ValueError as error:
+        raise Invalid(f"Cannot add user {name!r}: {error}.") from None
+    return line

@@ -1,0 +1,113 @@
+"""Writes a backup: a tar file with a manifest, followed by the files that the manifest lists."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import tarfile
+import tempfile
+from collections.abc import Callable, Mapping
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Literal
+
+from pydantic import BaseModel
+
+from jetbridge import __version__
+from jetbridge.db.snapshot import snapshot
+from jetbridge.errors import Conflict, JetbridgeError, NotFound
+from jetbridge.service.statedir import DATABASE_NOTE
+
+MANIFEST = "manifest.json"
+DATABASE, IMAGE = "database", "image"
+MAIN_DATABASE = "jetbridge.sqlite3"
+DATABASES = {MAIN_DATABASE: "Jetbridge's database", "placement.sqlite3": "Placement's database"}
+
+
+class Entry(BaseModel):
+    """``path`` is relative to the state folder for a file inside it."""
+
+    path: Path
+    purpose: str
+    sha256: str
+
+
+class Manifest(BaseModel):
+    format: Literal[1] = 1
+    version: str
+    created: str
+    revision: str | None = None
+    files: list[Entry] = []
+    left_out: list[str]
+
+
+def write_backup(
+    target: Path, state: Path, files: Mapping[Path, str], images: Path | None, progress: Callable[[str], None]
+) -> Manifest:
+    """Back up a running or stopped service. ``files`` maps the operator's files to their purposes."""
+    if target.exists():
+        raise Conflict(f"{target} already exists. Give another file name.")
+    try:
+        with tempfile.TemporaryDirectory(prefix=".backup-", dir=target.parent) as folder:
+            manifest, sources = _collect(state, files, images, Path(folder), progress)
+            archive = Path(folder) / "archive"
+            archive.touch(0o600)
+            (Path(folder) / MANIFEST).write_text(manifest.model_dump_json(indent=1), encoding="utf-8")
+            with archive.open("wb") as file:
+                with tarfile.open(fileobj=file, mode="w:gz", compresslevel=1, dereference=True) as tar:
+                    tar.add(Path(folder) / MANIFEST, MANIFEST)
+                    for entry, source in zip(manifest.files, sources, strict=True):
+                        progress(f"writing {entry.purpose} {entry.path}")
+                        tar.add(source, str(entry.path))
+                file.flush()
+                os.fsync(file.fileno())
+            archive.rename(target)
+    except OSError as error:
+        raise JetbridgeError(f"Cannot write the backup {target}: {error}") from None
+    return manifest
+
+
+def _collect(
+    state: Path, files: Mapping[Path, str], images: Path | None, scratch: Path, progress: Callable[[str], None]
+) -> tuple[Manifest, list[Path]]:
+    manifest = Manifest(
+        version=__version__,
+        created=datetime.now(UTC).isoformat(timespec="seconds"),
+        left_out=["guest disks, NVRAM, TPM state and libvirt definitions", "tokens and logs"],
+    )
+    sources = []
+
+    def add(path: Path, purpose: str, source: Path) -> None:
+        stored = path.relative_to(state) if path.is_relative_to(state) else path
+        manifest.files.append(Entry(path=stored, purpose=purpose, sha256=checksum(source)))
+        sources.append(source)
+
+    external = (state / DATABASE_NOTE).exists()
+    for name, title in DATABASES.items():
+        if not (state / name).is_file() or not (state / name).stat().st_size or (external and name == MAIN_DATABASE):
+            manifest.left_out.append(f"{title}, which is not in the state folder (dump it with its own tools)")
+            continue
+        revision = snapshot(state / name, scratch / name)
+        if name == MAIN_DATABASE:
+            manifest.revision = revision
+        add(state / name, DATABASE, scratch / name)
+    if not sources and not external:
+        raise NotFound(f"There is no database in {state}. Give the service's --state-dir.")
+    for path, purpose in files.items():
+        if path.exists():
+            add(path, purpose, path)
+        else:
+            manifest.left_out.append(f"{purpose} {path}, which no longer exists")
+    if not files:
+        manifest.left_out.append("configuration, users and keys (none are known; give --config-file)")
+    if images is None:
+        manifest.left_out.append("image data (add --with-images)")
+    for path in sorted(images.glob("????????-????-????-????-????????????")) if images else ():
+        progress(f"reading image {path.name}")
+        add(path, IMAGE, path)
+    return manifest, sources
+
+
+def checksum(path: Path) -> str:
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()

@@ -1,0 +1,45 @@
+"""Records which configuration, password and key files a service uses, for `jetbridge user` and `jetbridge backup`."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from jetbridge.config.settings import Settings
+from jetbridge.errors import JetbridgeError
+from jetbridge.service.statedir import owner_only, writing
+
+NOTE = "files.json"
+USERS = "password file"
+IMAGES = "image folder"
+
+
+def named_by(settings: Settings) -> dict[Path, str]:
+    """Return the purpose of each file."""
+    named = [
+        *((origin, "configuration") for origin in settings.origins.values() if Path(origin).is_file()),
+        (settings.http_basic_auth_user_file, USERS),
+        (settings.policy_file, "policy file"),
+        (settings.image_dir, IMAGES),
+        (settings.api_ssl_ca_file, "TLS authority"),
+        (settings.api_ssl_cert_file, "TLS certificate"),
+        (settings.api_ssl_key_file, "TLS key"),
+    ]
+    return {Path(path).expanduser().absolute(): purpose for path, purpose in named if path}
+
+
+def record(state: Path, settings: Settings) -> None:
+    with writing(state / NOTE), open(state / NOTE, "w", encoding="ascii", opener=owner_only) as file:
+        json.dump({str(path): purpose for path, purpose in named_by(settings).items()}, file)
+
+
+def recorded(state: Path) -> dict[Path, str]:
+    """Return the files of the service's last start."""
+    try:
+        return {Path(path): purpose for path, purpose in json.loads((state / NOTE).read_bytes()).items()}
+    except FileNotFoundError:
+        return {}
+    except (OSError, ValueError) as error:
+        raise JetbridgeError(
+            f"Cannot read {state / NOTE}: {error}. Run as the service's user, or give --config-file"
+        ) from None

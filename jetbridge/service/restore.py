@@ -1,0 +1,126 @@
+"""Restores a backup. The whole archive is verified first, and no existing file is destroyed."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import tarfile
+import tempfile
+import zlib
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+from jetbridge.db.migrations.head import HEAD
+from jetbridge.errors import Invalid, JetbridgeError
+from jetbridge.image.permissions import restrict
+from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, Entry, Manifest, checksum
+from jetbridge.service.statedir import StateDir
+
+
+def read_manifest(archive: Path) -> Manifest:
+    """Raises ``Invalid`` for a file that this version cannot restore."""
+    with _opened(archive) as tar:
+        first = tar.next()
+        data = tar.extractfile(first) if first and first.isfile() else None
+        try:
+            manifest = Manifest.model_validate_json(data.read(1 << 24) if data else b"")
+        except ValueError:
+            raise ValueError("it has no valid manifest") from None
+        if any(entry.purpose == DATABASE and str(entry.path) not in DATABASES for entry in manifest.files):
+            raise ValueError("it lists an unknown database")
+    if (manifest.revision or HEAD) > HEAD:
+        raise Invalid(
+            f"{archive} has the newer schema {manifest.revision}. Restore it with Jetbridge {manifest.version}."
+        )
+    return manifest
+
+
+def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) -> list[str]:
+    """Replace the databases and recreate missing files. Return one sentence per change. Raises ``StateDirInUse``."""
+    manifest = read_manifest(archive)
+    folder = StateDir(state)
+    folder.take()
+    try:
+        with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
+            staged = _extract(archive, manifest, Path(scratch), progress)
+            aside = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
+            done = [_install(entry, source, state, aside) for entry, source in zip(manifest.files, staged, strict=True)]
+        with suppress(OSError):  # unless it is empty
+            aside.rmdir()
+        return [sentence for sentence in done if sentence]
+    except OSError as error:
+        raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
+    finally:
+        for name in ("lock", "jetbridge.log", "images", *DATABASES):
+            _give_to_service(state / name, state)
+        folder.release()
+
+
+@contextmanager
+def _opened(archive: Path) -> Iterator[tarfile.TarFile]:
+    try:
+        with tarfile.open(archive) as tar:
+            yield tar
+    except tarfile.ReadError:
+        raise Invalid(f"{archive} is not a complete backup of `jetbridge backup`. Nothing was restored.") from None
+    except (OSError, EOFError, ValueError, zlib.error) as error:
+        raise Invalid(f"Cannot unpack the backup {archive}: {error}. Nothing was restored.") from None
+
+
+def _extract(archive: Path, manifest: Manifest, scratch: Path, progress: Callable[[str], None]) -> list[Path]:
+    staged = []
+    with _opened(archive) as tar:
+        tar.next()
+        for number, entry in enumerate(manifest.files):
+            progress(f"verifying {entry.purpose} {entry.path}")
+            member, path = tar.next(), scratch / f"{number}-{entry.path.name}"
+            if member is None or not member.isfile() or (data := tar.extractfile(member)) is None:
+                raise ValueError(f"{entry.path} is missing")
+            with path.open("wb") as file:
+                shutil.copyfileobj(data, file)
+            if checksum(path) != entry.sha256:
+                raise ValueError(f"{entry.path} does not match its checksum")
+            path.chmod(0o600 if entry.purpose == DATABASE else member.mode & 0o644)
+            with suppress(LookupError, PermissionError):
+                shutil.chown(path, member.uname, member.gname)
+            staged.append(path)
+    return staged
+
+
+def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str | None:
+    target = state / entry.path
+    restored = f"restored {entry.purpose} {target}"
+    if entry.purpose == DATABASE:
+        # SQLite would apply a write-ahead log that is left behind to the restored file.
+        old = [
+            path
+            for path in sorted(state.glob(f"{target.name}*"))
+            if path.suffix.startswith(".sqlite3") and path.stat().st_size
+        ]
+        for path in old:
+            path.rename(aside / path.name)
+        source.replace(target)
+        return f"{restored}; the previous one is in {aside}" if old else restored
+    if target.exists():
+        if checksum(target) == entry.sha256:
+            return None
+        return (
+            f"kept the changed {entry.purpose} {target}; the backup's version is {source.rename(aside / source.name)}"
+        )
+    owner = source.stat()
+    target.parent.mkdir(parents=True, exist_ok=True)
+    target.touch(0o600)
+    shutil.move(source, target)
+    os.chown(target, owner.st_uid, owner.st_gid)
+    if entry.purpose == IMAGE:
+        _give_to_service(target, state)
+        restrict(target)
+    return restored
+
+
+def _give_to_service(path: Path, state: Path) -> None:
+    """Hand a file that root created to the owner of the state folder."""
+    if os.geteuid() == 0 and path.exists():
+        os.chown(path, state.stat().st_uid, state.stat().st_gid, follow_symlinks=False)
