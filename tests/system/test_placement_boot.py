@@ -90,7 +90,7 @@ def test_the_claim_follows_placement_to_the_device_with_the_trait(cloud: Cloud, 
         "gpu1": {"VCPU": 1, "MEMORY_MB": 512, "DISK_GB": 1},
         "gpu1_0000:3B:00.0": {GPU_CLASS: 1},
     }
-    assert len(asked(cloud, server)) == 2
+    assert asked(cloud, server) == [f"PUT /allocations/{server}"]
     told = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/verdicts").json()
     assert "gets 0000:3b:00.0" in json.dumps(told)
     gone(cloud, server)
@@ -102,7 +102,7 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
     server = boot(cloud, "mixed", {"pci_passthrough:alias": "GPU:2,fast:1"})
     cloud.wait(server, "ACTIVE")
     assert len(cloud.owned(server)) == 3
-    assert len(asked(cloud, server)) == 3
+    assert asked(cloud, server) == [f"PUT /allocations/{server}"]
     gone(cloud, server)
 
 
@@ -244,5 +244,5 @@ def test_eight_of_sixteen_on_the_free_cell_are_found_at_once(tmp_path: Path) -> 
         server = cloud.boot(cloud.flavor("eight", specs, vcpus=4), "eight")
         cloud.wait(server, "ACTIVE")
         assert cloud.owned(server) == [f"0000:{0x38 + number:02x}:00.0" for number in range(8)]
-        assert len(asked(cloud, server)) == 2
+        assert asked(cloud, server) == [f"PUT /allocations/{server}"]
         assert len(allocation(cloud, server)) == 9

@@ -61,7 +61,12 @@ def reacting(folder: Path, settings: Settings, **host_config: object) -> Iterato
     cloud.write_fleet(in_placement(host("gpu1", DEVICES, **host_config)))
     cloud.start()
     try:
-        yield cloud, events, cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
+        # The trait makes the scheduler query Placement before it writes.
+        yield (
+            cloud,
+            events,
+            cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1", "trait:HW_CPU_X86_3DNOW": "forbidden"}),
+        )
     finally:
         cloud.stop()
 

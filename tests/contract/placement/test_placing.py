@@ -18,6 +18,7 @@ from jetbridge.placement.groups import flavor_groups, pci_groups
 from jetbridge.placement.records import ProviderRecord
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.cards import MOST_ASKED_ABOUT, Card
+from jetbridge.scheduler.offers import Offer
 from jetbridge.scheduler.placement import HOSTS_ASKED_ONE_BY_ONE, Placing
 from tests.contract.placement.conftest import Ledger
 from tests.unit.scheduler.build import CONTEXT, FLAVOR, new_id, pool, request, spec, state
@@ -127,6 +128,19 @@ def test_the_number_of_requests_does_not_grow_with_the_devices(ledger: Ledger, c
     wanted = wanting(request(count))
     what = asked(ledger, host, wanted)
     assert what == ["GET /resource_providers", f"PUT /allocations/{wanted.instance_uuid}"]
+
+
+def test_stale_offers_are_corrected_by_placement(ledger: Ledger) -> None:
+    host = made(ledger.client, devices=3)
+    offers = [Offer(device.uuid, GPU, 1, frozenset({"OWNER_NOVA"})) for device in host.devices[:2]]
+    chosen, methods = set(), []
+    for _ in host.devices:
+        before = len(ledger.events)
+        selection = Placing(ledger.client, CONTEXT, wanting(request(1)), packing=False).place(host.state, offers)
+        chosen.update(*selection.providers.values())
+        methods.append(" ".join(event.what.split()[0] for event in ledger.events[before:]))
+    assert chosen == {device.uuid for device in host.devices}
+    assert methods == ["PUT", "PUT PUT", "PUT PUT GET PUT"]
 
 
 def test_a_device_that_an_operator_reserved_or_somebody_else_took_is_not_given(ledger: Ledger) -> None:
