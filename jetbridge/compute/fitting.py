@@ -9,11 +9,10 @@ from jetbridge.db.compute_nodes import ComputeNode, Usage
 from jetbridge.db.connection import Connection
 from jetbridge.db.host_states import host_state
 from jetbridge.errors import ClaimLost, ComputeResourcesUnavailable
-from jetbridge.model.capacity import capacity_refusals
+from jetbridge.model.capacity import capacity_refusals, numa_limits
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.numa.fit import fit_server
-from jetbridge.numa.topology import NumaLimits
 from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import pools_of
 from jetbridge.placement.groups import provider_choice
@@ -34,10 +33,10 @@ def fit_claim(host: AgentHost, conn: Connection, spec: RequestSpec, selection: S
         state.pools or (),
         spec.pci_requests,
         provider_choice(spec.pci_requests, spec.groups, selection.providers),
-        NumaLimits(node.cpu_allocation_ratio, node.ram_allocation_ratio),
+        numa_limits(state, spec),
         host.settings.packing_host_numa_cells_allocation_strategy,
     )
-    reasons = capacity_refusals(state, spec.flavor, spec.numa_topology)
+    reasons = capacity_refusals(state, spec.flavor, spec.numa_topology, pins_memory=spec.pins_memory)
     if isinstance(fitted, Refusal):
         reasons += fitted.reasons
     elif not reasons:

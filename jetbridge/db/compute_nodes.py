@@ -13,7 +13,9 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import Narrowed
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
-from jetbridge.db.tables import claims, compute_nodes
+from jetbridge.db.tables import claims, compute_nodes, pci_devices
+from jetbridge.db.tables_accelerator import server_arqs
+from jetbridge.db.tables_vgpu import vgpus
 from jetbridge.errors import HostNotFound
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.numa.topology import GuestTopology, HostTopology
@@ -21,6 +23,12 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 _t = compute_nodes.c
 _c = claims.c
 _LIVE = _c.role.in_([role.value for role in LIVE_ROLES])
+_PINS_MEMORY = sa.and_(
+    sa.exists().where(compute_nodes.c.id == _c.compute_node_id, compute_nodes.c.ram_allocation_ratio > 1),
+    sa.or_(
+        *(sa.exists().where(table.c.instance_uuid == _c.instance_uuid) for table in (pci_devices, vgpus, server_arqs))
+    ),
+)
 
 _THIS = _t.id == sa.bindparam("node")
 _NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(generation=_t.generation + 1)
@@ -36,6 +44,7 @@ _USAGE = Narrowed(
         sa.func.sum(_c.disk_gb).label("disk_gb"),
         sa.func.count(_c.instance_uuid.distinct()).label("servers"),
         sa.func.count(_c.numa_topology).label("fitted"),
+        sa.func.sum(sa.case((_PINS_MEMORY, _c.memory_mb), else_=0)).label("pinned_mb"),
     )
     .where(_LIVE)
     .group_by(_c.compute_node_id),
@@ -86,6 +95,7 @@ class Usage:
     disk_gb: int = 0
     servers: int = 0
     fitted: int = 0
+    pinned_mb: int = 0  # of guests with devices; counted only if the host overcommits memory
 
 
 def lock(conn: Connection, compute_node_id: int) -> None:
@@ -189,7 +199,12 @@ def usage(conn: Connection, compute_node_ids: Collection[int] | None = None) -> 
     """What servers hold, by one grouped query; hosts without servers are left out."""
     return {
         row.compute_node_id: Usage(
-            int(row.vcpus), int(row.memory_mb), int(row.disk_gb), int(row.servers), int(row.fitted)
+            int(row.vcpus),
+            int(row.memory_mb),
+            int(row.disk_gb),
+            int(row.servers),
+            int(row.fitted),
+            pinned_mb=int(row.pinned_mb),
         )
         for row in _USAGE.rows(conn, compute_node_ids)
         if compute_node_ids is None or row.compute_node_id in compute_node_ids

@@ -49,6 +49,7 @@ def host_state(
         disk_gb=node.local_gb,
         vcpus_used=usage.vcpus,
         memory_mb_used=usage.memory_mb,
+        memory_mb_pinned=usage.pinned_mb,
         disk_gb_used=usage.disk_gb,
         running_servers=usage.servers,
         cpu_allocation_ratio=node.cpu_allocation_ratio,

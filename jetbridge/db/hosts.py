@@ -11,6 +11,8 @@ from jetbridge.db import (
     accelerators,
     claims,
     compute_nodes,
+    device_health,
+    nvlink,
     operations,
     pci_devices,
     servers,
@@ -100,6 +102,8 @@ def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None 
         accelerators.remove_host(conn, node.id)
         vgpus.forget_node(conn, node.id)
         vgpu_cards.replace(conn, node.id, ())
+        device_health.replace(conn, node.id, {})
+        nvlink.forget(conn, node.id)
         pci_devices.forget_node(conn, node.id, now=now)
         compute_nodes.delete(conn, node.id, now=now)
     try:

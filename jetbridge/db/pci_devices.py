@@ -18,7 +18,9 @@ from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, instances, pci_devices
 from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
-from jetbridge.pci.existing import Existing
+from jetbridge.pci.existing import Existing, withheld_note
+from jetbridge.pci.problem import problem_from_text
+from jetbridge.pci.wiring import wiring_from_text
 
 _t = pci_devices.c
 
@@ -43,7 +45,7 @@ _WITH_RELATIVES = (
         _t.deleted == 0,
         CARD.in_(
             sa.select(sa.func.coalesce(_other.parent_addr, _other.address)).where(
-                _other.instance_uuid == sa.bindparam("server"),
+                sa.or_(_other.instance_uuid == sa.bindparam("server"), _other.wiring.is_not(None)),
                 _other.compute_node_id == sa.bindparam("node"),
                 _other.deleted == 0,
             )
@@ -62,6 +64,12 @@ _SET_APART = sa.and_(
 )
 """Used, and kept by Placement until it is cleaned: the mark of ``placement/pci_tree.py``, in canonical JSON."""
 
+
+_WITHHELD = (
+    sa.select(pci_devices)
+    .where(_t.deleted == 0, _t.instance_uuid.is_(None), IS_FREE == 0, _t.problem.is_not(None) | _t.wiring.is_not(None))
+    .order_by(_t.id)
+)
 
 _GONE = (instances.c.deleted != 0).label("server_deleted")
 
@@ -162,6 +170,13 @@ def _may_change_owner(device: PciDevice, before: PciDevice | None) -> bool:
     return before is None or before.instance_uuid != device.instance_uuid
 
 
+def save_renumbered(conn: Connection, devices: Sequence[PciDevice], *, now: datetime) -> None:
+    """Save devices whose addresses changed. Two may have traded places, and addresses are unique."""
+    if devices:
+        conn.execute(_CHANGE, [{"row_id": device.id, "address": f"#{device.id}"} for device in devices])
+        save(conn, devices, now=now)
+
+
 def forget_node(conn: Connection, compute_node_id: int, *, now: datetime | None = None) -> None:
     """The host is gone for good: its devices are soft-deleted. Its row must have been locked before (``compute_nodes.lock``)."""
     conn.execute(
@@ -241,6 +256,10 @@ def existing(conn: Connection) -> list[Existing]:
     query = (
         sa.select(*kind, sa.func.count(), sa.func.sum(IS_FREE), cleaning, apart).where(_t.deleted == 0).group_by(*kind)
     )
+    notes: dict[tuple[Any, ...], list[str]] = {}
+    for each in map(_device, conn.execute(_WITHHELD)):
+        if note := withheld_note(each):
+            notes.setdefault((each.vendor_id, each.product_id, each.dev_type, each.resource_class), []).append(note)
     return [
         Existing(
             vendor_id,
@@ -251,6 +270,7 @@ def existing(conn: Connection) -> list[Existing]:
             int(waiting),
             int(reserved),
             resource_class,
+            tuple(notes.get((vendor_id, product_id, dev_type, resource_class), ())),
         )
         for vendor_id, product_id, dev_type, resource_class, devices, free, waiting, reserved in conn.execute(query)
     ]
@@ -285,7 +305,9 @@ def _columns(device: PciDevice) -> dict[str, Any]:
         "dev_id": device.dev_id,
         "label": device.label,
         "status": device.status.value,
-        "condition": device.condition.value,
+        "condition": device.shown_condition.value,
+        "problem": device.problem and device.problem.to_text(),
+        "wiring": device.wiring and device.wiring.to_text(),
         "numa_node": device.numa_node,
         "parent_addr": device.parent_addr,
         "instance_uuid": device.instance_uuid,
@@ -305,6 +327,7 @@ def _columns(device: PciDevice) -> dict[str, Any]:
 
 
 def _device(row: Row[Any]) -> PciDevice:
+    problem = problem_from_text(row.problem)
     return PciDevice(
         compute_node_id=row.compute_node_id,
         address=row.address,
@@ -328,6 +351,8 @@ def _device(row: Row[Any]) -> PciDevice:
         one_time_use=row.one_time_use,
         managed=row.managed,
         serial=row.serial,
-        condition=Condition(row.condition),
+        condition=Condition.OK if problem and problem.condition == row.condition else Condition(row.condition),
+        problem=problem,
+        wiring=wiring_from_text(row.wiring),
         stale_update=decoded(row.stale_update),
     )

@@ -16,6 +16,7 @@ from jetbridge.db.pci_devices import CARD, IS_FREE
 from jetbridge.db.tables import pci_devices
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Part, Pool, assembled
+from jetbridge.pci.wiring import wiring_from_text
 
 _t = pci_devices.c
 
@@ -31,7 +32,7 @@ _KEY: list[Any] = [
 ]
 """What tells pools of a host apart, as in ``pci.pool.pool_key``."""
 
-_LEAST = [_t.fabric, _t.switch, _t.resource_class]
+_LEAST = [_t.fabric, _t.switch, _t.resource_class, _t.wiring]
 """Of these a pool has the least among its devices."""
 
 _GROUPED = Narrowed(
@@ -103,6 +104,7 @@ def _part(
     fabric: str | None,
     switch: str | None,
     resource_class: str | None,
+    wiring: str | None,
 ) -> Part:
     pool = Pool(
         vendor_id,
@@ -115,5 +117,6 @@ def _part(
         parent_ifname,
         rp_uuid,
         resource_class=resource_class,
+        wiring=wiring_from_text(wiring),
     )
     return Part(pool, devices, fabric, switch)

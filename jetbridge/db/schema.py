@@ -5,6 +5,7 @@ from __future__ import annotations
 from jetbridge.db import (
     tables_accelerator,
     tables_access,
+    tables_hardware,
     tables_holdings,
     tables_providers,
     tables_sharing,
@@ -12,7 +13,15 @@ from jetbridge.db import (
 )
 from jetbridge.db.tables import metadata
 
-MODULES = (tables_access, tables_accelerator, tables_holdings, tables_providers, tables_sharing, tables_vgpu)
+MODULES = (
+    tables_access,
+    tables_accelerator,
+    tables_hardware,
+    tables_holdings,
+    tables_providers,
+    tables_sharing,
+    tables_vgpu,
+)
 """Beside ``tables``: importing them puts their tables into ``metadata``."""
 
 __all__ = ["MODULES", "metadata"]

@@ -111,6 +111,8 @@ pci_devices = Table(
     Column("switch", short_text(12)),  # PCIe, by address
     Column("extra_info", long_text(), nullable=False, default="{}"),
     Column("stale_update", long_text()),
+    Column("wiring", long_text()),
+    Column("problem", long_text()),
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
     Column("claim_uuid", short_text(36)),

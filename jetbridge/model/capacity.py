@@ -6,7 +6,8 @@ import math
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.host_state import HostState
-from jetbridge.numa.topology import GuestTopology
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.numa.topology import GuestTopology, NumaLimits
 from jetbridge.reasons import Reason
 
 
@@ -15,7 +16,9 @@ def disk_gb(flavor: Flavor) -> int:
     return flavor.root_disk_gb + flavor.ephemeral_gb + math.ceil(flavor.swap_mb / 1024)
 
 
-def capacity_refusals(state: HostState, flavor: Flavor, topology: GuestTopology | None = None) -> tuple[Reason, ...]:
+def capacity_refusals(
+    state: HostState, flavor: Flavor, topology: GuestTopology | None = None, *, pins_memory: bool = False
+) -> tuple[Reason, ...]:
     """What of the host is too little for the flavor; empty when all of it fits. CPUs that the guest has for itself are the fit's to judge; where
     options part them from those that guests share, the others must be among the shared ones.
 
@@ -62,7 +65,25 @@ def capacity_refusals(state: HostState, flavor: Flavor, topology: GuestTopology 
                     f" ({total} in all, {reserved} reserved, allocation ratio {ratio:g}, {used} used)",
                 )
             )
+    if state.ram_allocation_ratio > 1 and all(reason.rule != "ram" for reason in reasons):
+        reasons += _pinned_memory_refusals(state, flavor.memory_mb, pins_memory=pins_memory)
     return tuple(reasons)
+
+
+def _pinned_memory_refusals(state: HostState, wanted: int, *, pins_memory: bool) -> list[Reason]:
+    """Pinned memory cannot be swapped or shared, so the allocation ratio applies only to the rest."""
+    real, pinned = state.memory_mb - state.reserved_memory_mb, state.memory_mb_pinned
+    capacity = real if pins_memory else pinned + int((real - pinned) * state.ram_allocation_ratio)
+    free = max(capacity - state.memory_mb_used, 0)
+    if wanted <= free:
+        return []
+    text = f"{wanted} MiB of memory wanted, {free} free: VFIO pins the memory of guests with devices, so it is not overcommitted"
+    return [Reason("ram", text, hint="use a flavor with less memory")]
+
+
+def numa_limits(state: HostState, spec: RequestSpec | None = None) -> NumaLimits:
+    ratio = state.ram_allocation_ratio
+    return NumaLimits(state.cpu_allocation_ratio, 1.0 if ratio > 1 and spec and spec.pins_memory else ratio)
 
 
 def _shared_cpus(state: HostState) -> tuple[int, int] | None:

@@ -83,6 +83,7 @@ class HostState:
     hypervisor: Hypervisor = UNKNOWN_HYPERVISOR
     io_ops: int | None = None  # running builds, snapshots and moves; None: no enabled filter needs the count
     pending: tuple[str, ...] = ()  # servers that are counted as used here and have not claimed yet
+    memory_mb_pinned: int = 0  # of guests with devices; counted only if the host overcommits memory
 
     @property
     def profile(self) -> Hashable:
@@ -102,6 +103,7 @@ class HostState:
                 self.disk_gb,
                 self.vcpus_used,
                 self.memory_mb_used,
+                self.memory_mb_pinned,
                 self.disk_gb_used,
                 self.running_servers,
                 self.disk_allocation_ratio,

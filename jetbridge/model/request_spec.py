@@ -11,6 +11,8 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
 
+_HOST_RESOURCES = frozenset({"VCPU", "PCPU", "MEMORY_MB", "DISK_GB"})
+
 
 @dataclass(frozen=True)
 class RequestSpec:
@@ -33,3 +35,8 @@ class RequestSpec:
     groups: tuple[RequestGroup, ...] = ()
     port_profiles: Mapping[str, str] = field(default_factory=dict)
     constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision
+
+    @property
+    def pins_memory(self) -> bool:
+        """Return whether the guest gets a device. VFIO then pins all of its memory."""
+        return bool(self.pci_requests) or any(group.resources.keys() - _HOST_RESOURCES for group in self.groups)

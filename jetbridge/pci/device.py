@@ -1,7 +1,8 @@
 """One assignable function of one host: the record, and its state machine.
 
 The machine is the table ``LIFE``: who may go from which status to which, and what that does to the relatives. A PF and
-its VFs (vDPA devices count as VFs) exclude each other: while one of them is owned the other is blocked. The functions
+its VFs (vDPA devices count as VFs) exclude each other: while one of them is owned the other is blocked. An owned
+device also blocks the rest of its IOMMU group and card, but only for other servers. The functions
 take a host's devices by address (at least the family of the one that moves) and return those that changed.
 """
 
@@ -20,6 +21,8 @@ from jetbridge.errors import (
     PciDevicePFInvalidStatus,
     PciDeviceVFInvalidStatus,
 )
+from jetbridge.pci.problem import Problem
+from jetbridge.pci.wiring import Wiring
 
 logger = logging.getLogger(__name__)
 
@@ -54,6 +57,10 @@ class Condition(enum.StrEnum):
     ACCELERATOR = "accelerator"  # a guest has it, or another function of its card, from the accelerator service
     UNKNOWN = "unknown"  # the last probe of the host failed: neither free nor gone
     LOST = "lost"  # gone from the host or from device_spec while in use: removed when freed
+    # These follow from ``PciDevice.problem``, and appear only in ``PciDevice.shown_condition``.
+    DISABLED = "disabled"
+    QUARANTINED = "quarantined"
+    UNUSABLE = "unusable"
 
 
 @dataclass(frozen=True)
@@ -92,6 +99,16 @@ class PciDevice:
     condition: Condition = Condition.OK
     stale_update: Mapping[str, Any] | None = None
     claim_uuid: str | None = None
+    wiring: Wiring | None = None
+    problem: Problem | None = None  # independent of the condition: a disabled device is still cleaned
+
+    @property
+    def shown_condition(self) -> Condition:
+        return Condition(self.problem.condition) if self.problem and self.condition is Condition.OK else self.condition
+
+    @property
+    def unit(self) -> str | None:
+        return self.wiring.unit if self.wiring else None
 
     @property
     def identity(self) -> str:
@@ -177,6 +194,8 @@ def claim(devices: Devices, address: str, instance_uuid: str, request_id: str | 
     or ``PciDevicePFInvalidStatus`` (the VF's PF is owned).
     """
     device = _get(devices, address)
+    if reserved_for(devices, device, instance_uuid):
+        device = replace(device, status=Status.AVAILABLE)
     moved = _move("claim", devices, device)
     moved[address] = replace(moved[address], instance_uuid=instance_uuid, request_id=request_id)
     return moved
@@ -212,6 +231,8 @@ def free(devices: Devices, address: str, instance_uuid: str | None = None) -> di
     ):
         moved.pop(parent.address, None)
     moved[address] = replace(moved[address], instance_uuid=None, request_id=None, claim_uuid=None)
+    if device.unit is not None:
+        moved.update(settled({**devices, **moved}))
     return moved
 
 
@@ -236,6 +257,21 @@ def children_of(devices: Devices, parent: PciDevice) -> list[PciDevice]:
     ]
 
 
+def unit_mates(devices: Devices, device: PciDevice) -> list[PciDevice]:
+    """Return the other devices of the device's IOMMU group and card."""
+    if device.unit is None:
+        return []
+    return [each for each in devices.values() if each.unit == device.unit and each.address != device.address]
+
+
+def reserved_for(devices: Devices, device: PciDevice, instance_uuid: str) -> bool:
+    """Return whether the device is blocked only because this server owns part of its unit."""
+    owners = {mate.instance_uuid for mate in unit_mates(devices, device) if mate.owned}
+    if not device.blocked or owners != {instance_uuid}:
+        return False
+    return not any(each and each.owned for each in (_parent(devices, device), *children_of(devices, device)))
+
+
 def settled(devices: Devices) -> dict[str, PciDevice]:
     """The devices whose blocking doesn't agree with their relatives, put right: a free one with an owned relative is
     blocked, a blocked one without is available. Needed when reports add, move or remove relatives."""
@@ -250,6 +286,7 @@ def settled(devices: Devices) -> dict[str, PciDevice]:
         parent = _parent(devices, device)
         owners = [parent.status] if parent is not None and parent.owned else []
         owners += owned_children.get(address, [])
+        owners += [mate.status for mate in unit_mates(devices, device) if mate.owned]
         status = _settled_status(device, owners)
         if status is not device.status:
             changed[address] = replace(device, status=status)
@@ -324,6 +361,8 @@ def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevi
     moved = {child.address: _becomes(child, transition.children_become) for child in children}
     if parent is not None:
         moved[parent.address] = _becomes(parent, transition.parent_becomes)
+    if transition.target in OWNED:  # the rest of the unit is blocked as a PF would be
+        moved |= {mate.address: _becomes(mate, transition.parent_becomes) for mate in unit_mates(devices, device)}
     moved = {address: new for address, new in moved.items() if new != devices[address]}
     moved[device.address] = replace(device, status=transition.target)
     return moved

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from jetbridge.pci.device import DeviceType
+from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.eligible import GIVEN_BY_NAME
 from jetbridge.pci.request import PciRequest, Properties
 from jetbridge.reasons import counted
@@ -25,6 +25,17 @@ class Existing:
     cleaning: int = 0
     reserved: int = 0
     resource_class: str | None = None
+    notes: tuple[str, ...] = ()  # one for each device that has no owner and is not offered
+
+
+def withheld_note(device: PciDevice) -> str | None:
+    """Return why a device without an owner is not offered, if its health or IOMMU group is the cause."""
+    if device.problem is not None:
+        return device.problem.public_text(device.address).rstrip(".")
+    if device.blocked and device.unit is not None:
+        group = device.extra_info.get("iommu_group")
+        return f"{device.address} is blocked: another server owns part of its card or of IOMMU group {group}"
+    return None
 
 
 def in_all(
@@ -86,6 +97,9 @@ def _counted(alias: str, kinds: Sequence[Existing]) -> str:
         parts.append(
             f"{reserved} {verb} reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
         )
+    if notes := [note for kind in kinds for note in kind.notes]:
+        others = f". {len(notes) - 1} more held back: see jetbridge devices" if len(notes) > 1 else ""
+        return f"{', '.join(parts)}. {notes[0]}{others}"
     if not free + cleaning + reserved:
         parts[-1] += " (jetbridge devices tells who has them or parts of them)"
     return ", ".join(parts)

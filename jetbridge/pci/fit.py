@@ -7,18 +7,23 @@ that could really be taken.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
 from itertools import chain, islice, permutations
 
 from jetbridge.errors import PciDeviceRequestFailed
 from jetbridge.pci import eligible, explain
+from jetbridge.pci.choice import Choice, Refusal, Take
 from jetbridge.pci.choose import broken, choose, described, distance
+from jetbridge.pci.constraints import constrained
 from jetbridge.pci.device import VIRTUAL, DeviceType, PciDevice
 from jetbridge.pci.eligible import AffinityCells, Candidate, Candidates, Situation, total
-from jetbridge.pci.pool import Pool, is_free, pool_key, tag_count
+from jetbridge.pci.pairing import paired, unpaired
+from jetbridge.pci.pool import Level, Pool, is_free, pool_key, tag_count
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from jetbridge.pci.supply import Supply
+from jetbridge.pci.wanted import Wanted
 from jetbridge.reasons import Reason
 
 __all__ = [
@@ -39,28 +44,6 @@ MOST_ORDERS = 24
 """In so many orders are requests tried before they are refused: all of up to four."""
 
 
-@dataclass(frozen=True)
-class Take:
-    """``count`` devices out of one pool (as it was given to ``fit``: its count is that of the beginning)."""
-
-    pool: Pool
-    count: int
-
-
-@dataclass(frozen=True)
-class Choice:
-    """Per request id, what is taken, in order."""
-
-    takes: Mapping[str, tuple[Take, ...]] = field(default_factory=dict)
-
-
-@dataclass(frozen=True)
-class Refusal:
-    """The first reason decided; the others tell which steps took devices away before it, in their order."""
-
-    reasons: tuple[Reason, ...]
-
-
 def fit(
     pools: Sequence[Pool],
     requests: Sequence[PciRequest],
@@ -72,8 +55,35 @@ def fit(
     ``pools`` are one host's, in ``pool_order``. ``cells`` None: the guest has no NUMA topology and no policy holds. A request's
     providers must all be served, each with as many devices as it is named. Of the devices that a request may take it gets those
     that ``pci/choose.py`` prefers; where they leave too few to a later request, that one chooses before the others, and if that is in
-    vain the other orders are tried.
+    vain the other orders are tried. ``pci/pairing.py`` and ``pci/constraints.py`` then refine the choice.
     """
+    jointly = partial(_jointly, requests=requests, cells=cells, providers=providers)
+    cost = partial(_cost, cells=cells)
+
+    def in_pairs(among: Sequence[Pool]) -> Choice | Refusal:
+        answer = jointly(among)
+        if len(requests) < 2 or isinstance(answer, Refusal) or not unpaired(answer):
+            return answer
+        wanted = Wanted(requests, providers)
+        return paired(answer, [pool for pool in among if wanted.users(pool)], jointly, cost)
+
+    return constrained(pools, in_pairs, cost) if any(pool.wiring for pool in pools) else in_pairs(pools)
+
+
+def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
+    """The guest's NUMA nodes count most, then NVLink, then shared PCIe switches."""
+    taken = [take for takes in choice.takes.values() for take in takes]
+    far = 0 if cells is None else sum(take.count for take in taken if take.pool.numa_node not in cells.chosen)
+    fabrics = [fabric for take in taken if (fabric := take.pool.places.get(Level.FABRIC))]
+    return far, len(set(fabrics)) - len(fabrics), unpaired(choice)
+
+
+def _jointly(
+    pools: Sequence[Pool],
+    requests: Sequence[PciRequest],
+    cells: AffinityCells | None = None,
+    providers: ProviderChoice | None = None,
+) -> Choice | Refusal:
     teams = _teams(requests, providers)
     if len(teams) == len(requests):
         return _in_some_order(pools, requests, cells, providers)
@@ -161,13 +171,23 @@ def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | 
     """Why ``fit`` refuses them; None: it doesn't. Which devices a single request gets decides nothing, so none are chosen for it."""
     if len(requests) == 1 and _has_plenty(pools, requests[0]):
         return None
-    answer = _alone(pools, requests[0]) if len(requests) == 1 else fit(pools, requests)
+    answer: Choice | Candidates | Refusal
+    if any(pool.wiring for pool in pools):
+        answer = fit(pools, requests)
+    else:
+        answer = _alone(pools, requests[0]) if len(requests) == 1 else _jointly(pools, requests)
     return answer if isinstance(answer, Refusal) else None
 
 
 def _has_plenty(pools: Sequence[Pool], request: PciRequest) -> bool:
     """A quick yes for most hosts of a large fleet; functions are left out, as they and their card exclude each other."""
-    usable = sum([pool.count for pool in pools if pool.dev_type not in VIRTUAL and eligible.could_serve(pool, request)])
+    usable = sum(
+        [
+            pool.count
+            for pool in pools
+            if pool.dev_type not in VIRTUAL and not pool.wiring and eligible.could_serve(pool, request)
+        ]
+    )
     return usable >= request.count > 0
 
 
@@ -209,7 +229,8 @@ def effect(
     several = [[pool for pool, _ in each] for each in alike.values() if sum(count for _, count in each) > 1]
     taken = [take for each in alike.values() for take in each]
     far = 0 if cells is None else sum(count for pool, count in taken if pool.numa_node not in cells)
-    return far, sum(distance(each) for each in several), *broken(pools, taken)
+    alone = unpaired(choice) if len(requests) > 1 else 0
+    return far, sum(distance(each) for each in several) + alone, *broken(pools, taken)
 
 
 def pick_devices(devices: Iterable[PciDevice], choice: Choice) -> dict[str, tuple[PciDevice, ...]]:
@@ -224,7 +245,7 @@ def pick_devices(devices: Iterable[PciDevice], choice: Choice) -> dict[str, tupl
     picked: dict[str, tuple[PciDevice, ...]] = {}
     for request_id, takes in choice.takes.items():
         taken: list[PciDevice] = []
-        for take in takes:
+        for take in (*takes, *choice.extras.get(request_id, ())):
             group = members.get(pool_key(take.pool), [])
             if len(group) < take.count:
                 raise PciDeviceRequestFailed(requests=request_id)

@@ -38,6 +38,7 @@ class HealthRecord:
     serial: str | None = None
     fatal_errors: int = 0  # at the last inventory
     hold: Problem | None = None  # lasts until the device is enabled or replaced
+    problem: Problem | None = None  # at the last inventory, from any cause
 
 
 def allowed_by(specs: Sequence[DeviceSpec], reports: Reports) -> dict[str, DeviceSpec]:
@@ -193,4 +194,6 @@ def blamed(error: str, devices: Iterable[str]) -> list[str]:
     # libvirt passes on all of QEMU's output, including harmless notes about devices.
     notes = re.compile(r"warning:|info:|no available reset mechanism|Cannot reset device|Cannot read device rom")
     fatal = "\n".join(line for line in error.splitlines() if not notes.search(line))
+    # QEMU repeats the option at which it stopped, whatever the cause.
+    fatal = re.sub(r"-device \S+: ", "", fatal)
     return [device for device in devices if device in fatal]

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from jetbridge.pci.device import VIRTUAL, Condition, DeviceType, PciDevice, Status
+from jetbridge.pci.wiring import Wiring
 
 
 class Level(enum.Enum):
@@ -19,7 +20,7 @@ class Level(enum.Enum):
     FABRIC = enum.auto()  # NVLink or the like
     NODE = enum.auto()
     SWITCH = enum.auto()  # PCIe
-    CARD = enum.auto()  # the virtual functions of one physical function
+    CARD = enum.auto()  # the virtual functions of one physical function, or devices of one IOMMU group
 
     __hash__ = object.__hash__  # as in DeviceType
 
@@ -62,6 +63,7 @@ class Pool:
     """Where the devices lie on their host. Left out of comparisons: it depends on what else the host has."""
     resource_class: str | None = field(default=None, compare=False)
     """As their device_spec line writes it. It tells no pools apart: only Placement serves requests by it."""
+    wiring: Wiring | None = field(default=None, compare=False)
 
     @property
     def kind(self) -> Kind:
@@ -88,6 +90,7 @@ class Pool:
             self.rp_uuid is None,
             self.groups,
             self.resource_class,
+            self.wiring,
         )
 
 
@@ -144,6 +147,7 @@ def _part(members: Sequence[PciDevice]) -> Part:
         parent_ifname=device.extra_info.get("parent_ifname"),
         rp_uuid=device.extra_info.get("rp_uuid"),
         resource_class=min(filter(None, (member.resource_class for member in members)), default=None),
+        wiring=min(filter(None, (member.wiring for member in members)), key=Wiring.to_text, default=None),
     )
     fabric, switch = (
         min((name for member in members if (name := member.extra_info.get(key))), default=None)
@@ -162,6 +166,8 @@ def _places(part: Part) -> Iterator[tuple[Level, str]]:
         yield Level.SWITCH, part.switch
     if part.pool.dev_type in VIRTUAL:
         yield Level.CARD, part.pool.address
+    elif part.pool.wiring and part.pool.wiring.unit:
+        yield Level.CARD, part.pool.wiring.unit
 
 
 def free_cards(pools: Iterable[Pool]) -> tuple[int, float]:
@@ -176,7 +182,7 @@ def free_cards(pools: Iterable[Pool]) -> tuple[int, float]:
 
 
 def is_free(device: PciDevice) -> bool:
-    return device.status is Status.AVAILABLE and device.condition is Condition.OK
+    return device.status is Status.AVAILABLE and device.condition is Condition.OK and device.problem is None
 
 
 def pool_order(pool: Pool) -> tuple[int | str, ...]:

@@ -37,10 +37,12 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
             topology = with_usage(topology, (fitted.guest,))
         if pools is not None:
             pools = without(pools, fitted.choice)
+    pins = state.ram_allocation_ratio > 1 and spec.pins_memory
     return replace(
         state,
         vcpus_used=state.vcpus_used + spec.flavor.vcpus,
         memory_mb_used=state.memory_mb_used + spec.flavor.memory_mb,
+        memory_mb_pinned=state.memory_mb_pinned + (spec.flavor.memory_mb if pins else 0),
         disk_gb_used=state.disk_gb_used + disk_gb(spec.flavor),
         running_servers=state.running_servers + 1,
         numa=topology,
@@ -52,11 +54,14 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
 
 def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
     """The pools that are left, in their order: a PF that is taken takes its VFs along, a VF its PF."""
-    taken = [take for takes in choice.takes.values() for take in takes]
+    taken = choice.taken
+    units = {take.pool.wiring.unit for take in taken if take.pool.wiring} - {None}
     blocked_vfs = {take.pool.address for take in taken if take.pool.dev_type is DeviceType.PF}
     blocked_pfs = {take.pool.address for take in taken if take.pool.dev_type in VIRTUAL}
     left = []
     for pool in pools:
+        if pool.wiring and pool.wiring.unit in units:
+            continue
         if pool.dev_type in VIRTUAL and pool.address in blocked_vfs:
             continue
         if pool.dev_type is DeviceType.PF and pool.address in blocked_pfs:
@@ -70,7 +75,10 @@ def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
 def with_reported(state: HostState, pools: Sequence[Pool]) -> HostState:
     """``state``, in which devices are missing that others may get, with all of ``pools`` that Placement has: it knows who got which."""
     left = {pool_key(pool): pool for pool in state.pools or ()}
-    found = [pool if pool.rp_uuid else left.get(pool_key(pool)) for pool in pools]
+    # Placement does not know that a device blocks its IOMMU group.
+    found = [
+        pool if pool.rp_uuid and not (pool.wiring and pool.wiring.unit) else left.get(pool_key(pool)) for pool in pools
+    ]
     return replace(state, pools=tuple(pool for pool in found if pool is not None))
 
 
@@ -79,7 +87,9 @@ def fitted_on(state: HostState, spec: RequestSpec, packing: bool, providers: Pro
     bound = provider_choice(spec.pci_requests, spec.groups, providers) if providers else None
     # Without NUMATopologyFilter the cells may not fit; the devices are counted all the same.
     for guest in (spec.numa_topology, None) if spec.numa_topology is not None else (None,):
-        answer = fit_server(state.numa, guest, state.pools or (), spec.pci_requests, bound, numa_limits(state), packing)
+        answer = fit_server(
+            state.numa, guest, state.pools or (), spec.pci_requests, bound, numa_limits(state, spec), packing
+        )
         if isinstance(answer, ServerFit):
             return answer
     return None

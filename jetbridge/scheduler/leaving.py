@@ -38,5 +38,6 @@ def _emptied(conn: Connection, state: HostState, leaving: Mapping[str, int]) -> 
         numa=compute_nodes.get(conn, state.compute_node_id).numa,
         vcpus_used=0,
         memory_mb_used=0,
+        memory_mb_pinned=0,
         disk_gb_used=0,
     )

@@ -186,6 +186,7 @@ def asked(spec: RequestSpec) -> Hashable:
         spec.availability_zone,
         frozenset(hint for hint in spec.hints.items() if hint[0] not in AFFINITY_HINTS),
         spec.networks,
+        spec.pins_memory,
     )
 
 

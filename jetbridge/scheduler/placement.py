@@ -25,6 +25,7 @@ from jetbridge.pci.explain import left_to_ports
 from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import PciRequest, ProviderChoice
+from jetbridge.pci.resource_class import resource_class_name
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import groups_of, isolated, without_accelerators
 from jetbridge.placement.sizes import server_resources
@@ -328,7 +329,7 @@ class Placing:
             _capped(state.pools or (), free),
             self._spec.pci_requests,
             ProviderChoice(allowed=allowed, apart=self._apart),
-            numa_limits(state),
+            numa_limits(state, self._spec),
             self._packing,
         )
         if isinstance(answer, Refusal):
@@ -337,6 +338,10 @@ class Placing:
             providers = [str(take.pool.rp_uuid) for take in answer.choice.takes[request_id] for _ in range(take.count)]
             for group, provider in zip(groups, providers, strict=True):
                 shares.take(group.requester_id, provider, group.resources)
+        for pool in (take.pool for takes in answer.choice.extras.values() for take in takes):
+            if pool.rp_uuid is not None:
+                name = resource_class_name(pool.resource_class, pool.vendor_id, pool.product_id)
+                shares.amounts.setdefault(pool.rp_uuid, Counter())[name] += 1
 
     def _share_others(self, state: HostState, eligible: Mapping[str, Sequence[str]], shares: Shares) -> None:
         """Groups that no device of ours decides: each of a provider of its own as far as there are enough, else several of one."""

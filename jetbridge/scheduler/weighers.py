@@ -62,6 +62,7 @@ class Weigher:
 
     def __init__(self, spec: RequestSpec, *, packing: bool = False) -> None:
         self._packing = packing
+        self._spec = spec
         self._requests = spec.pci_requests
         self._guest = spec.numa_topology
         self._wanted = Wanted(spec.pci_requests)
@@ -101,7 +102,7 @@ class Weigher:
             pools,
             self._requests,
             ProviderChoice(allowed=allowed),
-            numa_limits(state),
+            numa_limits(state, self._spec),
             self._packing,
         )
         if not isinstance(answer, ServerFit):

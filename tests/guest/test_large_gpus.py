@@ -34,7 +34,10 @@ def test_firmware_maps_eight_128_gib_bars(host, firmware, request):
     stand_ins = [
         QemuArgument(word)
         for each in guest.hostdevs
-        for word in ("-device", f"pci-testdev,membar=128G,bus=pci.{each.guest_address.bus}")
+        for word in (
+            "-device",
+            json.dumps({"driver": "pci-testdev", "membar": 128 << 30, "bus": f"pci.{each.guest_address.bus}"}),
+        )
     ]
     virsh(
         host, "create", replace(guest, hostdevs=(), cell_memory=(), qemu_arguments=(*guest.qemu_arguments, *stand_ins))

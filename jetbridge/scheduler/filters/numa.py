@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
+from jetbridge.model.capacity import numa_limits as numa_limits
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.fit import fit_server
-from jetbridge.numa.topology import NumaLimits
 from jetbridge.pci.fit import Refusal
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
@@ -32,11 +32,7 @@ class NUMATopologyFilter:
             spec.numa_topology,
             state.pools or (),
             spec.pci_requests,
-            limits=numa_limits(state),
+            limits=numa_limits(state, spec),
             packing=self._packing,
         )
         return merged(answer.reasons) if isinstance(answer, Refusal) else None
-
-
-def numa_limits(state: HostState) -> NumaLimits:
-    return NumaLimits(state.cpu_allocation_ratio, state.ram_allocation_ratio)

@@ -158,7 +158,17 @@ def test_owned_and_blocked(status: Status) -> None:
 def test_the_words_kept_in_the_table() -> None:
     """Operators query them, and rows outlive releases."""
     assert [*Status] == ["available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted"]
-    assert [*life.Condition] == ["ok", "cleaning", "held", "accelerator", "unknown", "lost"]
+    assert [*life.Condition] == [
+        "ok",
+        "cleaning",
+        "held",
+        "accelerator",
+        "unknown",
+        "lost",
+        "disabled",
+        "quarantined",
+        "unusable",
+    ]
     assert [*DeviceType] == ["type-PCI", "type-PF", "type-VF", "vdpa"]
 
 

@@ -1,0 +1,48 @@
+"""Stores the health of PCI functions of every device kind. Writers hold the host's lock."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db.tables_hardware import device_health
+from jetbridge.pci.health import HealthRecord
+from jetbridge.pci.problem import Problem, problem_from_text
+
+_OF_NODE = sa.select(device_health).where(device_health.c.compute_node_id == sa.bindparam("node"))
+
+
+def of_node(conn: Connection, node_id: int) -> dict[str, HealthRecord]:
+    return {
+        row.address: HealthRecord(
+            row.ids, row.serial, row.fatal_errors, problem_from_text(row.hold), problem_from_text(row.problem)
+        )
+        for row in conn.execute(_OF_NODE, {"node": node_id})
+    }
+
+
+def problems(conn: Connection, node_id: int) -> dict[str, Problem]:
+    return {address: record.problem for address, record in of_node(conn, node_id).items() if record.problem}
+
+
+def replace(conn: Connection, node_id: int, records: Mapping[str, HealthRecord]) -> None:
+    """Replace all records of the host."""
+    before = of_node(conn, node_id)
+    if outdated := [address for address, record in before.items() if records.get(address) != record]:
+        columns = device_health.c
+        conn.execute(device_health.delete().where(columns.compute_node_id == node_id, columns.address.in_(outdated)))
+    rows = [
+        {
+            **vars(record),
+            "compute_node_id": node_id,
+            "address": address,
+            "hold": record.hold and record.hold.to_text(),
+            "problem": record.problem and record.problem.to_text(),
+        }
+        for address, record in records.items()
+        if before.get(address) != record
+    ]
+    if rows:
+        conn.execute(device_health.insert(), rows)

@@ -1,0 +1,28 @@
+"""Tables for device health and NVLink partitions."""
+
+from __future__ import annotations
+
+from sqlalchemy import Column, Integer, Table
+
+from jetbridge.db.tables import metadata
+from jetbridge.db.types import long_text, short_text
+
+device_health = Table(
+    "device_health",
+    metadata,
+    Column("compute_node_id", Integer, primary_key=True, autoincrement=False),
+    Column("address", short_text(16), primary_key=True),
+    Column("ids", short_text(9), nullable=False),
+    Column("serial", short_text(255)),
+    Column("fatal_errors", Integer, nullable=False),
+    Column("hold", long_text()),
+    Column("problem", long_text()),
+)
+
+nvlink_activations = Table(
+    "nvlink_activations",
+    metadata,
+    Column("compute_node_id", Integer, primary_key=True, autoincrement=False),
+    Column("partition_id", short_text(16), primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False),
+)

@@ -1,0 +1,40 @@
+"""The results of fitting PCI requests to pools."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from jetbridge.pci.pool import Pool
+from jetbridge.reasons import Reason
+
+
+@dataclass(frozen=True)
+class Take:
+    """``count`` devices of a pool. The pool is as it was passed to ``fit``."""
+
+    pool: Pool
+    count: int
+
+
+@dataclass(frozen=True)
+class Choice:
+    """The devices of each request id. ``extras`` come with them unrequested: companion functions and NVSwitches."""
+
+    takes: Mapping[str, tuple[Take, ...]] = field(default_factory=dict)
+    extras: Mapping[str, tuple[Take, ...]] = field(default_factory=dict)
+
+    @property
+    def taken(self) -> list[Take]:
+        return [take for takes in (*self.takes.values(), *self.extras.values()) for take in takes]
+
+
+@dataclass(frozen=True)
+class Refusal:
+    """The first reason decided. The others name the earlier rules that removed devices."""
+
+    reasons: tuple[Reason, ...]
+
+
+Fitter = Callable[[Sequence[Pool]], Choice | Refusal]
+"""Fits one server's requests to a subset of a host's pools."""

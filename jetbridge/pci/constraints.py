@@ -1,0 +1,106 @@
+"""Makes a choice of devices respect IOMMU groups, multi-function cards and NVLink partitions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+
+from jetbridge.pci.choice import Choice, Fitter, Refusal, Take
+from jetbridge.pci.device import VIRTUAL
+from jetbridge.pci.pool import Pool
+from jetbridge.pci.wiring import Partition
+from jetbridge.reasons import Reason, counted, some
+
+Cost = Callable[[Choice], tuple[int, ...]]
+
+
+def constrained(pools: Sequence[Pool], fit: Fitter, cost: Cost) -> Choice | Refusal:
+    """Fit the requests. If they take partitioned GPUs, return the cheapest choice that is exactly one partition."""
+    answer = _with_whole_cards(pools, fit)
+    count = 0 if isinstance(answer, Refusal) else len(_partitioned_gpus(answer))
+    if not count:
+        return answer
+    free = _by_address(pools)
+    known = list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
+    whole = [each for each in known if free.keys() >= {*each.gpus, *each.switches}]
+    options = []
+    for partition in (each for each in whole if len(each.gpus) == count):
+        inside = [pool for pool in pools if not _partitions(pool) or pool.address in partition.gpus]
+        option = _with_whole_cards(inside, fit)
+        if isinstance(option, Choice) and len(gpus := _partitioned_gpus(option)) == count:
+            option = _with_extras(option, gpus[partition.gpus[0]], partition.switches, free)
+            broken = sum(not gpus.keys().isdisjoint(other.gpus) for other in whole)
+            options.append(((*cost(option), broken), option))
+    if options:
+        return min(options, key=lambda each: each[0])[1]
+    outside = _with_whole_cards([pool for pool in pools if not _partitions(pool)], fit)
+    return outside if isinstance(outside, Choice) else Refusal((_no_partition(count, known, free),))
+
+
+def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:
+    """Fit again without each chosen device that lacks a function it depends on."""
+    reasons: list[Reason] = []
+    while isinstance(answer := fit(pools), Choice):
+        free = _by_address(pools)
+        for request_id, takes in answer.takes.items():
+            companions = [each for take in takes if take.pool.wiring for each in take.pool.wiring.companions]
+            answer = _with_extras(answer, request_id, companions, free)
+        taken = _by_address([take.pool for take in answer.taken])
+        unusable = {address: reason for address, pool in taken.items() if (reason := _lacks(pool, taken))}
+        if not unusable:
+            return answer
+        reasons += unusable.values()
+        pools = [pool for pool in pools if pool.dev_type in VIRTUAL or pool.address not in unusable]
+    return Refusal((reasons[0],)) if reasons else answer
+
+
+def _lacks(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
+    wiring = pool.wiring
+    if wiring is None:
+        return None
+    if missing := set(wiring.companions) - taken.keys():
+        text = f"{pool.address} needs function {some(missing)} of its card, which is not free"
+        return Reason("pci.companion", text, hint="jetbridge devices shows its state")
+    has_gpu = any(
+        each.vendor_id == pool.vendor_id and not (each.wiring and each.wiring.primary) for each in taken.values()
+    )
+    if wiring.primary is not None and wiring.primary not in taken and has_gpu:
+        text = f"{pool.address} is a function of GPU {wiring.primary}, which the server does not get"
+        return Reason("pci.companion", text, hint="request only the GPU; its other functions come with it")
+    if missing := set(wiring.needs) - taken.keys():
+        text = f"the IOMMU group of {pool.address} is not viable: {some(missing)} stays on a host driver"
+        return Reason("pci.iommu_group", text, hint=f"bind {some(missing)} to vfio-pci, or request the whole group")
+    return None
+
+
+def _with_extras(choice: Choice, request_id: str, addresses: Sequence[str], free: Mapping[str, Pool]) -> Choice:
+    taken = {take.pool.address for take in choice.taken}
+    more = tuple(Take(free[each], 1) for each in addresses if each in free and each not in taken)
+    if not more:
+        return choice
+    return replace(choice, extras={**choice.extras, request_id: choice.extras.get(request_id, ()) + more})
+
+
+def _no_partition(count: int, known: Sequence[Partition], free: Mapping[str, Pool]) -> Reason:
+    sizes = sorted({len(each.gpus) for each in known})
+    text = f"no free NVLink partition of {counted(count, 'GPU')} fits the server"
+    hint = "jetbridge devices partitions lists them"
+    if count not in sizes:
+        text = f"the host has no NVLink partition of {counted(count, 'GPU')}"
+        hint = f"request {' or '.join(map(str, sizes))} GPUs"
+    elif switches := {switch for each in known if len(each.gpus) == count for switch in each.switches} - free.keys():
+        text, hint = f"NVSwitch {some(switches)} is not available", "allow the NVSwitches in [pci]device_spec"
+    return Reason("pci.partition", text, hint=hint)
+
+
+def _partitions(pool: Pool) -> tuple[Partition, ...]:
+    return pool.wiring.partitions if pool.wiring else ()
+
+
+def _partitioned_gpus(choice: Choice) -> dict[str, str]:
+    """Return the request id of each chosen GPU that belongs to a partition."""
+    return {take.pool.address: key for key, takes in choice.takes.items() for take in takes if _partitions(take.pool)}
+
+
+def _by_address(pools: Sequence[Pool]) -> dict[str, Pool]:
+    return {pool.address: pool for pool in pools if pool.dev_type not in VIRTUAL}

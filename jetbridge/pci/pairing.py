@@ -1,0 +1,88 @@
+"""Prefers devices of different kinds, such as a GPU and a NIC, that share a PCIe switch."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from jetbridge.pci.choice import Choice, Fitter, Take
+from jetbridge.pci.pool import Kind, Level, Pool, pool_key
+
+_Spread = dict[Kind, Counter[str | None]]
+"""Device counts by kind and switch."""
+
+
+def unpaired(choice: Choice) -> int:
+    """Count the devices below a switch from which the server gets no device of another kind."""
+    spread = _chosen(choice)
+    kinds = Counter(switch for counts in spread.values() for switch in counts)
+    alone = (count for counts in spread.values() for switch, count in counts.items() if switch and kinds[switch] == 1)
+    return sum(alone) if len(spread) > 1 else 0
+
+
+def paired(choice: Choice, usable: Sequence[Pool], fit: Fitter, cost: Callable[[Choice], tuple[int, ...]]) -> Choice:
+    """Return the cheapest of ``choice`` and its better paired variants. ``usable``: the pools that the requests match."""
+    return min((choice, *_variants(choice, usable, fit)), key=cost)
+
+
+def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Choice]:
+    """Let each kind lead in turn: as it was chosen, and limited to the switches that have partners for it."""
+    wanted = {kind: counts.total() for kind, counts in _chosen(choice).items()}
+    supply = _spread(Take(pool, pool.count) for pool in pools)
+    for leader, count in wanted.items():
+        partners = [kind for kind in wanted if kind != leader and any(supply[kind].keys() & supply[leader].keys())]
+        if not partners:
+            continue
+        served = Counter(
+            {
+                switch: min(ceil(supply[kind][switch] * count / wanted[kind]) for kind in partners)
+                for switch in filter(None, supply[leader])
+            }
+        )
+        for start in filter(None, (choice, _limited(pools, {leader: served}, fit))):
+            yield start
+            led = _chosen(start).get(leader, Counter())
+            limits = {
+                kind: Counter({switch: ceil(number * wanted[kind] / count) for switch, number in led.items()})
+                for kind in partners
+            }
+            if (variant := _limited(pools, {leader: led, **limits}, fit)) is not None:
+                yield variant
+
+
+def _limited(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], fit: Fitter) -> Choice | None:
+    """Fit with a limit on the devices of a kind below each switch. Devices with other tags serve other requests."""
+    offered: Counter[object] = Counter()
+    kept = []
+    for pool in pools:
+        switch, count = pool.places.get(Level.SWITCH), pool.count
+        if pool.kind in limits:
+            key = pool.kind, switch, frozenset(pool.tags.items())
+            count = min(count, limits[pool.kind][switch] - offered[key])
+            offered[key] += count
+        if count:
+            kept.append(replace(pool, count=count))
+    answer = fit(kept)
+    if not isinstance(answer, Choice):
+        return None
+    originals = {pool_key(pool): pool for pool in pools}
+    return Choice(
+        {
+            request_id: tuple(Take(originals[pool_key(take.pool)], take.count) for take in takes)
+            for request_id, takes in answer.takes.items()
+        }
+    )
+
+
+def _chosen(choice: Choice) -> _Spread:
+    return _spread(take for takes in choice.takes.values() for take in takes)
+
+
+def _spread(takes: Iterable[Take]) -> _Spread:
+    spread: _Spread = {}
+    for take in takes:
+        if not (take.pool.wiring and take.pool.wiring.primary):  # a companion is part of its GPU
+            spread.setdefault(take.pool.kind, Counter())[take.pool.places.get(Level.SWITCH)] += take.count
+    return spread
