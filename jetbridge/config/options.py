@@ -15,6 +15,7 @@ from jetbridge.config import (
     accelerator_options,
     auth_options,
     cleaning_options,
+    guest_options,
     neutron_options,
     placement_options,
     rabbit_options,
@@ -391,6 +392,7 @@ SETTINGS: tuple[Setting, ...] = (
     *neutron_options.SETTINGS,
     *storage_options.SETTINGS,
     *auth_options.SETTINGS,
+    *guest_options.SETTINGS,
 )
 
 SECTIONS_WITHOUT_OPTIONS_YET: tuple[str, ...] = ()
@@ -426,6 +428,9 @@ OF_AGENTS = frozenset(
         "update_resources_interval",
         "virt_type",
         "num_pcie_ports",
+        "vnc_enabled",
+        "console_relay_address",
+        "resume_guests_state_on_host_boot",
         "enabled_mdev_types",
         "neutron_physnets",
         "neutron_tunnel_numa_nodes",

@@ -177,3 +177,9 @@ class Settings:
     limit_tenants_to_placement_aggregate: bool = False
     placement_aggregate_required_for_tenants: bool = False
     enable_isolated_aggregate_filtering: bool = False
+    resume_guests_state_on_host_boot: bool = False  # [DEFAULT]
+    # [vnc], [consoleauth]
+    vnc_enabled: bool = True
+    console_relay_address: str = "127.0.0.1"
+    novnc_dir: str = "/usr/share/novnc"
+    console_ticket_seconds: int = 600

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -151,6 +152,11 @@ def listing(conn: Connection, compute_node_ids: Collection[int] | None = None) -
                 hardware[row.numa_topology] = host_topology_from_text(row.numa_topology)
             found.append(_node(row, hardware[row.numa_topology]))
     return found
+
+
+def traits_of(node: ComputeNode) -> frozenset[str]:
+    """Return the standard traits that the host's last inventory found."""
+    return frozenset(json.loads(node.cpu_info or "{}").get("traits", ()))
 
 
 def upsert(conn: Connection, node: ComputeNode, *, now: datetime | None = None) -> ComputeNode:

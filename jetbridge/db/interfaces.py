@@ -114,6 +114,11 @@ def update(conn: Connection, nic_id: int, *, now: datetime | None = None, **chan
     return conn.execute(query.values(updated_at=now or utcnow(), **values)).rowcount == 1
 
 
+def set_automatic_ips(conn: Connection, nic_id: int, addresses: Sequence[str]) -> None:
+    query = virtual_interfaces.update().where(_t.id == nic_id)
+    conn.execute(query.values(fixed_ips=canonical(list(addresses)), automatic_ips=bool(addresses)))
+
+
 def delete(conn: Connection, nic_id: int) -> bool:
     """Whether there was such a NIC."""
     return conn.execute(virtual_interfaces.delete().where(_t.id == nic_id)).rowcount == 1
@@ -137,6 +142,7 @@ def _nic(row: Row[Any]) -> NetworkRequest:
         fixed_ips=tuple(decoded(row.fixed_ips)),
         host=row.host,
         task=row.task,
+        automatic_ips=bool(row.automatic_ips),
         id=row.id,
         claim_uuid=row.claim_uuid,
     )

@@ -62,6 +62,16 @@ def of_network(conn: Connection, network_id: str) -> int:
     return conn.execute(sa.select(sa.func.count()).select_from(ports).where(_t.network_id == network_id)).scalar_one()
 
 
+def addresses(conn: Connection, network_id: str, limit: int = 1024) -> frozenset[str]:
+    """Return the IP addresses of up to ``limit`` ports of a network."""
+    found = conn.execute(sa.select(_t.fixed_ips).where(_t.network_id == network_id).limit(limit)).scalars()
+    return frozenset(address for text in found for address in decoded(text))
+
+
+def set_addresses(conn: Connection, port_id: str, fixed_ips: tuple[str, ...]) -> None:
+    conn.execute(ports.update().where(_t.id == port_id).values(fixed_ips=canonical(list(fixed_ips))))
+
+
 def delete(conn: Connection, port_id: str) -> bool:
     """Whether there was one."""
     return conn.execute(ports.delete().where(_t.id == port_id)).rowcount == 1

@@ -60,6 +60,10 @@ class Changes(TypedDict, total=False):
     compute_node_id: int | None
     image_ref: str | None
     config_drive: bool
+    access_ip_v4: str | None
+    access_ip_v6: str | None
+    auto_disk_config: bool
+    admin_password: str | None
     locked: bool
     locked_reason: str | None
     instance_name: str | None
@@ -104,6 +108,10 @@ def create(
         "availability_zone": server.availability_zone,
         "reservation_id": server.reservation_id,
         "launch_index": server.launch_index,
+        "access_ip_v4": server.access_ip_v4,
+        "access_ip_v6": server.access_ip_v6,
+        "auto_disk_config": server.auto_disk_config,
+        "admin_password": server.admin_password,
         "locked": server.locked,
         "locked_reason": server.locked_reason,
         "request_id": server.request_id,
@@ -231,6 +239,8 @@ def update(
 ) -> bool:
     """Change a living server in one statement, only if its states are among the expected ones (None: any). Answers whether it
     matched: False also when it doesn't exist."""
+    if "vm_state" in changes:
+        changes.setdefault("admin_password", None)  # the build has ended, so the config drive is written
     query = _change(
         None if expected_task_states is None else frozenset(expected_task_states),
         None if expected_vm_states is None else frozenset(expected_vm_states),
@@ -433,6 +443,10 @@ def _server(
         availability_zone=row.availability_zone,
         reservation_id=row.reservation_id,
         launch_index=row.launch_index,
+        access_ip_v4=row.access_ip_v4,
+        access_ip_v6=row.access_ip_v6,
+        auto_disk_config=bool(row.auto_disk_config),
+        admin_password=row.admin_password,
         locked=row.locked,
         locked_reason=row.locked_reason,
         metadata=metadata,

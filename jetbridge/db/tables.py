@@ -189,6 +189,10 @@ instances = Table(
     Column("reservation_id", short_text(255)),
     Column("launch_index", Integer, nullable=False, default=0),
     Column("locked", Boolean, nullable=False, default=False),
+    Column("access_ip_v4", short_text(64)),
+    Column("access_ip_v6", short_text(64)),
+    Column("auto_disk_config", Boolean),
+    Column("admin_password", long_text()),
     Column("locked_reason", short_text(255)),
     Column("locked_by", short_text(16)),  # owner, admin
     Column("request_id", short_text(64)),
@@ -403,9 +407,20 @@ virtual_interfaces = Table(
     Column("made", Boolean, nullable=False),  # the port was made for the server, and goes with it
     Column("fixed_ips", long_text(), nullable=False, default="[]"),
     Column("host", short_text(255), index=True),  # who has bound the port, or is about to
+    Column("automatic_ips", Boolean),
     Column("task", short_text(16)),  # attach, detach
     Column("claim_uuid", short_text(36)),
     *_times(),
+)
+
+console_tickets = Table(
+    "console_tickets",
+    metadata,
+    Column("token_hash", short_text(64), primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False),
+    Column("kind", short_text(16), nullable=False),
+    Column("user_id", short_text(255), nullable=False),
+    Column("expires_at", moment(), nullable=False),
 )
 
 key_pairs = Table(

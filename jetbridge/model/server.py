@@ -62,6 +62,11 @@ class NetworkRequest:
     task: Literal["attach", "detach"] | None = None
     id: int = field(default=0, compare=False)
     claim_uuid: str | None = None  # the claim that the port is bound for
+    automatic_ips: bool = False  # ``fixed_ips`` were assigned, not requested
+
+    @property
+    def requested_ips(self) -> tuple[str, ...]:
+        return () if self.automatic_ips else self.fixed_ips
 
 
 @dataclass(frozen=True)
@@ -103,6 +108,10 @@ class Server:
     instance_name: str | None = None  # set if the default domain name was taken
     folder_name: str | None = None  # set once the server has been moved or rebuilt
     progress: int = 0  # percent of the disk transfer under way
+    access_ip_v4: str | None = None
+    access_ip_v6: str | None = None
+    auto_disk_config: bool = False
+    admin_password: str | None = field(default=None, repr=False)  # kept only until the build ends
 
     @property
     def folder(self) -> str:
