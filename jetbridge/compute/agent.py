@@ -7,8 +7,9 @@ import threading
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from functools import partial
 
-from jetbridge.compute import ownership, store
+from jetbridge.compute import consoles, ownership, store
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.pci import cleaning
@@ -18,6 +19,7 @@ from jetbridge.compute.operations import interface as interfaces
 from jetbridge.compute.operations import power
 from jetbridge.compute.operations.build import build_server
 from jetbridge.compute.operations.delete import DeleteContext, begin_delete, finish_delete
+from jetbridge.compute.operations.resume import resume_guests
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.record import action_event
 from jetbridge.compute.reporting.allocations import reconcile_allocations
@@ -75,6 +77,8 @@ class ComputeAgent:
         self.inventory(starting=True)
         self.providers.check()
         cleaning.resume(self.host, gone_owners, starting=not succeeds)
+        if not succeeds:
+            resume_guests(self.host)
         reconcile(self.host, gone_owners=gone_owners, starting=not succeeds)
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
@@ -150,6 +154,8 @@ class ComputeAgent:
             "attach_interface": self._attach_interface,
             "detach_interface": self._detach_interface,
             "console_output": self._console_output,
+            "list_consoles": partial(consoles.list_consoles, self.host),
+            "open_console": partial(consoles.open_console, self.host),
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
@@ -354,7 +360,7 @@ class ComputeAgent:
                 self._stopped.add(event.name)
             self._waits.stopped(event.name)
             self._background(lambda: self._follow_domain(event.name))
-        elif event.kind in ("device-added", "device-removed"):
+        elif event.kind in ("device-added", "device-removed", "network-changed"):
             with self._guard:
                 if self._inventory_pending:
                     return

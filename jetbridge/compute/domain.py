@@ -13,8 +13,10 @@ from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces, servers
-from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.compute_nodes import ComputeNode, traits_of
 from jetbridge.errors import BuildAborted, HypervisorError, NotFound
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -22,6 +24,7 @@ from jetbridge.pci.device import PciDevice
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
+from jetbridge.virt.files import reset_console_log
 from jetbridge.virt.guest import (
     GuestAccelerator,
     GuestFiles,
@@ -31,6 +34,7 @@ from jetbridge.virt.guest import (
     build_domain,
     guest_spec,
 )
+from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.vfio import still_held
 
 logger = logging.getLogger(__name__)
@@ -51,13 +55,23 @@ def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> 
     if server.image_ref:
         base = _image_file(host, server, server.image_ref)
         base_format = host.images.disk_format(server.image_ref) or "raw"
-    request = DiskRequest(server.folder, base, base_format, server.flavor.root_gb)
+    request = DiskRequest(server.folder, base, "qcow2" if base_format == "qcow2" else "raw", server.flavor.root_gb)
+    if base is not None and base_format == "iso":
+        host.connection.disks.insert_iso(server.folder, base)
+        request = DiskRequest(server.folder, None, "raw", server.flavor.root_disk_gb or 1)
     with host.library(context, "create_root_disk", server.uuid):
         return host.connection.create_root_disk(request)
 
 
+def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
+    disks, folder, flavor = host.connection.disks, claim.server.folder, claim.server.flavor
+    linux = not stored_settings(flavor, claim.spec.image_properties).windows
+    disks.provide_scratch_disk(folder, "ephemeral", flavor.ephemeral_gb * 1024, formatted=linux)
+    disks.provide_scratch_disk(folder, "swap", flavor.swap_mb, formatted=linux)
+
+
 def wants_config_drive(server: Server) -> bool:
-    return bool(server.config_drive or server.user_data or server.key_name)
+    return bool(server.config_drive or server.user_data or server.key_name or server.admin_password)
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
@@ -81,20 +95,31 @@ def verify_devices(context: RequestContext, claim: Claim, drivers: Sequence[Devi
         driver.verify(context, claim)
 
 
-def define_domain(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
-    """Verify the claim's devices, and define its domain with them and with the files in its folder."""
+def define_domain(
+    host: AgentHost,
+    context: RequestContext,
+    claim: Claim,
+    drivers: Sequence[DeviceDriver],
+    *,
+    layout_of: str | None = None,
+) -> None:
+    """Verify the claim's devices, and define its domain with them and with the files in its folder.
+
+    ``layout_of`` is an earlier definition whose guest device addresses are kept.
+    """
+    _provide_scratch_disks(host, claim)
     verify_devices(context, claim, drivers)
     xml = domain_xml(
         host, context, claim, [each for driver in drivers for each in driver.guest_devices(context, claim)]
     )
     with host.library(context, "define_domain", claim.server.uuid, domain=claim.server.domain_name):
-        host.connection.define_domain(xml)
+        host.connection.define_domain(keep_layout(xml, layout_of) if layout_of else xml)
 
 
 def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: Sequence[GuestDevice]) -> str:
     server, node = claim.server, store.node(host)
     root_disk, config_drive = host.connection.disk_paths(server.folder)
-    properties = claim.spec.image_properties
+    properties, disks = claim.spec.image_properties, host.connection.disks
     translation = guest_spec(
         server,
         image_properties=properties,
@@ -107,9 +132,14 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
             console_log=host.connection.console_log_path(server.folder),
             root_disk=root_disk,
             config_drive=config_drive,
+            ephemeral_disk=_if_present(disks.scratch_disk(server.folder, "ephemeral")),
+            swap_disk=_if_present(disks.scratch_disk(server.folder, "swap")),
+            iso=_if_present(disks.iso(server.folder)),
+            nvram=host.connection.folders.path(server.folder) / "nvram.fd",
             kernel=_boot_file(host, server, properties, "kernel_id"),
             ramdisk=_boot_file(host, server, properties, "ramdisk_id"),
         ),
+        settings=stored_settings(server.flavor, properties),
         options=_options(host, node),
         vgpus=[each for each in devices if isinstance(each, GuestVgpu)],
         accelerators=[each for each in devices if isinstance(each, GuestAccelerator)],
@@ -122,6 +152,8 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
 def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1) -> None:
     """Raises ``HypervisorError`` with the drivers' explanations. ``tries`` applies only while an IOMMU group is still busy."""
     server = claim.server
+    if ownership.owns_folder(host, server):
+        reset_console_log(host.connection.console_log_path(server.folder))
     for left in reversed(range(tries)):
         try:
             with host.library(context, "start_domain", server.uuid, domain=server.domain_name):
@@ -148,11 +180,17 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
             return
 
 
+def _if_present(path: Path) -> Path | None:
+    return path if path.exists() else None
+
+
 def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
     facts = json.loads(node.cpu_info) if node.cpu_info else {}
     return GuestOptions(
         virt_type=host.settings.virt_type,
         num_pcie_ports=host.settings.num_pcie_ports,
+        vnc=host.settings.vnc_enabled,
+        secure_boot=SECURE_BOOT in traits_of(node),
         arch=facts.get("arch") or "x86_64",
         shared_cpus=parse_cpu_set(host.settings.cpu_shared_set, "[compute]cpu_shared_set"),
     )

@@ -35,6 +35,7 @@ from jetbridge.sessions import is_configured
 from jetbridge.steps.runtime import Observer, nobody
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.folders import IMAGE_CACHE
+from jetbridge.virt.helper import Helper
 from jetbridge.virt.hostfacts import SysfsFacts
 
 
@@ -73,6 +74,7 @@ class AgentHost:
     unwritten_cleanings: set[int] = field(default_factory=set)
     stopping: threading.Event = field(default_factory=threading.Event)
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
+    helper: Helper | None = None  # None: the agent acts with its own privileges
 
     @cached_property
     def drivers(self) -> tuple[DeviceDriver, ...]:

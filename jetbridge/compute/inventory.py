@@ -26,6 +26,7 @@ from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from jetbridge.pci.sync import SyncResult, mark_unknown, synchronise
 from jetbridge.virt.capabilities import HostResources, host_resources
 from jetbridge.virt.connection import HypervisorVersion
+from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.nodedev import host_report
 
 logger = logging.getLogger(__name__)
@@ -141,6 +142,9 @@ def offered(capabilities: str, settings: Settings) -> HostResources:
 def _described(host: AgentHost) -> ComputeNode:
     version = host.connection.version()
     resources = offered(host.connection.capabilities(), host.settings)
+    virt_type = host.settings.virt_type
+    features, guests = host.connection.guest_cpu_features(virt_type), host.connection.domain_capabilities(virt_type)
+    traits = host_traits(resources, features, guests, version, virt_type)
     return replace(
         _undescribed(host),
         hypervisor_type=version.type,
@@ -149,7 +153,7 @@ def _described(host: AgentHost) -> ComputeNode:
         memory_mb=resources.memory_mb,
         local_gb=host.disk_gb,
         numa=resources.topology,
-        cpu_info=json.dumps(dict(resources.cpu_info), sort_keys=True),
+        cpu_info=json.dumps({**resources.cpu_info, "traits": sorted(traits)}, sort_keys=True),
     )
 
 

@@ -371,6 +371,7 @@ _SOFT_DELETE = (
     .where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
     .values(
         deleted=_t.id,
+        admin_password=None,
         deleted_at=_AT,
         updated_at=_AT,
         terminated_at=sa.func.coalesce(_t.terminated_at, _AT),

@@ -36,6 +36,8 @@ from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.service.ticker import Ticker
 from jetbridge.steps.runtime import Observer
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
+from jetbridge.virt.files import closed_folder
+from jetbridge.virt.helper import Helper
 
 logger = logging.getLogger(__name__)
 
@@ -78,11 +80,13 @@ class AgentKit:
         disk_gb: int,
         locks: ServerLocks | None = None,
         of_process: Mapping[str, Handler] | None = None,
+        helper: Helper | None = None,
     ) -> ComputeAgent:
         host = AgentHost(
             name=name,
             connection=connection,
             files=files,
+            helper=helper,
             settings=settings,
             database=self.database,
             bus=self.bus,
@@ -240,9 +244,17 @@ def local_agent(kit: AgentKit, settings: Settings, state_dir: Path) -> ComputeAg
     from jetbridge.virt.libvirt.files import LocalHostFiles
 
     name = settings.host or socket.gethostname()
-    connection = LibvirtConnection(settings.connection_uri, name, state_dir)
+    helper = Helper.from_environment()
+    connection = LibvirtConnection(settings.connection_uri, name, state_dir, helper=helper)
+    if "/system" in settings.connection_uri and (closed := closed_folder(state_dir / "instances")):
+        logger.warning(
+            "Guests will not start unless QEMU runs as root: its user cannot enter %s. Use --state-dir /var/lib/jetbridge,"
+            " or run `chmod o+x %s`",
+            closed,
+            closed,
+        )
     disk_gb = shutil.disk_usage(state_dir).total // 1024**3
-    return kit.agent(name, connection, LocalHostFiles("/"), settings, disk_gb)
+    return kit.agent(name, connection, LocalHostFiles("/", name, helper), settings, disk_gb, helper=helper)
 
 
 def _safely(work: Callable[[], None]) -> None:

@@ -61,6 +61,8 @@ def _meta_data(server: Server, public_key: str | None, random_seed: bytes | None
     if server.key_name and public_key:
         content["public_keys"] = {server.key_name: public_key}
         content["keys"] = [{"name": server.key_name, "type": "ssh", "data": public_key}]
+    if server.admin_password:
+        content["admin_pass"] = server.admin_password
     if random_seed is not None:
         content["random_seed"] = base64.b64encode(random_seed).decode()
     return content

@@ -51,6 +51,14 @@ class Disks(ABC):
         """Return the path of a guest folder's root disk, whether or not it exists."""
         return self.root / folder / self._disk_name
 
+    def iso(self, folder: str) -> Path:
+        return self.root / folder / "cdrom.iso"
+
+    def insert_iso(self, folder: str, image: Path) -> None:
+        """Copy an ISO image into the guest's folder, so that it moves with the guest."""
+        with self.staging(self.iso(folder), "copying the ISO image") as staging:
+            publish(shutil.copyfile(image, staging / "iso"), self.iso(folder), replace=True)
+
     def scratch_disk(self, folder: str, kind: ScratchKind) -> Path:
         return self.root / folder / f"{kind}.qcow2"
 

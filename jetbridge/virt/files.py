@@ -8,6 +8,7 @@ import os
 import stat
 import subprocess
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
 import pycdlib
@@ -107,6 +108,14 @@ def create_config_drive(files: Mapping[str, bytes], path: Path) -> None:
     finally:
         iso.close()
         unfinished.unlink(missing_ok=True)
+
+
+def reset_console_log(path: Path) -> None:
+    """Start an empty log that this user can read. A log that virtlogd creates is readable only by root."""
+    with suppress(OSError):  # the guest can start without it
+        for old in path.parent.glob(f"{path.name}*"):
+            old.unlink()
+        path.touch(mode=0o600)
 
 
 def closed_folder(path: Path) -> Path | None:

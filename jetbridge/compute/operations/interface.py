@@ -31,6 +31,7 @@ from jetbridge.errors import (
     ServerInvalidState,
     in_words,
 )
+from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
@@ -42,7 +43,8 @@ from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
 from jetbridge.pci.request import PciRequest
 from jetbridge.steps.runtime import Step, StepFailed, run_steps
-from jetbridge.virt.guest import GuestNic, attached_xml, nic_xml
+from jetbridge.virt.guest import GuestNic, attached_xml
+from jetbridge.virt.guest.nics import element_xml, tuned_element
 
 logger = logging.getLogger(__name__)
 
@@ -161,7 +163,8 @@ def _plug(work: NicContext) -> NicContext:
     host, name = work.host, ownership.own_domain(work.host, work.server)
     with host.database.read() as conn:
         properties = request_specs.get(conn, work.server.uuid).image_properties
-    xml = nic_xml(work.guest_nic, properties.get("hw_vif_model", "virtio"))
+    flavor = work.server.flavor
+    xml = element_xml(tuned_element(work.guest_nic, stored_settings(flavor, properties), flavor.vcpus))
     with host.library(work.context, "attach_device", work.server.uuid, domain=name):
         host.connection.attach_device(name, xml)
     return work

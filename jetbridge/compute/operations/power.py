@@ -5,13 +5,15 @@ from __future__ import annotations
 import logging
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 
 from jetbridge.compute import domain, ownership, store
 from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.operations.regenerate import regenerate_and_start
 from jetbridge.compute.record import action_event, operation_failed
 from jetbridge.db import servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import DeviceIdentityMismatch
+from jetbridge.errors import DeviceIdentityMismatch, HypervisorError
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -81,7 +83,7 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
                 host.connection.reboot_domain(ownership.own_domain(host, server))
             return
         ownership.destroy_domain(host, context, server.uuid)
-        domain.start_domain(host, context, claim, tries=START_TRIES)
+        regenerate_and_start(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_reboot_instance", reboot)
 
@@ -142,7 +144,8 @@ def _run(host: AgentHost, context: RequestContext, server: Server, event: str, o
         with action_event(host, context, server.uuid, event):
             operation()
     except Exception as error:  # noqa: BLE001 - whatever it was, the task ends and the owner is told
-        _settle(host, server)
+        with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
+            _settle(host, server)
         # With another device at its address the server must not run: the owner sees why, and only delete or a hard reboot get out.
         operation_failed(host, context, server.uuid, error, to_error=isinstance(error, DeviceIdentityMismatch))
         return

@@ -208,7 +208,7 @@ class ProviderReport:
             cpu_ratio=node.cpu_allocation_ratio,
             memory_ratio=node.ram_allocation_ratio,
             disk_ratio=node.disk_allocation_ratio,
-            traits=frozenset().union(*(part.root_traits for part in parts.values())),
+            traits=compute_nodes.traits_of(node).union(*(part.root_traits for part in parts.values())),
         )
         children = tuple(child for part in parts.values() for child in part.children)
         return _Wanted(

@@ -21,6 +21,7 @@ from jetbridge.virt.connection import (
     NetworkInfo,
 )
 from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
 from jetbridge.virt.libvirt.consoles import LibvirtConsoles
 from jetbridge.virt.libvirt.dhcp import LibvirtDhcp
@@ -52,13 +53,15 @@ class LibvirtConnection:
         files: HostFiles | None = None,
         deadlines: Mapping[str, float] = DEADLINES,
         threads: int = 8,
+        helper: Helper | None = None,
     ) -> None:
+        self._helper = helper
         self._host = host
         self._state_dir = Path(state_dir)
         self.folders = GuestFolders(self._state_dir.absolute() / "instances", host)
         self._files = files if files is not None else LocalHostFiles(host=host)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
-        self.disks = QcowDisks(host, self.folders.root, _ROOT_DISK, self._session)
+        self.disks = QcowDisks(host, self.folders.root, _ROOT_DISK, self._session, helper)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
         self.consoles = LibvirtConsoles(self._session)
@@ -308,13 +311,17 @@ class LibvirtConnection:
         path = self.console_log_path(domain)
         content = b""
         for suffix in _ROTATED_LOGS:
+            part = path.with_name(path.name + suffix)
+            regain_access(self._helper, part)
             try:
-                content += path.with_name(path.name + suffix).read_bytes()
+                content += part.read_bytes()
             except FileNotFoundError:
                 continue
             except PermissionError as error:
                 # virtlogd writes it as root, for root.
-                reason = f"{error.strerror}: {path} belongs to root; run Jetbridge as root on hosts that run guests"
+                reason = (
+                    f"{error.strerror}: {part} belongs to root. Run the unit jetbridge-helper, or restart the server"
+                )
                 raise HypervisorError(operation=f"console_log {domain}", host=self._host, reason=reason) from error
         return content
 

@@ -12,6 +12,7 @@ from typing import Any
 from lxml import etree
 
 from jetbridge.virt.disks import GIB, DiskExport, Disks, ScratchKind, publish
+from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.transfer import Progress, Remote, copy_verified
 
@@ -24,9 +25,10 @@ _FORMATTERS = {
 
 
 class QcowDisks(Disks):
-    def __init__(self, host: str, root: Path, disk_name: str, session: Session) -> None:
+    def __init__(self, host: str, root: Path, disk_name: str, session: Session, helper: Helper | None = None) -> None:
         super().__init__(host, root, disk_name)
         self._session = session
+        self._helper = helper
 
     def base_of(self, disk: Path) -> Path | None:
         base = self._info(disk).get("full-backing-filename")
@@ -36,6 +38,7 @@ class QcowDisks(Disks):
         return int(self._info(disk)["virtual-size"])
 
     def _export(self, file: Path) -> DiskExport:
+        regain_access(self._helper, file)
         if file.suffix == ".qcow2":
             self._qemu_img("info", file)  # without --force-share, this fails while a guest has the disk open
         return super()._export(file)
@@ -128,6 +131,9 @@ class QcowDisks(Disks):
 
     def _qemu_img(self, command: str, *arguments: str | Path) -> str:
         """Run without a timeout, because the duration grows with the disk. The format is never probed."""
+        for argument in arguments:
+            if isinstance(argument, Path):
+                regain_access(self._helper, argument)
         return self._run(f"qemu-img {command}", "qemu-img", command, "-f", "qcow2", *arguments)
 
     def _run(self, operation: str, *command: str | Path) -> str:

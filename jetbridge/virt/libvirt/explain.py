@@ -8,7 +8,7 @@ from jetbridge.virt.files import closed_folder
 
 
 def explain_start_failure(text: str, state_dir: Path) -> str:
-    """``text`` with what can be seen on the host added."""
+    """Put the likely cause and its fix before ``text``, because a fault's message is truncated."""
     if "firmware" in text and "efi" in text:
         return _joined(text, ["The image asks for UEFI (hw_firmware_type=uefi): install ovmf on the host"])
     if "Permission denied" in text and (folder := closed_folder(state_dir / "x")) is not None:
@@ -18,4 +18,4 @@ def explain_start_failure(text: str, state_dir: Path) -> str:
 
 
 def _joined(text: str, additions: list[str]) -> str:
-    return ". ".join([text.strip().rstrip("."), *additions])
+    return ". ".join([*additions, text.strip()])

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from jetbridge.errors import HypervisorError
+from jetbridge.virt.helper import Helper
 
 logger = logging.getLogger(__name__)
 
@@ -14,7 +15,8 @@ logger = logging.getLogger(__name__)
 class LocalHostFiles:
     """``HostFiles`` under ``root``: / on a host, a folder in tests."""
 
-    def __init__(self, root: Path | str = Path("/"), host: str = "this machine") -> None:
+    def __init__(self, root: Path | str = Path("/"), host: str = "this machine", helper: Helper | None = None) -> None:
+        self._helper = helper
         self._root = Path(root)
         self._host = host
 
@@ -49,6 +51,9 @@ class LocalHostFiles:
     def write_text(self, path: str, text: str) -> None:
         # Said before it is done: if the kernel never returns from this write, the log shows which one it was.
         logger.info("host %s: writing %r to %s", self._host, text, path)
+        if self._helper is not None:
+            self._helper.call("write_sysfs", path=path, text=text)
+            return
         try:
             # Not created: a name that sysfs doesn't have is an error, never a new file.
             with self._path(path).open("r+b", buffering=0) as file:

@@ -6,21 +6,13 @@ dies in the middle leaves a trace: the next one ends what is left of the command
 
 from __future__ import annotations
 
-import contextlib
 import logging
-import os
-import shlex
-import signal
-import subprocess
-import tempfile
-import threading
-import time
 from collections.abc import Callable, Collection
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
-from pathlib import Path
-from typing import BinaryIO
 
+from jetbridge.compute.devices.pci.cleaner import MARK as MARK
+from jetbridge.compute.devices.pci.cleaner import Outcome, kill_marked, run_cleaner
 from jetbridge.compute.devices.pci.one_time_use import LAST_SERVER, cleaned, waits
 from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost
@@ -32,24 +24,7 @@ from jetbridge.pci.device import Condition, PciDevice
 
 logger = logging.getLogger(__name__)
 
-MARK = "JETBRIDGE_CLEANING"
-"""In the command's environment, and so in that of all it starts: by it they are found again."""
 NOT_WAITING = "not waiting"
-LAST_LINES = 20
-LOOK_SECONDS = 0.5
-LONGEST_OUTPUT = 4096
-READ_BACK = 4 * LONGEST_OUTPUT  # bytes: a character has four at most
-
-
-@dataclass(frozen=True)
-class Outcome:
-    """``reason`` None: it succeeded. ``cut``: it was ended because its process stops, which says nothing of the device."""
-
-    exit_code: int | None
-    seconds: float
-    output: str
-    reason: str | None
-    cut: bool = False
 
 
 def clean_waiting(
@@ -118,7 +93,7 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
         unwritten = each.id in host.unwritten_cleanings
         if not (starting or unwritten) and (each.owner == host.owner or each.owner not in gone_owners):
             continue
-        _kill_marked(_mark(node.uuid, each.id))
+        kill_marked(_mark(node.uuid, each.id))
         if host.database.write(partial(cleanings.cut, cleaning_id=each.id, now=host.now())):
             logger.warning(
                 "The cleaning of device %s on host %s %s: it is run again",
@@ -129,49 +104,13 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
         host.unwritten_cleanings.discard(each.id)
 
 
-def run_cleaner(
-    command: str, address: str, timeout: float, mark: str, stopping: threading.Event | None = None
-) -> Outcome:
-    """Runs it to its end, or until ``stopping`` is set. Raises nothing: what goes wrong is the outcome. What it leaves running in the
-    background is not waited for."""
-    stopping = stopping or threading.Event()
-    began = time.monotonic()
-    # Not a pipe: that would be read until a daemon which the command started ends too.
-    with tempfile.TemporaryFile() as output:
-        try:
-            process = subprocess.Popen(
-                [*shlex.split(command), address],
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=subprocess.STDOUT,
-                env={**os.environ, MARK: mark},
-                start_new_session=True,
-            )
-        except (OSError, ValueError) as error:
-            return Outcome(None, time.monotonic() - began, "", f"the cleaner {command!r} can't be run: {error}")
-        cut = False
-        if _ended(process, timeout, stopping):
-            reason = None if process.returncode == 0 else f"the cleaner ended with {_ending(process.returncode)}"
-        else:
-            cut = stopping.is_set()
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
-            _kill_marked(mark)
-            process.wait()
-            reason = "the service stops" if cut else f"the cleaner had not ended after {timeout:g} s"
-        return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
-
-
-def _ended(process: subprocess.Popen[bytes], timeout: float, stopping: threading.Event) -> bool:
-    end = time.monotonic() + timeout
-    while not stopping.is_set():
-        left = end - time.monotonic()
-        with contextlib.suppress(subprocess.TimeoutExpired):
-            process.wait(max(0, min(left, LOOK_SECONDS)))
-            return True
-        if left <= 0:
-            return False
-    return process.poll() is not None
+def _execute(host: AgentHost, command: str, address: str, mark: str) -> Outcome:
+    if host.helper is None:
+        return run_cleaner(command, address, host.settings.pci_cleaner_timeout, mark, host.stopping)
+    try:
+        return Outcome(**host.helper.call("clean_device", host.stopping, address=address, mark=mark))
+    except HypervisorError as error:
+        return Outcome(None, 0.0, "", error.message, cut=host.stopping.is_set())
 
 
 def _begin(
@@ -240,9 +179,7 @@ def _run(
     with host.database.read() as conn:
         mark = _mark(compute_nodes.get(conn, node_id).uuid, cleaning_id)
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
-    outcome = _refusal(host, address) or run_cleaner(
-        command, address, host.settings.pci_cleaner_timeout, mark, host.stopping
-    )
+    outcome = _refusal(host, address) or _execute(host, command, address, mark)
     if outcome.cut:
         host.database.write(partial(cleanings.cut, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(
@@ -308,29 +245,3 @@ def _running(conn: Connection, node_id: int, address: str) -> bool:
 
 def _mark(node_uuid: str, cleaning_id: int) -> str:
     return f"{node_uuid}/{cleaning_id}"
-
-
-def _ending(returncode: int) -> str:
-    if returncode >= 0:
-        return f"exit code {returncode}"
-    try:
-        return f"signal {signal.Signals(-returncode).name}"
-    except ValueError:
-        return f"signal {-returncode}"
-
-
-def _tail(output: BinaryIO) -> str:
-    output.seek(max(0, output.seek(0, os.SEEK_END) - READ_BACK))
-    # A NUL, which wiping tools print, is no text for PostgreSQL: the end could not be written, and the device was cleaned again for ever.
-    text = output.read().decode(errors="replace").replace("\x00", "\N{REPLACEMENT CHARACTER}")
-    lines = text.splitlines()
-    return "\n".join(lines[-LAST_LINES:])[-LONGEST_OUTPUT:]
-
-
-def _kill_marked(mark: str) -> None:
-    """Whatever runs with that mark in its environment."""
-    wanted = f"{MARK}={mark}".encode()
-    for folder in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            if wanted in (folder / "environ").read_bytes().split(b"\0"):
-                os.kill(int(folder.name), signal.SIGKILL)

@@ -10,6 +10,7 @@ from typing import Any
 
 from jetbridge.accelerator import ports as accelerator_ports
 from jetbridge.accelerator.inventory import address_of
+from jetbridge.compute.devices.port import addresses
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces, pci_devices, server_arqs
 from jetbridge.errors import HypervisorError, NetworkServiceFailed, PciDeviceNotFound, PortBindingFailed
@@ -98,9 +99,12 @@ def bind_port(
         if nic.port_id:
             port = host.ports.bind(nic.port_id, binding)
         else:
-            port = host.ports.make(NewPort(nic.network_id, server.project_id, nic.mac, nic.fixed_ips), binding)
+            port = host.ports.make(NewPort(nic.network_id, server.project_id, nic.mac, nic.requested_ips), binding)
     host.database.write(lambda conn: interfaces.update(conn, nic.id, port_id=port.id, mac=port.mac, now=host.now()))
     check_binding(port, host.name)
+    if port.fixed_ips != nic.fixed_ips:
+        host.database.write(lambda conn: interfaces.set_automatic_ips(conn, nic.id, port.fixed_ips))
+    addresses.assign(host, replace(nic, port_id=port.id, mac=port.mac, fixed_ips=port.fixed_ips))
     logger.info(
         "Port %s (%s) is bound to server %s on host %s%s",
         port.id,
@@ -134,6 +138,7 @@ def unbind_ports(
         release_ports(host, context, server.uuid, nics)
         return
     for nic in nics:
+        addresses.release(host, nic, forget=False)
         if nic.port_id is not None:
             with host.network(context, "unbind", server.uuid, port=nic.port_id):
                 host.ports.release(nic.port_id, server.uuid, delete=False, keep=True)
@@ -141,6 +146,7 @@ def unbind_ports(
 
 
 def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, nic: NetworkRequest) -> None:
+    addresses.release(host, nic, forget=True)
     with host.network(context, "release", server_uuid, port=nic.port_id or nic.mac):
         port_id = nic.port_id or _unnoted(host, server_uuid, nic)
         if port_id is not None:

@@ -9,7 +9,7 @@ from functools import partial
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import DeviceDriver, Finding, GuestDevice, HostView
-from jetbridge.compute.devices.port import binding
+from jetbridge.compute.devices.port import addresses, binding
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim
@@ -63,6 +63,8 @@ class PortDriver(DeviceDriver):
                     host.database.write(partial(interfaces.forget, server_uuid=uuid))
                 else:
                     binding.unbind_ports(host, None, server, self._orphans(view).get(uuid, ()))
+        if view.claimants:
+            addresses.refresh(host)
 
     def audit(self, view: HostView) -> Sequence[Finding]:
         return [

@@ -1,0 +1,115 @@
+"""Serves noVNC's files and relays console WebSockets to compute hosts. The ticket in the URL is the credential."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from pathlib import Path
+
+import anyio
+from anyio.abc import SocketStream
+from starlette.exceptions import HTTPException
+from starlette.responses import PlainTextResponse
+from starlette.routing import Mount, Router, WebSocketRoute
+from starlette.staticfiles import StaticFiles
+from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.websockets import WebSocket, WebSocketDisconnect
+
+from jetbridge.api.services import ApiServices
+from jetbridge.db import console_tickets, servers
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import Conflict, Forbidden, JetbridgeError, ServiceUnavailable
+from jetbridge.model.context import RequestContext
+from jetbridge.rpc.bus import Payload
+
+logger = logging.getLogger(__name__)
+
+PREFIX = "/remote-console/"
+SOCKET = f"{PREFIX}socket"
+NOVNC = f"{PREFIX}novnc"
+NOVNC_PAGE = "vnc_lite.html"
+CONNECT_SECONDS = 10
+
+
+def has_novnc(services: ApiServices) -> bool:
+    return Path(services.settings.novnc_dir, NOVNC_PAGE).is_file()
+
+
+class ConsoleProxy:
+    """ASGI middleware that handles everything under ``PREFIX`` before user authentication."""
+
+    def __init__(self, app: ASGIApp, services: ApiServices) -> None:
+        self.app = app
+        self._services = services
+        # Distributions replace noVNC's bundled libraries with links to their own packages.
+        self._files = StaticFiles(directory=services.settings.novnc_dir, check_dir=False, follow_symlink=True)
+        self._routes = Router([WebSocketRoute(SOCKET, self._session), Mount(NOVNC, self._file)], redirect_slashes=False)
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if not scope.get("path", "").startswith(PREFIX):
+            await self.app(scope, receive, send)
+            return
+        try:
+            await self._routes(scope, receive, send)
+        except HTTPException as error:
+            await PlainTextResponse(error.detail, error.status_code)(scope, receive, send)
+
+    async def _file(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http" or not has_novnc(self._services):
+            raise HTTPException(404)
+        await self._files(scope, receive, send)
+
+    async def _session(self, client: WebSocket) -> None:
+        try:
+            guest = await _connect(await anyio.to_thread.run_sync(self._open, client.query_params.get("token", "")))
+        except JetbridgeError as error:
+            logger.warning("Refused a console session: %s", error)
+            raise HTTPException(error.http_status, error.message) from None
+        async with guest:
+            await client.accept("binary" if "binary" in client.scope["subprotocols"] else None)
+            await _relay(client, guest)
+
+    def _open(self, token: str) -> Payload:
+        with self._services.database.read() as conn:
+            ticket = console_tickets.find(conn, token, utcnow())
+            if ticket is None:
+                raise Forbidden("The console ticket is invalid or has expired. Request a new console URL.")
+            server = servers.get(conn, ticket.instance_uuid)
+        if server.host is None:
+            raise Conflict(f"Server {server.uuid} is no longer running.")
+        context = RequestContext(ticket.user_id, server.project_id, frozenset(), f"req-{self._services.new_id()}")
+        logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
+        request = {"server_uuid": server.uuid, "kind": ticket.kind.value}
+        return self._services.bus.call(context, "compute", "open_console", request, source="api", server=server.host)
+
+
+async def _connect(relay: Payload) -> SocketStream:
+    try:
+        with anyio.fail_after(CONNECT_SECONDS):
+            guest = await anyio.connect_tcp(relay["address"], relay["port"])
+    except OSError:
+        reason = "The API cannot reach the server's host. Set [vnc]server_proxyclient_address on that host."
+        raise ServiceUnavailable(reason=reason) from None
+    await guest.send(relay["secret"].encode())
+    return guest
+
+
+async def _relay(client: WebSocket, guest: SocketStream) -> None:
+    async def to_guest() -> None:
+        while (message := await client.receive())["type"] == "websocket.receive":
+            await guest.send(message.get("bytes") or (message.get("text") or "").encode())
+
+    async def to_client() -> None:
+        async for data in guest:
+            await client.send_bytes(data)
+        await client.close()
+
+    async def until_closed(copy: Callable[[], Awaitable[None]]) -> None:
+        with suppress(WebSocketDisconnect, anyio.BrokenResourceError):
+            await copy()
+        tasks.cancel_scope.cancel()
+
+    async with anyio.create_task_group() as tasks:
+        tasks.start_soon(until_closed, to_guest)
+        tasks.start_soon(until_closed, to_client)

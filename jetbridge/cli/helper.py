@@ -1,0 +1,46 @@
+"""jetbridge helper: the privileged companion of the agent."""
+
+from __future__ import annotations
+
+import logging
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli.options import ConfigFile, StateDir, state_dir_or_default
+from jetbridge.cli.stop_signal import StopSignal
+
+DEFAULT_SOCKET = Path("/run/jetbridge-helper/socket")
+
+
+def helper(
+    config_file: ConfigFile = None,
+    state_dir: StateDir = None,
+    socket: Annotated[Path, typer.Option("--socket", help="The socket to create.")] = DEFAULT_SOCKET,
+) -> None:
+    """Perform the agent's privileged actions, so that no other service runs as root.
+
+    It sets vGPU types in sysfs, runs the configured cleaner, and gives the
+    agent access to guest files that libvirt owns. The unit jetbridge-helper
+    runs it. The agent finds it through JETBRIDGE_HELPER_SOCKET.
+
+    [bold]Examples[/bold]
+
+      jetbridge helper --config-file /etc/jetbridge/jetbridge.conf --state-dir /var/lib/jetbridge
+    """
+    stop = StopSignal()
+    from jetbridge.config.load import load_settings
+    from jetbridge.service.helper.actions import Machine
+    from jetbridge.service.helper.server import serving
+    from jetbridge.service.systemd import notify_ready
+    from jetbridge.virt.libvirt.files import LocalHostFiles
+
+    logging.basicConfig(level=logging.INFO, format="%(levelname)s %(message)s")
+    instances = state_dir_or_default(state_dir) / "instances"
+    machine = Machine(lambda: load_settings(config_file or []).settings, LocalHostFiles(), instances)
+    machine.settings()  # report a broken configuration now
+    with serving(socket, machine):
+        notify_ready()
+        typer.echo(f"ready {socket}")
+        stop.wait()

@@ -1,0 +1,122 @@
+"""Gives NICs on the host's own networks their IP addresses. With Neutron, ports bring their own."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Mapping
+from dataclasses import replace
+
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import interfaces, ports
+from jetbridge.db.connection import Connection
+from jetbridge.errors import HypervisorError, PortBindingFailed
+from jetbridge.model.server import NetworkRequest
+from jetbridge.pci.port import VnicType
+from jetbridge.virt.dhcp import Subnet
+
+logger = logging.getLogger(__name__)
+
+
+def assign(host: AgentHost, nic: NetworkRequest) -> None:
+    """Reserve the NIC's address in its network's DHCP server and record it. Raises ``PortBindingFailed``."""
+    if not _is_managed(host, nic):
+        return
+    with host.locks.hold(f"network {nic.network}"):
+        subnet = host.connection.dhcp.subnet(nic.network)
+        if subnet is None:
+            if nic.requested_ips:
+                raise _failure(host, nic, f"network {nic.network} has no libvirt DHCP server. Omit the fixed IP")
+            return
+        address = _requested(host, nic, subnet) if nic.requested_ips else _automatic(host, nic, subnet)
+        if subnet.reservations.get(address) != nic.mac:
+            if subnet.address_of(nic.mac) not in (None, address):
+                host.connection.dhcp.release(nic.network, nic.mac)
+            host.connection.dhcp.reserve(nic.network, nic.mac, address)
+    _record(host, nic, (address,))
+
+
+def release(host: AgentHost, nic: NetworkRequest, *, forget: bool) -> None:
+    """End the reservation. Without ``forget``, the NIC gets the same address on its next host if it is free there."""
+    if _is_managed(host, nic):
+        host.connection.dhcp.release(nic.network, nic.mac)
+        if forget and nic.automatic_ips:
+            _record(host, nic, ())
+
+
+def refresh(host: AgentHost) -> None:
+    """Record addresses that guests obtained without a reservation, and restore reservations that were lost."""
+    with host.database.read() as conn:
+        bound = interfaces.of_host(conn, host.name)
+    managed = [(uuid, nic) for uuid, nics in bound.items() for nic in nics if _is_managed(host, nic) and nic.port_id]
+    subnets = {name: host.connection.dhcp.subnet(name) for name in {nic.network for _, nic in managed}}
+    for uuid, nic in managed:
+        subnet = subnets[nic.network]
+        if subnet is not None and nic.mac in subnet.reservations.values():
+            continue
+        with host.locks.try_hold(uuid) as free:
+            try:
+                if free and _is_unchanged(host, uuid, nic):
+                    _adopt(host, nic, subnet)
+            except (PortBindingFailed, HypervisorError) as error:
+                logger.warning("Could not reserve the address of server %s: %s", uuid, error, extra=about(None, uuid))
+
+
+def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> bool:
+    with host.database.read() as conn:
+        return nic in interfaces.of_server(conn, server_uuid)
+
+
+def _adopt(host: AgentHost, nic: NetworkRequest, subnet: Subnet | None) -> None:
+    if subnet is None:
+        seen = _neighbours(host, nic.network).get(nic.mac)
+        if seen and not nic.requested_ips:
+            _record(host, nic, (seen,))
+    else:
+        # A running guest keeps the address that it has leased.
+        assign(host, replace(nic, automatic_ips=True) if subnet.address_of(nic.mac) else nic)
+
+
+def _neighbours(host: AgentHost, bridge: str) -> Mapping[str, str]:
+    """Map MAC addresses to IP addresses from the complete entries of the kernel's ARP table."""
+    rows = (line.split() for line in (host.files.read_text("/proc/net/arp") or "").splitlines()[1:])
+    return {mac: address for address, _, flags, mac, _, device in rows if device == bridge and flags != "0x0"}
+
+
+def _requested(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
+    address, *others = nic.requested_ips
+    if others:
+        raise _failure(host, nic, "DHCP gives a NIC one address. Request only one fixed IP")
+    if obstacle := subnet.obstacle(address, nic.mac):
+        raise _failure(host, nic, f"fixed IP {address} {obstacle} on network {nic.network}. Choose another")
+    return address
+
+
+def _automatic(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
+    for address in (subnet.address_of(nic.mac), *nic.fixed_ips):
+        if address and subnet.obstacle(address, nic.mac) is None:
+            return address
+    with host.database.read() as conn:
+        elsewhere = ports.addresses(conn, nic.network_id)
+    # Each host has its own subnet, so two hosts may use one address once all are taken.
+    address = subnet.free_address(nic.mac, elsewhere) or subnet.free_address(nic.mac, ())
+    if address is None:
+        raise _failure(host, nic, f"network {nic.network} has no free address. Enlarge its range with `virsh net-edit`")
+    return address
+
+
+def _record(host: AgentHost, nic: NetworkRequest, addresses: tuple[str, ...]) -> None:
+    def write(conn: Connection) -> None:
+        interfaces.set_automatic_ips(conn, nic.id, addresses)
+        if nic.port_id is not None:
+            ports.set_addresses(conn, nic.port_id, addresses)
+
+    if addresses != nic.fixed_ips:
+        host.database.write(write)
+
+
+def _is_managed(host: AgentHost, nic: NetworkRequest) -> bool:
+    return host.neutron is None and nic.vnic_type is VnicType.NORMAL
+
+
+def _failure(host: AgentHost, nic: NetworkRequest, reason: str) -> PortBindingFailed:
+    return PortBindingFailed(f"No IP address on host {host.name}: {reason}", port=nic.port_id)

@@ -1,0 +1,1 @@
+"""The root process that performs a fixed list of privileged actions for the unprivileged agent."""

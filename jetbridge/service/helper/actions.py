@@ -1,0 +1,95 @@
+"""The privileged actions. Each validates its arguments, because the caller is less trusted than this process."""
+
+from __future__ import annotations
+
+import os
+import re
+import stat
+import struct
+import threading
+from collections.abc import Callable, Mapping
+from contextlib import ExitStack
+from dataclasses import asdict, dataclass
+from pathlib import Path
+
+from jetbridge.compute.devices.pci.cleaner import run_cleaner
+from jetbridge.config.settings import Settings
+from jetbridge.errors import Forbidden
+from jetbridge.pci.device_spec import parse_device_specs
+from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.hostfacts import SysfsFacts
+from jetbridge.virt.nodedev import host_report
+from jetbridge.virt.sysfs_documents import pci_documents
+
+_DEVICE = r"/sys/bus/pci/devices/[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]"
+WRITABLE: Mapping[str, str] = {f"{_DEVICE}/nvidia/current_vgpu_type": r"[0-9]{1,9}\n?"}
+"""Patterns of the sysfs files that the agent may write, and of their values."""
+
+# Tags of POSIX ACL entries, from linux/posix_acl.h.
+_OWNER, _USER, _GROUP, _MASK, _OTHER = 0x01, 0x02, 0x04, 0x10, 0x20
+_ACL_VERSION, _READ_WRITE = 2, 6
+
+
+@dataclass(frozen=True)
+class Machine:
+    """``settings`` reads the root-owned configuration. ``instances`` is the folder of the guest folders."""
+
+    settings: Callable[[], Settings]
+    files: HostFiles
+    instances: Path
+
+
+@dataclass(frozen=True)
+class Caller:
+    uid: int
+    gone: threading.Event
+
+
+def write_sysfs(machine: Machine, caller: Caller, *, path: str, text: str) -> None:
+    if not any(re.fullmatch(file, path) and re.fullmatch(value, text) for file, value in WRITABLE.items()):
+        raise Forbidden(f"writing {text!r} to {path!r} is not permitted")
+    machine.files.write_text(path, text)
+
+
+def clean_device(machine: Machine, caller: Caller, *, address: str, mark: str) -> object:
+    """Run the configured cleaner on a device that the configuration offers to guests."""
+    settings = machine.settings()
+    if settings.pci_cleaner is None:
+        raise Forbidden("its configuration has no [pci]cleaner. Give it the agent's --config-file")
+    specs = parse_device_specs(settings.pci_device_spec, SysfsFacts(machine.files))
+    reports = host_report(pci_documents(machine.files), machine.files, host="this host")
+    offered = [report for report in reports if any(spec.gives(report) for spec in specs)]
+    if not any(address in (report["address"], *report["iommu_members"]) for report in offered):
+        raise Forbidden(f"no [pci]device_spec offers the device {address!r}")
+    return asdict(run_cleaner(settings.pci_cleaner, address, settings.pci_cleaner_timeout, mark, caller.gone))
+
+
+def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:
+    """Let the caller use a file in one of its guest folders. The ACL survives libvirt's changes of owner."""
+    file = Path(path)
+    if ".." in file.parts or machine.instances not in file.parent.parents:
+        raise Forbidden(f"{path!r} is not in a guest folder under {machine.instances}")
+    with ExitStack() as opened:
+        current = os.open(machine.instances, os.O_PATH)
+        opened.callback(os.close, current)
+        for name in file.relative_to(machine.instances).parts:
+            if os.fstat(current).st_uid != caller.uid:
+                raise Forbidden(f"a folder above {path!r} does not belong to the caller")
+            current = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=current)
+            opened.callback(os.close, current)
+        status = os.fstat(current)
+        if not stat.S_ISREG(status.st_mode) or status.st_nlink != 1:
+            raise Forbidden(f"{path!r} is a link, or not a regular file")
+        os.setxattr(f"/proc/self/fd/{current}", "system.posix_acl_access", _acl_for(caller.uid))
+
+
+def _acl_for(uid: int) -> bytes:
+    entries = ((_OWNER, _READ_WRITE), (_USER, _READ_WRITE), (_GROUP, 0), (_MASK, _READ_WRITE), (_OTHER, 0))
+    return struct.pack("<I", _ACL_VERSION) + b"".join(struct.pack("<HHI", *entry, uid) for entry in entries)
+
+
+ACTIONS: Mapping[str, Callable[..., object]] = {
+    "write_sysfs": write_sysfs,
+    "clean_device": clean_device,
+    "share_guest_file": share_guest_file,
+}

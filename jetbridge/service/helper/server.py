@@ -1,0 +1,72 @@
+"""Serves the privileged actions on a Unix socket that only this process's group can open."""
+
+from __future__ import annotations
+
+import json
+import logging
+import socket
+import struct
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from socketserver import StreamRequestHandler, ThreadingUnixStreamServer
+
+from jetbridge.errors import JetbridgeError, in_words
+from jetbridge.service.helper.actions import ACTIONS, Caller, Machine
+
+logger = logging.getLogger(__name__)
+
+MAX_REQUEST_BYTES = 8192
+_CREDENTIALS = struct.Struct("3I")
+
+
+class _Server(ThreadingUnixStreamServer):
+    daemon_threads = True
+    request_queue_size = 128
+    machine: Machine
+
+
+class _Handler(StreamRequestHandler):
+    server: _Server
+
+    def handle(self) -> None:
+        credentials = self.connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size)
+        caller = Caller(uid=_CREDENTIALS.unpack(credentials)[1], gone=threading.Event())
+        line = self.rfile.readline(MAX_REQUEST_BYTES)
+        logger.info("User %d requests %r", caller.uid, line.decode(errors="replace").strip())
+        threading.Thread(target=self._watch, args=(caller,), daemon=True).start()
+        try:
+            request = json.loads(line)
+            reply = {"result": ACTIONS[request["action"]](self.server.machine, caller, **request["arguments"])}
+        except (JetbridgeError, OSError, ValueError, TypeError, KeyError) as error:
+            reply = {"error": in_words(error)}
+            logger.warning("The request of user %d failed: %r", caller.uid, reply["error"])
+        with suppress(OSError):
+            self.wfile.write(json.dumps(reply).encode() + b"\n")
+
+    def _watch(self, caller: Caller) -> None:
+        with suppress(OSError):
+            self.connection.recv(1)
+        caller.gone.set()
+
+
+@contextmanager
+def serving(path: Path, machine: Machine) -> Iterator[None]:
+    """Raises ``JetbridgeError`` if the socket cannot be created."""
+    with _Server(str(path), _Handler, bind_and_activate=False) as server:
+        server.machine = machine
+        try:
+            path.parent.mkdir(exist_ok=True)
+            server.server_bind()
+            path.chmod(0o660)
+        except OSError as error:
+            fix = "Run the helper as root, and remove the socket if no helper is running"
+            raise JetbridgeError(f"Cannot listen on {path}: {error}. {fix}") from error
+        server.server_activate()
+        threading.Thread(target=server.serve_forever, args=(0.1,), name="helper", daemon=True).start()
+        try:
+            yield
+        finally:
+            server.shutdown()
+            path.unlink(missing_ok=True)

@@ -1,0 +1,57 @@
+"""The client of ``jetbridge helper``, which performs the agent's few privileged actions.
+
+A connection carries one JSON line each way. Closing it cancels the action.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import select
+import socket
+import threading
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from jetbridge.errors import HypervisorError
+
+SOCKET_VARIABLE = "JETBRIDGE_HELPER_SOCKET"
+_POLL_MILLISECONDS = 500
+
+
+@dataclass(frozen=True)
+class Helper:
+    path: str
+
+    @classmethod
+    def from_environment(cls) -> Helper | None:
+        """Return the helper that the systemd unit names. Without one, the agent acts with its own privileges."""
+        path = os.environ.get(SOCKET_VARIABLE)
+        return cls(path) if path else None
+
+    def call(self, action: str, cancel: threading.Event | None = None, **arguments: str) -> Any:
+        """Return the action's result. Raises ``HypervisorError``."""
+        try:
+            with socket.socket(socket.AF_UNIX) as channel, channel.makefile("rb") as replies:
+                channel.connect(self.path)
+                channel.sendall(json.dumps({"action": action, "arguments": arguments}).encode() + b"\n")
+                readable = select.poll()
+                readable.register(channel, select.POLLIN)
+                while cancel is not None and not readable.poll(_POLL_MILLISECONDS):
+                    if cancel.is_set():
+                        channel.shutdown(socket.SHUT_WR)
+                        break
+                reply = json.loads(replies.readline())
+        except (OSError, ValueError) as error:
+            fix = "Start it with `systemctl start jetbridge-helper`"
+            raise HypervisorError(f"The privileged helper does not respond at {self.path}: {error}. {fix}") from error
+        if "error" in reply:
+            raise HypervisorError(f"The privileged helper failed in {action}: {reply['error']}")
+        return reply["result"]
+
+
+def regain_access(helper: Helper | None, path: Path) -> None:
+    """Make a guest's file usable again after libvirt gave it to root or to QEMU's user."""
+    if helper is not None and path.is_file() and not os.access(path, os.R_OK):
+        helper.call("share_guest_file", path=str(path))
