@@ -47,6 +47,7 @@ def open_front(
     )
     on_stop(server.stop)
     server.start(app)
+    process.app = app
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
     operator_files.record(process.state.path, process.settings)
     write_clouds(

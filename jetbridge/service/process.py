@@ -14,6 +14,8 @@ from datetime import timedelta
 from functools import cached_property
 from pathlib import Path
 
+from fastapi import FastAPI
+
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
@@ -76,6 +78,7 @@ class Process:
     bindings: ServerBindings
     accelerators: AcceleratorService | None = None
     agents: Agents | None = None
+    app: FastAPI | None = None
     left_behind: bool = False
     """After ``stop``: threads still wait for another service, as long as its requests may take. The interpreter would wait for them in the
     end; the process has to end as by SIGKILL, after which the next start, or another process, puts everything in order."""
