@@ -59,6 +59,12 @@ class Forbidden(JetbridgeError):
     http_status = 403
 
 
+class OverQuota(Forbidden):
+    """The request would exceed a limit of its project or user."""
+
+    template = "Quota exceeded for {limits}. Release some, or ask an admin to raise the limit."
+
+
 class Conflict(JetbridgeError):
     template = "Conflict: {reason}"
     http_status = 409

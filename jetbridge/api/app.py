@@ -12,7 +12,7 @@ from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
-from jetbridge.api.jetbridge import capacity, hosts, servers, status, vgpus
+from jetbridge.api.jetbridge import capacity, hosts, quotas, servers, status, usage, vgpus
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestFrame
@@ -55,7 +55,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     authenticator.tokens = StoredTokens(services.database)
     errors.install(app)
     openapi.install(app)
-    for door in (compute_routes, identity, image, network, status, capacity, hosts, servers, vgpus):
+    for door in (compute_routes, identity, image, network, status, capacity, quotas, usage, hosts, servers, vgpus):
         app.include_router(door.router(services))
     app.include_router(placement.router(services))
     if services.accelerators is not None:

@@ -12,6 +12,7 @@ from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.pci.request import AliasTable
 from jetbridge.placement.client import PlacementClient
+from jetbridge.quota.checks import DeviceLimits, Quotas
 from jetbridge.rpc.bus import Bus
 
 if TYPE_CHECKING:
@@ -41,6 +42,11 @@ class ApiServices:
     settle_spans: Callable[[], None] = lambda: None
     neutron: Ports | None = None
     placement: PlacementClient | None = None
+    device_limits: DeviceLimits | None = None
+
+    @property
+    def quotas(self) -> Quotas:
+        return Quotas(self.device_limits)
 
     @property
     def embedded_ports(self) -> EmbeddedPorts | None:

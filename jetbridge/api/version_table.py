@@ -163,6 +163,16 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
         **{name: until(35) for name in ("fixed_ips", "floating_ips", "security_groups", "security_group_rules")},
         **{name: until(56) for name in ("injected_files", "injected_file_content_bytes", "injected_file_path_bytes")},
     },
+    "quota_class": {
+        **{name: until(49) for name in ("fixed_ips", "floating_ips", "security_groups", "security_group_rules")},
+        **{name: until(56) for name in ("injected_files", "injected_file_content_bytes", "injected_file_path_bytes")},
+        **{name: since(50) for name in ("server_groups", "server_group_members")},
+    },
+    "server_group": {
+        **{name: since(13) for name in ("project_id", "user_id")},
+        **{name: until(63) for name in ("policies", "metadata")},
+        **{name: since(64) for name in ("policy", "rules")},
+    },
     "interface": {"tag": since(70)},
 }
 
@@ -178,6 +188,7 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "network": {"tag": since(42)},
     "interface": {"tag": since(49)},
     "keypair": {"type": since(2), "user_id": since(10)},
+    "server_group": {"policies": until(63), "policy": since(64), "rules": since(64)},
     "lock": {"locked_reason": since(73)},
 }
 

@@ -17,11 +17,13 @@ from jetbridge.cli import (
     inventory,
     journey,
     lint,
+    quota,
     scan,
     servers,
     services,
     status,
     up,
+    usage,
     users,
     vgpu,
 )
@@ -44,6 +46,7 @@ _RUN = "Run"
 _SEPARATE = "Run as separate services"
 _LOOK = "Look"
 _DIAGNOSE = "Diagnose"
+_SHARE = "Share"
 _HARDWARE = "Hardware"
 
 app.command(rich_help_panel=_RUN)(up.up)
@@ -63,6 +66,9 @@ app.command(rich_help_panel=_LOOK)(database.sql)
 app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
+app.command(rich_help_panel=_SHARE)(quota.capacity)
+app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
+app.command(rich_help_panel=_SHARE)(usage.usage)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)

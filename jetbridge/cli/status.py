@@ -75,6 +75,11 @@ def status(
     )
     out.print(f"servers  {cell(answer['servers'])}", markup=False)
     out.print(f"aliases  {cell(answer['aliases'])}", markup=False)
+    filters = answer.get("filters") or {}
+    for name in filters.get("missing", ()):
+        out.print(f"filter {name} is enabled, but Jetbridge does not have it", style="yellow", markup=False)
+    for key, reader in filters.get("ignored_properties", {}).items():
+        out.print(f"aggregate property {key} has no effect: enable {reader}", style="yellow", markup=False)
     for host, error in answer["probe_errors"].items():
         out.print(f"{host}: discovery fails, its devices are unknown: {error}", style="red", markup=False)
     for host, error in answer["report_errors"].items():

@@ -10,10 +10,10 @@ from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, HostTransaction
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import claims, request_specs, servers
+from jetbridge.db import claims, request_specs, server_groups, servers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.errors import BuildAborted, ServerNotFound
+from jetbridge.errors import BuildAborted, ClaimLost, ServerNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState
@@ -56,6 +56,8 @@ def reserve(
             if not servers.settle(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
                 raise _not_waiting(tx.conn, uuid)
             server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
+        if (refusal := server_groups.claim_refusal(tx.conn, wanted.spec, host.name)) is not None:
+            raise ClaimLost(reason=refusal.text)
         fit = fit_claim(host, tx.conn, wanted.spec, selection)
         claim = replace(wanted, server=server, topology=fit.topology)
         claims.create(tx.conn, claim, now=host.now())

@@ -7,7 +7,7 @@ the open history rows with the current owners, so it is idempotent.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, fields
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -175,3 +175,11 @@ def current_on_host(conn: Connection, host: str) -> list[Holding]:
     """Return the holdings of a host that have not ended."""
     query = _HOLDINGS.where(_h.host == host, _h.ended_at.is_(None)).order_by(_h.id)
     return [Holding(*row) for row in conn.execute(query)]
+
+
+def in_period(conn: Connection, start: datetime, end: datetime, project_id: str | None = None) -> Iterator[Holding]:
+    """Yield the holdings that overlap the period, without loading them all at once."""
+    query = _HOLDINGS.where(_h.started_at < end, sa.or_(_h.ended_at.is_(None), _h.ended_at > start))
+    if project_id is not None:
+        query = query.where(_h.project_id == project_id)
+    return (Holding(*row) for row in conn.execute(query.execution_options(yield_per=1000)))

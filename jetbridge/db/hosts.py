@@ -9,6 +9,7 @@ import sqlalchemy as sa
 
 from jetbridge.db import (
     accelerators,
+    aggregates,
     claims,
     compute_nodes,
     device_health,
@@ -105,6 +106,7 @@ def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None 
         device_health.replace(conn, node.id, {})
         nvlink.forget(conn, node.id)
         pci_devices.forget_node(conn, node.id, now=now)
+        aggregates.forget_host(conn, host)
         compute_nodes.delete(conn, node.id, now=now)
     try:
         services.delete(conn, services.find(conn, host, COMPUTE).id, now=now)

@@ -64,12 +64,14 @@ def _after(order: list[tuple[ColumnElement[Any], Direction]], values: tuple[Any,
         equal = [before == values[at] for at, (before, _) in enumerate(order[:index])]
         further = column > values[index] if direction == "asc" else column < values[index]
         alternatives.append(sa.and_(*equal, further))
-    return sa.or_(*alternatives)
+    # The redundant bound lets the database start its index scan at the marker.
+    first, direction = order[0]
+    return sa.and_(first >= values[0] if direction == "asc" else first <= values[0], sa.or_(*alternatives))
 
 
 def _never_null(column: sa.Column[Any]) -> ColumnElement[Any]:
     """Databases disagree on where NULL sorts, and comparing with it is never true: a lowest value takes its place."""
-    if not column.nullable:
+    if not column.nullable or column.name == "created_at":  # always set; wrapping it would hide its index
         return column
     lowest: Any = ""
     if isinstance(column.type, sa.DateTime):

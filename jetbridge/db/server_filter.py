@@ -10,9 +10,10 @@ from typing import Any
 
 import sqlalchemy as sa
 
-from jetbridge.db import server_labels
+from jetbridge.db import aggregates, server_labels
 from jetbridge.db.tables import instances
 from jetbridge.errors import Invalid
+from jetbridge.model.aggregate import DEFAULT_ZONE
 from jetbridge.model.server import PowerState, TaskState, VmState
 
 _t = instances.c
@@ -83,12 +84,14 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
         _t.image_ref: wanted.image_ref,
         _t.key_name: wanted.key_name,
         _t.hostname: wanted.hostname,
-        _t.availability_zone: wanted.availability_zone,
         _t.reservation_id: wanted.reservation_id,
         _t.locked: wanted.locked,
         _t.power_state: None if wanted.power_state is None else int(wanted.power_state),
     }
     found: list[sa.ColumnElement[bool]] = [column == value for column, value in equal.items() if value is not None]
+    if wanted.availability_zone is not None:
+        of_host = sa.func.coalesce(aggregates.zone_of(_t.host), DEFAULT_ZONE)
+        found.append(sa.case((_t.host.is_(None), _t.availability_zone), else_=of_host) == wanted.availability_zone)
     if wanted.deleted is not None:
         found.append(_t.deleted != 0 if wanted.deleted else _t.deleted == 0)
     if wanted.name is not None:

@@ -11,8 +11,9 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.connection import is_writer
-from jetbridge.db.tables import instances
+from jetbridge.db.tables import claims, instances
 from jetbridge.db.tables_sharing import server_group_members, server_groups
+from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.constraints import Constraints
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import DIFFERENT_HOST_HINT, GROUP_HINT, SAME_HOST_HINT, GroupPolicy, ServerGroup
@@ -27,7 +28,10 @@ _MEMBERS = Rows(
     _m.group_uuid,
 )
 _GROUPS = Rows(sa.select(server_group_members), _m.instance_uuid)
-_HOSTS = Rows(sa.select(_i.uuid, _i.host).where(_i.deleted == 0, _i.host.is_not(None)), _i.uuid)
+_HOSTS = Rows(
+    sa.select(claims.c.instance_uuid, claims.c.host).where(claims.c.role.in_([role.value for role in LIVE_ROLES])),
+    claims.c.instance_uuid,
+)
 
 
 def create(conn: Connection, group: ServerGroup) -> None:

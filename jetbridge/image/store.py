@@ -31,6 +31,8 @@ from jetbridge.image.formats import inspect
 from jetbridge.image.permissions import restrict
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.quota.images import image_allowance, require_space
+from jetbridge.quota.resources import Allowance
 
 logger = logging.getLogger(__name__)
 
@@ -101,11 +103,13 @@ class ImageDirectory:
         logger.info("image %s (%s) of project %s described", image.id, image.name, image.owner)
         return image
 
-    def update(self, image_id: str, change: Callable[[Image], Image]) -> Image:
+    def update(self, image_id: str, change: Callable[[Image], Image], *, added_bytes: int = 0) -> Image:
         """Replace the image by ``change(image)``, which may raise; nobody else's change is lost."""
 
         def write(conn: Any) -> Image:
             before = rows.get(conn, image_id, lock=True)
+            if added_bytes:
+                require_space(image_allowance(conn, before.owner), added_bytes)
             after = change(before)
             if after.disk_format != before.disk_format and before.status is not ImageStatus.QUEUED:
                 raise Invalid(reason="disk_format can't change once an image has data: upload it as a new image")
@@ -141,6 +145,9 @@ class ImageDirectory:
         """Raises ``Conflict`` unless the image waits for its data, ``TooLarge``, ``Invalid`` without formats."""
         if expected_bytes is not None:
             self._check_size(expected_bytes)
+        with self.database.read() as conn:
+            allowance = image_allowance(conn, rows.get(conn, image_id).owner)
+        require_space(allowance, expected_bytes or 0)
 
         def reserve(image: Image) -> Image:
             if image.status is not ImageStatus.QUEUED:
@@ -149,7 +156,7 @@ class ImageDirectory:
                 raise Invalid(reason=f"image {image_id} needs disk_format and container_format before its data")
             return replace(image, status=ImageStatus.SAVING)
 
-        return Upload(self, self.get(image_id).id, reserve)
+        return Upload(self, image_id, reserve, allowance)
 
     def upload(self, image_id: str, chunks: Iterable[bytes]) -> Image:
         """Take the data, inspect it, make the image active. What fails leaves the image queued and nothing behind.
@@ -236,7 +243,10 @@ def _remove_if_abandoned(path: Path) -> None:
 class Upload:
     """One upload into its own temporary file, which stays locked while it runs. ``close`` without ``finish`` undoes it."""
 
-    def __init__(self, directory: ImageDirectory, image_id: str, reserve: Callable[[Image], Image]) -> None:
+    def __init__(
+        self, directory: ImageDirectory, image_id: str, reserve: Callable[[Image], Image], allowance: Allowance | None
+    ) -> None:
+        self._allowance = allowance
         self._directory = directory
         descriptor, name = tempfile.mkstemp(_UPLOADING, f"{image_id}.", directory.folder)
         self._path = Path(name)
@@ -263,6 +273,7 @@ class Upload:
         """Raises ``TooLarge``, ``ServiceUnavailable`` when the disk is full."""
         self._size += len(chunk)
         self._directory._check_size(self._size)
+        require_space(self._allowance, self._size)
         with self._disk_errors():
             self._file.write(chunk)
         self._md5.update(chunk)
@@ -286,7 +297,7 @@ class Upload:
             "os_hash_algo": "sha512",
             "os_hash_value": self._sha512.hexdigest(),
         }
-        image = self._directory.update(self.image.id, partial(self._publish, facts))
+        image = self._directory.update(self.image.id, partial(self._publish, facts), added_bytes=self._size)
         self._finished = True
         logger.info("image %s (%s) is active: %d bytes of %s", image.id, image.name, self._size, image.disk_format)
         return image

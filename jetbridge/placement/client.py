@@ -133,6 +133,20 @@ class PlacementClient:
         answer = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/aggregates"))
         return answer.read(lambda content: frozenset(content["aggregates"]))
 
+    def set_membership(self, uuid: str, aggregate: str, *, member: bool) -> None:
+        """Add a provider to one aggregate or remove it, keeping its other aggregates. A missing provider is skipped."""
+        path = f"/resource_providers/{quoted(uuid)}/aggregates"
+        for _ in range(CONFLICT_TRIES):
+            answer = self._send("GET", path)
+            if answer.status_code == 404:
+                return
+            body = _checked(answer).read(lambda content: {**content, "aggregates": list(content["aggregates"])})
+            body["aggregates"] = [other for other in body["aggregates"] if other != aggregate] + [aggregate] * member
+            answer = self._send("PUT", path, body=body)
+            if answer.status_code != 409:
+                break
+        _checked(answer)
+
     def _changed(self, uuid: str, answer: Answer) -> int:
         if answer.status_code == 409:
             code, detail = error_of(answer)

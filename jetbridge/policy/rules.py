@@ -74,13 +74,17 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-migrations", "rule:project_manager_or_admin", "index"),
     **_nova("os-availability-zone", ANYONE, "list"),
     **_nova("os-availability-zone", ADMIN, "detail"),
-    **_nova("os-aggregates", ADMIN, "index", "show"),
+    **_nova("os-aggregates", ADMIN, "index", "show", "create", "update", "delete"),
+    **_nova("os-aggregates", ADMIN, "add_host", "remove_host", "set_metadata"),
+    **_nova("os-server-groups", MEMBER, "create", "delete"),
+    **_nova("os-server-groups", ADMIN, "index:all_projects"),
     **_nova("os-server-groups", READER, "index", "show"),
     **_nova("limits", ANYONE),
     **_nova("limits", ADMIN, "other_project"),
     **_nova("os-quota-sets", ANYONE, "defaults"),
     **_nova("os-quota-sets", READER, "show", "detail"),
-    **_nova("os-quota-sets", ADMIN, "update"),
+    **_nova("os-quota-sets", ADMIN, "update", "delete"),
+    **_nova("os-quota-class-sets", ADMIN, "show", "update"),
 }
 
 IMAGE: Mapping[str, str] = {
@@ -113,6 +117,8 @@ IDENTITY: Mapping[str, str] = {
 JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
+    **_each("jetbridge:", READER, "usage", "quotas:show"),
+    **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),
     **_each("jetbridge:hosts:", ADMIN, "list", "scan"),
     **_each("jetbridge:devices:", ADMIN, "list", "clean"),
     **_each("jetbridge:servers:", READER, "list", "show", "explain"),

@@ -16,6 +16,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
+from jetbridge.placement.aggregates import MirrorRepair
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler, Payload
 from jetbridge.steps.runtime import Observer
@@ -46,6 +47,7 @@ class Conducting:
         self._heartbeat = heartbeat
         self._gone_owners = gone_owners
         self._ledger = Ledger(database, placement)
+        self._aggregates = MirrorRepair(database, placement.by("conductor"))
         self._manager = ConductorManager(
             database,
             bus,
@@ -86,3 +88,5 @@ class Conducting:
         self._ledger.give_back_abandoned()
         self._retire_gone(self._placement.by("conductor"))  # after what servers had of them
         answer_for_gone_hosts(self._database, now=utcnow, service_down_time=self._settings.service_down_time)
+        if not starting:
+            self._aggregates.run()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 import hashlib
+from dataclasses import replace
 from typing import Annotated, Any, Literal
 
 from cryptography.exceptions import UnsupportedAlgorithm
@@ -20,8 +21,11 @@ from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
 from jetbridge.api.policy import needs
 from jetbridge.db import keypairs as db
+from jetbridge.db.connection import Connection
 from jetbridge.db.keypairs import KeyPair
+from jetbridge.db.quota_usage import key_pair_count
 from jetbridge.errors import Invalid
+from jetbridge.quota.resources import KEY_PAIRS
 
 router = APIRouter(tags=["keypairs"])
 
@@ -80,7 +84,13 @@ def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[s
         fingerprint=fingerprint(public),
         public_key=public,
     )
-    made = call.services.database.write(lambda conn: db.create(conn, pair))
+
+    def write(conn: Connection) -> KeyPair:
+        owner = replace(call.context, user=pair.user_id)
+        call.services.quotas.check(conn, owner, KEY_PAIRS, 1, lambda user_id: key_pair_count(conn, pair.user_id))
+        return db.create(conn, pair)
+
+    made = call.services.database.write(write)
     shown = {
         "name": made.name,
         "public_key": made.public_key,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter
 
 from jetbridge.api.compute import (
+    aggregates,
     external_events,
     flavor_extra_specs,
     flavors,
@@ -12,11 +13,14 @@ from jetbridge.api.compute import (
     instance_actions,
     keypairs,
     limits,
+    quota_sets,
     server_actions,
     server_details,
+    server_groups,
     server_interfaces,
     servers,
     usage,
+    zones,
 )
 from jetbridge.api.compute import lists as compute_lists
 from jetbridge.api.compute import services as compute_services
@@ -36,6 +40,10 @@ _NOUNS = (
     keypairs,
     limits,
     usage,
+    quota_sets,
+    aggregates,
+    zones,
+    server_groups,
     compute_lists,
     external_events,
 )

@@ -14,6 +14,7 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavors import visible
+from jetbridge.api.compute.server_groups import checked_hints, join_group
 from jetbridge.api.compute.server_images import boot_image, sized_for
 from jetbridge.api.compute.server_images import check_size as check_size
 from jetbridge.api.compute.server_profiles import port_groups, port_profiles, profile_groups
@@ -25,7 +26,7 @@ from jetbridge.api.compute.server_requests import (
     counts,
     image_id,
 )
-from jetbridge.api.compute.server_views import ZONE
+from jetbridge.api.compute.zones import require_zone
 from jetbridge.db import actions, compute_nodes, keypairs, request_specs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -51,6 +52,7 @@ from jetbridge.placement.host_traits import (
     image_traits,
     with_host_traits,
 )
+from jetbridge.quota.resources import METADATA_ITEMS
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,9 @@ def plan(call: Call, body: CreateServer) -> Plan:
     image = boot_image(call, image_id(new))
     with call.services.database.read() as conn:
         flavor = sized_for(_flavor(call, conn, new.flavorRef), image)
+        hints = checked_hints(call, conn, hints)
+        if placement.zone is not None:
+            require_zone(conn, placement.zone, placement.host)
     if flavor.root_gb == 0:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
     nics = _nics(call, new)
@@ -124,51 +129,56 @@ def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Seque
 
 
 def create(call: Call, planned: Plan) -> tuple[Server, ...]:
-    """Rows of all servers in one transaction, in launch order; nothing is scheduled yet. Raises ``Invalid`` for an alias
-    that isn't defined, ``Forbidden`` where the image contradicts the flavor: nothing is kept then."""
-    _, count = counts(planned.new)
-    drafts = []
-    for index in range(count):
-        requests = requests_from_flavor(
-            planned.flavor.extra_specs, planned.image.properties, call.services.aliases, call.services.new_id
-        )
-        devices = pci_groups(requests) if call.services.settings.pci_in_placement else ()
-        of_nics = _requests_of_nics(call, planned)
-        asked = requests + tuple(request for request in of_nics if request is not None)
-        drafts.append((_server(call, planned, index, count, of_nics), asked, devices))
-    made = call.services.database.write(lambda conn: tuple(_keep(call, conn, planned, *draft) for draft in drafts))
+    """Store as many servers as the quota allows, in one transaction and in launch order. Nothing is scheduled yet.
+
+    Raises ``Invalid`` for an undefined alias, ``Forbidden`` if the image contradicts the flavor, and ``OverQuota``.
+    """
+    quotas = call.services.quotas
+    _, sample = _draft(call, planned, 0, 1)
+
+    def write(conn: Connection) -> tuple[Server, ...]:
+        count = quotas.admit(conn, sample, call.context.user, *counts(planned.new))
+        if planned.new.metadata:
+            quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
+        drafts = [_draft(call, planned, index, count) for index in range(count)]
+        join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
+        return tuple(_keep(call, conn, planned, *draft) for draft in drafts)
+
+    made = call.services.database.write(write)
     warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, made[0].uuid)
     return made
 
 
-def _keep(
-    call: Call,
-    conn: Connection,
-    planned: Plan,
-    draft: Server,
-    requests: tuple[PciRequest, ...],
-    devices: tuple[RequestGroup, ...],
-) -> Server:
-    server = servers.create(conn, draft, pci_requests=requests, numa_topology=planned.topology, keypair=planned.keypair)
-    request_specs.create(
-        conn,
-        RequestSpec(
-            instance_uuid=server.uuid,
-            project_id=server.project_id,
-            flavor=planned.flavor,
-            image_ref=planned.image.id,
-            image_properties=planned.image.properties,
-            pci_requests=requests,
-            numa_topology=planned.topology,
-            availability_zone=planned.placement.zone,
-            force_host=planned.placement.host,
-            hints=planned.hints,
-            networks=_of_hosts(call, planned.nics),
-            groups=(*planned.groups, *devices),
-            port_profiles=port_profiles(planned.nics),
-        ),
-        now=planned.now,
+def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:
+    requests = requests_from_flavor(
+        planned.flavor.extra_specs, planned.image.properties, call.services.aliases, call.services.new_id
     )
+    devices = pci_groups(requests) if call.services.settings.pci_in_placement else ()
+    of_nics = _requests_of_nics(call, planned)
+    requests += tuple(request for request in of_nics if request is not None)
+    server = _server(call, planned, index, count, of_nics)
+    return server, RequestSpec(
+        instance_uuid=server.uuid,
+        project_id=server.project_id,
+        flavor=planned.flavor,
+        image_ref=planned.image.id,
+        image_properties=planned.image.properties,
+        pci_requests=requests,
+        numa_topology=planned.topology,
+        availability_zone=planned.placement.zone,
+        force_host=planned.placement.host,
+        hints=planned.hints,
+        networks=_of_hosts(call, planned.nics),
+        groups=(*planned.groups, *devices),
+        port_profiles=port_profiles(planned.nics),
+    )
+
+
+def _keep(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+    server = servers.create(
+        conn, draft, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
+    )
+    request_specs.create(conn, spec, now=planned.now)
     actions.start(
         conn,
         server.uuid,
@@ -299,8 +309,6 @@ def _keypair(call: Call, name: str | None) -> dict[str, str] | None:
 def _placement(call: Call, new: NewServer) -> Placement:
     zone, _, rest = (new.availability_zone or "").partition(":")
     host, _, node = rest.partition(":")
-    if zone not in ("", ZONE):
-        raise Invalid(f"The requested availability zone is not available: {zone!r}. The only one is {ZONE}.")
     if rest:
         call.require("os_compute_api:servers:create:forced_host")
     elif new.host or new.hypervisor_hostname:

@@ -19,6 +19,7 @@ from jetbridge.db import server_labels as labels
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.server import Server
+from jetbridge.quota.resources import METADATA_ITEMS
 
 router = APIRouter(tags=["servers"])
 
@@ -40,6 +41,9 @@ def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, repl
         refuse_locked(call, server)
         if not replace and values.keys() - server.metadata.keys():
             limits.METADATA.check({*server.metadata, *values})
+        call.services.quotas.check(
+            conn, server, METADATA_ITEMS, len(values if replace else {**server.metadata, **values})
+        )
         labels.set_metadata(conn, server.uuid, values, replace=replace)
         return dict(find(call, server_id, conn).metadata)
 

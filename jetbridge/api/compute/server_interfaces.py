@@ -25,7 +25,9 @@ from jetbridge.errors import (
     ServiceUnavailable,
 )
 from jetbridge.model.server import NetworkRequest, Server, VmState
+from jetbridge.network.nics import Wish, choose, request_of
 from jetbridge.pci.port import ACCELERATOR_VNICS
+from jetbridge.pci.request import PciRequest
 
 router = APIRouter(tags=["servers"])
 
@@ -86,7 +88,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
     if wanted.fixed_ips and not wanted.net_id:
         raise Invalid("Invalid input for field/attribute fixed_ips: they belong to a net_id. Give the network, too.")
     limits.NICS.check((*find(call, server_id).networks, wanted))
-    server = _begin(call, server_id, "attach_interface")
+    server = _begin(call, server_id, "attach_interface", _device_request(call, server_id, wanted.port_id))
     payload = {
         "server_uuid": server.uuid,
         "port_id": wanted.port_id,
@@ -139,7 +141,15 @@ def _nic(server: Server, port_id: str) -> NetworkRequest:
     raise NotFound(f"Port {port_id} is not a port of server {server.uuid}: its ports are those of os-interface.")
 
 
-def _begin(call: Call, server_id: str, action: str) -> Server:
+def _device_request(call: Call, server_id: str, port_id: str | None) -> PciRequest | None:
+    if not port_id:
+        return None
+    find(call, server_id)  # an unknown server is reported before an unknown port
+    (nic,) = choose(call.services.ports, call.context, [Wish(port=port_id)])
+    return request_of(nic, None, call.services.new_id)
+
+
+def _begin(call: Call, server_id: str, action: str, device: PciRequest | None = None) -> Server:
     def write(conn: Connection) -> Server:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
@@ -149,6 +159,8 @@ def _begin(call: Call, server_id: str, action: str) -> Server:
             raise ServerInvalidState(action=action, server=server.uuid, attr="task_state", state=str(server.task_state))
         context = call.context
         actions.start(conn, server.uuid, action, context.request_id, user_id=context.user, project_id=context.project)
+        if device is not None:
+            call.services.quotas.reserve_port(conn, server, device, context.request_id)
         return server
 
     return call.services.database.write(write)

@@ -19,9 +19,6 @@ MOST_SERVERS = limits.SERVERS.maximum
 MOST_TAGS = limits.SERVER_TAGS.maximum
 NETWORKS_SINCE = 37
 UNHELD_HINTS: Mapping[str, str] = {
-    "group": "server groups don't exist here",
-    "same_host": "no filter honours it",
-    "different_host": "no filter honours it",
     "query": "no filter honours it",
     "target_cell": "there are no cells",
     "different_cell": "there are no cells",

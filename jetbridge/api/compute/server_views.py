@@ -4,22 +4,22 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.policy import RULES
-from jetbridge.db import faults, images, services
+from jetbridge.db import aggregates, faults, images, server_groups, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
 from jetbridge.db.services import Service
+from jetbridge.model.aggregate import DEFAULT_ZONE
 from jetbridge.model.server import Server, TaskState, VmState
 
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
-ZONE = "nova"
 assert ATTRIBUTES in RULES
 
 _STATUS_WORDS: Mapping[VmState, str] = {
@@ -70,16 +70,24 @@ class Surroundings:
     faults: Mapping[str, Fault] = field(default_factory=dict)
     agents: Mapping[str, Service] = field(default_factory=dict)
     images: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    zones: Mapping[str, str] = field(default_factory=dict)  # by host
+    groups: Mapping[str, str] = field(default_factory=dict)  # by server
 
 
 def surroundings(call: Call, conn: Connection, servers: Sequence[Server]) -> Surroundings:
     failed = [server.uuid for server in servers if status(server) in _WITH_FAULT]
-    if not call.allowed(ATTRIBUTES):
-        return Surroundings(faults.latest(conn, failed))
-    with_kernel = {server.image_ref for server in servers if server.image_ref} if call.at_least(3) else set()
-    return Surroundings(
+    hosts = {server.host for server in servers if server.host}
+    public = Surroundings(
         faults=faults.latest(conn, failed),
-        agents=services.computes(conn, {server.host for server in servers if server.host}),
+        zones=aggregates.zones(conn, hosts),
+        groups=server_groups.of_servers(conn, [server.uuid for server in servers]) if call.at_least(71) else {},
+    )
+    if not call.allowed(ATTRIBUTES):
+        return public
+    with_kernel = {server.image_ref for server in servers if server.image_ref} if call.at_least(3) else set()
+    return replace(
+        public,
+        agents=services.computes(conn, hosts),
         images=images.properties(conn, with_kernel),
     )
 
@@ -106,6 +114,7 @@ def created(call: Call, server: Server) -> dict[str, Any]:
 
 def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
     word = status(server)
+    zone = around.zones.get(server.host, DEFAULT_ZONE) if server.host else server.availability_zone
     properties = around.images.get(server.image_ref or "", {})
     full: dict[str, Any] = {
         **brief(call, server),
@@ -123,7 +132,7 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
         "accessIPv4": "",
         "accessIPv6": "",
         "OS-DCF:diskConfig": "MANUAL",
-        "OS-EXT-AZ:availability_zone": (ZONE if server.host else server.availability_zone) or "",
+        "OS-EXT-AZ:availability_zone": zone or "",
         "config_drive": "True" if server.config_drive else "",
         "key_name": server.key_name,
         "OS-SRV-USG:launched_at": microseconds(server.launched_at),
@@ -149,7 +158,7 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
         "description": server.display_description,
         "tags": list(server.tags),
         "trusted_image_certificates": None,
-        "server_groups": [],
+        "server_groups": [around.groups[server.uuid]] if server.uuid in around.groups else [],
         "pinned_availability_zone": server.availability_zone,
     }
     if word in _WITH_PROGRESS:

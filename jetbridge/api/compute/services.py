@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, Any, Literal
 
@@ -11,11 +12,12 @@ from pydantic import StringConstraints
 
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.hypervisors import state_of
-from jetbridge.api.compute.server_views import ZONE, microseconds
+from jetbridge.api.compute.server_views import microseconds
+from jetbridge.api.compute.zones import zone_of
 from jetbridge.api.fields import Body, HostName, Line
 from jetbridge.api.paging import Listing, refuse_unknown
 from jetbridge.api.policy import needs
-from jetbridge.db import hosts
+from jetbridge.db import aggregates, hosts
 from jetbridge.db import services as db
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -55,7 +57,8 @@ def index(listing: Annotated[ServiceListing, Query()], request: Request, call: C
     refuse_unknown(call, request.query_params, {"host", "binary"})
     with call.services.database.read() as conn:
         rows = db.listing(conn, host=listing.host, binary=listing.binary)
-    return {"services": [_view(call, service) for service in rows]}
+        zones = aggregates.zones(conn)
+    return {"services": [_view(call, service, zones) for service in rows]}
 
 
 @router.put("/os-services/enable", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
@@ -123,7 +126,8 @@ def update(service_id: str, body: ServiceChange, call: ComputeCall) -> dict[str,
 
     service = call.services.database.write(write)
     _log(call, service)
-    return {"service": _view(call, service)}
+    with call.services.database.read() as conn:
+        return {"service": _view(call, service, aggregates.zones(conn, [service.host]))}
 
 
 @router.delete("/os-services/{service_id}", status_code=204, dependencies=[needs("os_compute_api:os-services:delete")])
@@ -173,7 +177,7 @@ def _status(service: Service) -> str:
     return "disabled" if service.disabled else "enabled"
 
 
-def _view(call: Call, service: Service) -> dict[str, Any]:
+def _view(call: Call, service: Service, zones: Mapping[str, str]) -> dict[str, Any]:
     seen = service.last_seen_up or service.updated_at or service.created_at
     return call.shape(
         "service",
@@ -182,7 +186,7 @@ def _view(call: Call, service: Service) -> dict[str, Any]:
             "id@uuid": service.uuid,
             "binary": service.binary,
             "host": service.host,
-            "zone": ZONE if service.binary == COMPUTE else "internal",
+            "zone": zone_of(service, zones),
             "status": _status(service),
             "state": state_of(call, service)[0],
             "updated_at": microseconds(seen),

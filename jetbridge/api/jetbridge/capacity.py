@@ -14,8 +14,9 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import flavors, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.placement.groups import groups_of
 from jetbridge.products import product_name
+from jetbridge.quota import demand, resources
+from jetbridge.quota.checks import Headroom
 
 
 def router(services: ApiServices) -> APIRouter:
@@ -26,6 +27,7 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             project = None if call.context.is_admin else call.context.project
             visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
+            headroom = services.quotas.headroom(conn, call.context.project, call.context.user)
         views: dict[str, dict[str, Any]] = {}
         specs = []
         for flavor in sorted(visible, key=lambda flavor: flavor.name):
@@ -38,14 +40,25 @@ def router(services: ApiServices) -> APIRouter:
             try:
                 specs.append(request_for(call, flavor))
             except JetbridgeError as error:
-                view.update(devices={}, fits=0, reason=error.message)
+                view.update(devices={}, fits=0, reason=error.message, limited_by="flavor")
         payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
         counted = services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
         for spec, result in zip(specs, counted["capacity"], strict=True):
-            views[spec.flavor.flavorid].update(result, devices=requested_devices(spec))
+            views[spec.flavor.flavorid].update(
+                result, devices=requested_devices(spec), **_within_quota(result["fits"], spec, headroom)
+            )
         return {"flavors": list(views.values())}
 
     return routes
+
+
+def _within_quota(fits: int, spec: RequestSpec, headroom: Headroom) -> dict[str, Any]:
+    each = demand.of_server(spec, headroom.kinds)
+    allowed = resources.how_many(headroom.allowances, each)
+    if allowed is None or allowed > fits:
+        return {"limited_by": "hosts"}
+    error = resources.refusal(headroom.allowances, each)
+    return {"limited_by": "quota", "fits": allowed, "reason": error.message if error else None}
 
 
 def requested_devices(spec: RequestSpec) -> dict[str, int]:
@@ -56,8 +69,5 @@ def requested_devices(spec: RequestSpec) -> dict[str, int]:
         vendor, product = ids.pop() if len(ids) == 1 else (None, None)
         name = product_name(vendor.lower(), product.lower()) if vendor and product else request.alias_name
         devices[name or "SR-IOV port"] += request.count
-    of_aliases = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
-    for group in spec.groups:
-        if group.requester_id not in of_aliases:
-            devices.update(group.resources)
+    devices.update(demand.of_groups(spec))
     return dict(devices)

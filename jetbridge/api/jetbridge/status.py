@@ -41,6 +41,7 @@ def router(services: ApiServices) -> APIRouter:
             reachable = pci_devices.counts_by_status(conn, up)
             errors = providers.errors(conn)
             states = Counter(server.vm_state.value for server in servers.find(conn, ServerFilter(deleted=False)))
+        has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, patience) for row in brains)
         by_status: Counter[str] = Counter()
         by_condition: Counter[str] = Counter()
         for (device_status, condition), count in devices.items():
@@ -71,10 +72,19 @@ def router(services: ApiServices) -> APIRouter:
             "devices_of_down_hosts": sum(devices.values()) - sum(reachable.values()),
             "conditions": dict(sorted(by_condition.items())),
             "servers": dict(sorted(states.items())),
+            "filters": _filters(services, context) if has_scheduler else None,
             "aliases": sorted(services.aliases),
         }
 
     return routes
+
+
+def _filters(services: ApiServices, context: RequestContext) -> Any:
+    """Ask a scheduler, whose configuration can differ from the API's. Return None if none responds."""
+    try:
+        return services.bus.call(context, "scheduler", "describe_filters", {}, source="api", timeout=5.0)
+    except JetbridgeError:
+        return None
 
 
 def _placement(services: ApiServices, context: RequestContext, reported: int, hosts: int) -> Any:

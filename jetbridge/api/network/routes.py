@@ -10,7 +10,6 @@ from pydantic import Field
 
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
-from jetbridge.api.compute.limits import UNLIMITED
 from jetbridge.api.fields import Body, Description, Name, Whole
 from jetbridge.api.network import ports
 from jetbridge.api.network.views import filtered, network_view
@@ -21,6 +20,7 @@ from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.network import Network
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import seen_network, seen_networks
+from jetbridge.quota.resources import UNLIMITED
 
 COLLECTIONS = ("subnets", "security-groups", "floatingips", "routers", "subnetpools", "trunks", "address-groups")
 """Resources that exist in the API but of which there are none here."""

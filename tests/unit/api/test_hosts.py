@@ -172,7 +172,7 @@ def test_lists_that_clients_ask_for(cloud: Cloud) -> None:
         assert cloud.get(missing).status_code == 404
 
 
-def test_there_are_no_limits(cloud: Cloud) -> None:
+def test_there_are_no_limits_by_default(cloud: Cloud) -> None:
     cloud.flavor("f", ram=1024, vcpus=3)
     cloud.booted("f")
     absolute = cloud.get("/limits", version="2.96").json()["limits"]["absolute"]
@@ -183,7 +183,7 @@ def test_there_are_no_limits(cloud: Cloud) -> None:
     quota = cloud.get("/os-quota-sets/p", version="2.96").json()["quota_set"]
     assert (quota["id"], quota["instances"]) == ("p", -1)
     assert "floating_ips" not in quota
-    assert cloud.ask("PUT", "/os-quota-sets/p", {"quota_set": {"cores": 1}}).status_code == 403
+    assert cloud.ask("PUT", "/os-quota-sets/p", {"quota_set": {"cores": 1}}).status_code == 200
 
 
 def test_usage_is_by_the_hours_between_launch_and_end(cloud: Cloud) -> None:

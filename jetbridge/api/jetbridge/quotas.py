@@ -1,0 +1,139 @@
+"""/jetbridge/v1/quotas: all limits of a project, including devices and image storage, with their use."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.quota_sets import QuotaLimit
+from jetbridge.api.fields import Body, Line
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.names import Names, NamesOf
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import quota_usage
+from jetbridge.db import quotas as db
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Invalid
+from jetbridge.pci.words import nearest
+from jetbridge.placement.groups import SIZES
+from jetbridge.placement.names import is_resource_class
+from jetbridge.quota import demand, images
+from jetbridge.quota.resources import (
+    COMPUTE_RESOURCES,
+    IMAGE_SIZE,
+    IN_MIB,
+    SERVER_GROUPS,
+    SERVER_RESOURCES,
+    UNLIMITED,
+    is_device_class,
+)
+from jetbridge.quota.usage import project_usage
+
+SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
+_NAMED = (*COMPUTE_RESOURCES, IMAGE_SIZE)
+_ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
+
+
+class QuotaChanges(Body):
+    """A null limit reverts to the default."""
+
+    limits: dict[Line, QuotaLimit | None]
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.get("/quotas", dependencies=[needs(SHOW)])
+    def own(call: ComputeCall, names: NamesOf) -> Any:
+        return _of_project(services, names, call.context.project)
+
+    @routes.get("/quotas/{project}", dependencies=[needs(SHOW)])
+    def show(project: Line, call: ComputeCall, names: NamesOf) -> Any:
+        return _of_project(services, names, names.project_id(call, project))
+
+    @routes.put("/quotas/{project}", dependencies=[needs(UPDATE)])
+    def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> Any:
+        project_id, changes = names.project_id(call, project), _resolved(services, body.limits)
+        services.database.write(lambda conn: db.set_limits(conn, project_id, changes))
+        return _of_project(services, names, project_id)
+
+    @routes.get("/default-quotas", dependencies=[needs("os_compute_api:os-quota-sets:defaults")])
+    def defaults() -> Any:
+        with services.database.read() as conn:
+            return {"quotas": _rows(services, conn, db.defaults(conn), None)}
+
+    @routes.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")])
+    def update_defaults(body: QuotaChanges) -> Any:
+        changes = _resolved(services, body.limits)
+        services.database.write(lambda conn: db.set_defaults(conn, changes))
+        return defaults()
+
+    return routes
+
+
+def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[str, Any]:
+    with services.database.read() as conn:
+        used = project_usage(conn, project_id, quota_usage.device_kinds(conn)).total()
+        used[IMAGE_SIZE] = images.used_mib(conn, project_id)
+        used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
+        rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
+    return {"project": names.projects.get(project_id, project_id), "project_id": project_id, "quotas": rows}
+
+
+def _rows(
+    services: ApiServices, conn: Connection, limits: Mapping[str, int], used: Counter[str] | None
+) -> list[dict[str, Any]]:
+    kinds = quota_usage.device_kinds(conn)
+    offered = quota_usage.other_device_classes(conn).union(
+        *(demand.device_classes(kind.resource_class, kind.vendor_id, kind.product_id) for kind in kinds)
+    )
+    aliases: dict[str, list[str]] = {}
+    for name in sorted(services.aliases):
+        with suppress(Invalid):  # the alias has no single class
+            aliases.setdefault(_resource(services, name), []).append(name)
+    classes = sorted(filter(is_device_class, {*offered, *limits, *(used or ())}))
+    counted = {*classes, *_ALWAYS_SHOWN, SERVER_GROUPS}
+    return [
+        {
+            "resource": name,
+            "limit": limits.get(name, UNLIMITED),
+            "used": used[name] if used is not None and name in counted else None,
+            "unit": "MiB" if name in IN_MIB else None,
+            "aliases": aliases.get(name, []),
+            "offered": name in offered or name in _NAMED,
+        }
+        for name in (*classes, *(name for name in _NAMED if name in _ALWAYS_SHOWN or name in limits))
+    ]
+
+
+def _resolved(services: ApiServices, limits: db.Changes) -> db.Changes:
+    changes: dict[str, int | None] = {}
+    for name, limit in limits.items():
+        resource = _resource(services, name)
+        if changes.setdefault(resource, limit) != limit:
+            raise Invalid(f"{name} is {resource}, which the request also gives another limit. Give one limit.")
+    return changes
+
+
+def _resource(services: ApiServices, name: str) -> str:
+    """Return the resource that a name or alias stands for. Raises ``Invalid``."""
+    if name in SIZES:
+        raise Invalid(f"{name} cannot be limited. Use cores, ram, instances or the resource class of a device.")
+    if name in _NAMED:
+        return name
+    if name in services.aliases:
+        return demand.class_of_alias(services.aliases[name], pci_in_placement=services.settings.pci_in_placement)
+    if is_resource_class(name):
+        return name
+    known = (*sorted(services.aliases), *_NAMED)
+    near = name.upper() if is_resource_class(name.upper()) else nearest(name, known)
+    raise Invalid(
+        f"Unknown quota resource {name!r}{f' (did you mean {near}?)' if near else ''}. Use a resource class such as "
+        f"CUSTOM_PCI_10DE_1EB8 or VGPU, or one of: {', '.join(known)}."
+    )

@@ -1,0 +1,84 @@
+"""/jetbridge/v1/usage: device-hours for a period."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.names import NamesOf
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.api.times import parse_time
+from jetbridge.db import holdings
+from jetbridge.db.clock import utcnow
+from jetbridge.db.holdings import Holding
+from jetbridge.errors import Invalid
+from jetbridge.quota.device_hours import GROUPINGS, device_hours
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.get("/usage", dependencies=[needs("jetbridge:usage")])
+    def usage(
+        call: ComputeCall,
+        names: NamesOf,
+        start: str | None = None,
+        end: str | None = None,
+        by: str = "project,user,model",
+        project: str | None = None,
+    ) -> Any:
+        groupings, (first, last) = _groupings(by), _period(start, end)
+        if project:
+            scope: str | None = names.project_id(call, project)
+        else:
+            scope = None if call.allowed("jetbridge:usage:all_projects") else call.context.project
+        servers: dict[str, str] = {}
+        with services.database.read() as conn:
+            found = holdings.in_period(conn, first, last, scope)
+            hours = device_hours(
+                _noting_names(found, servers) if "server" in groupings else found, first, last, groupings
+            )
+        named = {"project": names.projects, "user": names.users, "server": servers}
+        rows = []
+        for key, value in hours.items():
+            row: dict[str, Any] = dict(zip(groupings, key, strict=True))
+            for name in filter(named.__contains__, groupings):
+                row |= {f"{name}_id": row[name], name: named[name].get(row[name], row[name])}
+            rows.append({**row, "device_hours": value})
+        rows.sort(key=lambda row: [row[name] for name in groupings])
+        period = {"start": timestamp(first), "end": timestamp(last)}
+        return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}
+
+    return routes
+
+
+def _noting_names(found: Iterable[Holding], names: dict[str, str]) -> Iterator[Holding]:
+    for holding in found:
+        names[holding.instance_uuid] = holding.server_name
+        yield holding
+
+
+def _groupings(text: str) -> list[str]:
+    names = list(dict.fromkeys(name.strip() for name in text.split(",")))
+    if not set(names) <= set(GROUPINGS):
+        raise Invalid(f"Invalid grouping by={text!r}: use one or more of {', '.join(GROUPINGS)}, separated by commas.")
+    return names
+
+
+def _period(start: str | None, end: str | None) -> tuple[datetime, datetime]:
+    """Return the period, cut off at the present. The default is the current month."""
+    now = utcnow()
+    first = parse_time("start", start) or datetime(now.year, now.month, 1)
+    last = min(parse_time("end", end) or now, now)
+    if first > last:
+        raise Invalid(
+            f"The period starts at {timestamp(first)}, after its end at {timestamp(last)}. Give an earlier start."
+        )
+    return first, last

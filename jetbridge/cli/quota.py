@@ -1,0 +1,145 @@
+"""jetbridge quota and jetbridge capacity."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Annotated, Any
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and image storage of a project.")
+
+Default = Annotated[bool, typer.Option("--default", help="The limits of all projects that have none of their own.")]
+
+_WORDS = {"unlimited": -1, "-1": -1, "default": None}
+_DEFAULTS = "/jetbridge/v1/default-quotas"
+
+
+@quota.command()
+def show(
+    project: Annotated[str | None, typer.Argument(help="Name or id. Default: your project.")] = None,
+    default: Default = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show a project's limits and its use of them.
+
+    [bold]Examples[/bold]
+
+      jetbridge quota show
+
+      jetbridge quota show research --json
+    """
+    from jetbridge.cli.client import connect
+
+    if default and project:
+        raise CliError("--default applies to all projects: omit it or the project", USAGE)
+    _print(connect(url, state_dir, user, password).get(_DEFAULTS if default else _path(project)), as_json)
+
+
+@quota.command("set")
+def set_limits(
+    words: Annotated[list[str], typer.Argument(metavar="PROJECT CLASS=N...", help="The project, then its limits.")],
+    default: Default = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Set limits for a project.
+
+    CLASS is a resource class, a PCI alias, instances, cores, ram or
+    image_size_total. Sizes are in MiB. N is a number, unlimited or default.
+    A limit below the current use stops no server.
+
+    [bold]Examples[/bold]
+
+      jetbridge quota set research CUSTOM_PCI_10DE_1EB8=4 VGPU=8
+
+      jetbridge quota set --default GPU=1 image_size_total=51200
+    """
+    from jetbridge.cli.client import connect
+
+    project, terms = (None, words) if default else (words[0], words[1:])
+    if not terms or project == "":
+        raise CliError("give a project (or --default) and a limit, as in `jetbridge quota set research GPU=4`", USAGE)
+    body = {"limits": dict(map(_limit, terms))}
+    client = connect(url, state_dir, user, password)
+    _print(client.send("PUT", _DEFAULTS if default else _path(project), {}, body), as_json)
+
+
+def capacity(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show how many more servers of each flavor you can start.
+
+    The count respects your quota and the hosts that your project can use.
+    Flavors share hardware, so the rows do not add up.
+
+    [bold]Examples[/bold]
+
+      jetbridge capacity
+
+      jetbridge capacity --json | jq -r '.[] | select(.fits > 0) | .name'
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import cell, note, print_json, print_table
+
+    flavors = connect(url, state_dir, user, password).get("/jetbridge/v1/capacity")["flavors"]
+    if as_json:
+        print_json(flavors)
+        return
+    fields = "name", "devices", "vcpus", "memory_mb", "fits", "limited_by"
+    rows = ([flavor[field] for field in fields] for flavor in flavors)
+    columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY"
+    print_table(columns, rows, empty="no flavors: an admin creates them with `openstack flavor create`")
+    for flavor in flavors:
+        if flavor["reason"]:
+            note(cell(f"{flavor['name']}: {flavor['reason']}"))
+
+
+def _path(project: str | None) -> str:
+    return f"/jetbridge/v1/quotas/{quote(project, safe='')}" if project else "/jetbridge/v1/quotas"
+
+
+def _limit(term: str) -> tuple[str, int | None]:
+    name, _, value = term.rpartition("=")
+    if not name or not (value in _WORDS or re.fullmatch("[0-9]{1,10}", value)):
+        raise CliError(f"invalid limit {term!r}: write CLASS=N, where N is a whole number, unlimited or default", USAGE)
+    return name, _WORDS[value] if value in _WORDS else int(value)
+
+
+def _print(answer: Mapping[str, Any], as_json: bool) -> None:
+    from jetbridge.cli.output import print_json, print_table, warn
+
+    if as_json:
+        print_json(answer)
+    else:
+        rows = (
+            (
+                row["resource"] + (f" ({row['unit']})" if row["unit"] else ""),
+                row["aliases"],
+                row["used"],
+                "unlimited" if row["limit"] < 0 else row["limit"],
+            )
+            for row in answer["quotas"]
+        )
+        print_table(("RESOURCE", "ALIASES", "USED", "LIMIT"), rows, empty="no quotas")
+    for row in answer["quotas"]:
+        if 0 <= row["limit"] < (row["used"] or 0):
+            warn(f"{row['resource']} is over its limit: existing servers are kept, and new requests are refused")
+        elif row["limit"] >= 0 and not row["offered"] and not row["used"]:
+            warn(f"no host reports a device of class {row['resource']}: check the name")

@@ -1,0 +1,88 @@
+"""jetbridge usage."""
+
+from __future__ import annotations
+
+import csv
+import re
+import sys
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+_NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
+"""Cells that a spreadsheet reads as a formula, number, date or boolean."""
+
+
+def usage(
+    start: Annotated[str | None, typer.Option(help="Date or time in UTC. Default: the start of this month.")] = None,
+    end: Annotated[str | None, typer.Option(help="Date or time in UTC, exclusive. Default: now.")] = None,
+    month: Annotated[str | None, typer.Option(help="One calendar month, such as 2026-03.")] = None,
+    by: Annotated[str, typer.Option(help="Any of project, user, model, class, server, day.")] = "project,user,model",
+    project: Annotated[str | None, typer.Option(help="Only this project, by name or id.")] = None,
+    as_csv: Annotated[bool, typer.Option("--csv", help="Print CSV.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show device-hours for a period.
+
+    A device counts while a server holds it, also if the server is stopped or
+    has since been deleted. Admins see all projects, and members their own.
+
+    [bold]Examples[/bold]
+
+      jetbridge usage --by project
+
+      jetbridge usage --month 2026-03 --csv > march.csv
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import note, print_json, print_table
+
+    if as_csv and as_json:
+        raise CliError("give either --csv or --json", USAGE)
+    if month is not None:
+        if start or end:
+            raise CliError("give either --month, or --start and --end", USAGE)
+        start, end = _month(month)
+    client = connect(url, state_dir, user, password)
+    report = client.get("/jetbridge/v1/usage", start=start, end=end, by=by, project=project)
+    if as_json:
+        print_json(report)
+    elif as_csv:
+        write_csv(report)
+    else:
+        period = f"from {report['start']} to {report['end']}"
+        rows = [(*(row[name] for name in report["by"]), f"{row['device_hours']:.2f}") for row in report["rows"]]
+        print_table([*map(str.upper, report["by"]), "DEVICE-HOURS"], rows, empty=f"no device was held {period}")
+        if rows:
+            note(f"{report['total_hours']:.2f} device-hours {period}")
+
+
+def write_csv(report: Mapping[str, Any]) -> None:
+    writer = csv.writer(sys.stdout, quoting=csv.QUOTE_NONNUMERIC)
+    writer.writerow([*report["by"], "device_hours"])
+    for row in report["rows"]:
+        cells = (row[name] if name == "day" else _as_text(row[name]) for name in report["by"])
+        writer.writerow([*cells, round(row["device_hours"], 4)])
+
+
+def _as_text(value: str) -> str:
+    from jetbridge.cli.output import cell
+
+    text = cell(value)
+    return f"'{text}" if _NOT_TEXT.fullmatch(text) else text
+
+
+def _month(text: str) -> tuple[str, str]:
+    try:
+        first = datetime.strptime(text, "%Y-%m")
+        return first.isoformat(), (first + timedelta(days=31)).replace(day=1).isoformat()
+    except (ValueError, OverflowError):
+        raise CliError(f"invalid --month {text!r}: write YYYY-MM, such as 2026-03", USAGE) from None

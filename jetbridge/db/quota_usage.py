@@ -1,0 +1,114 @@
+"""Queries for the rows that count against a project's quota."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.request_specs import from_json
+from jetbridge.db.tables import claims, images, instance_actions, instances, key_pairs, pci_devices, request_specs
+from jetbridge.db.tables_accelerator import accelerators
+from jetbridge.db.tables_sharing import quota_reservations, server_groups
+from jetbridge.db.tables_vgpu import vgpu_cards
+from jetbridge.model.claim import LIVE_ROLES
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server, VmState
+from jetbridge.pci.device import DeviceType
+from jetbridge.pci.pool import Pool
+
+_i, _c, _d, _r, _a = instances.c, claims.c, pci_devices.c, quota_reservations.c, instance_actions.c
+
+_OF_PROJECT = sa.and_(_i.project_id == sa.bindparam("project"), _i.deleted == 0)
+_SIZES = sa.select(_i.uuid, _i.user_id, _i.vcpus, _i.memory_mb).where(_OF_PROJECT)
+_SPECS = sa.select(request_specs.c.spec).join(instances, _i.uuid == request_specs.c.instance_uuid).where(_OF_PROJECT)
+_BUILDING = _SPECS.where(_i.vm_state == VmState.BUILDING.value)
+_CLAIM_SPEC = sa.func.coalesce(_c.request_spec, request_specs.c.spec)
+_CLAIMS = (
+    sa.select(_i.uuid, _c.uuid, _c.vcpus, _c.memory_mb, sa.case((_CLAIM_SPEC.contains('"resources":{"'), _CLAIM_SPEC)))
+    .join_from(instances, claims, _c.instance_uuid == _i.uuid)
+    .join(request_specs, request_specs.c.instance_uuid == _i.uuid)
+    .where(_OF_PROJECT, _c.role.in_([role.value for role in LIVE_ROLES]))
+)
+_HELD = (
+    sa.select(_i.uuid, _d.claim_uuid, _d.resource_class, _d.vendor_id, _d.product_id)
+    .join_from(instances, pci_devices, _d.instance_uuid == _i.uuid)
+    .where(_OF_PROJECT, _d.deleted == 0)
+)
+_KINDS = (
+    sa.select(_d.vendor_id, _d.product_id, _d.dev_type, _d.pool_tags, _d.resource_class)
+    .where(_d.deleted == 0)
+    .distinct()
+)
+_ACTION_RUNS = sa.exists().where(
+    _a.instance_uuid == _r.instance_uuid, _a.request_id == _r.request_id, _a.finish_time.is_(None)
+)
+_RESERVED = sa.select(_r.instance_uuid, _r.amounts).where(_r.project_id == sa.bindparam("project"), _ACTION_RUNS)
+
+
+def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
+    """Return rows of server UUID, user id, vCPUs and memory."""
+    return conn.execute(_SIZES, {"project": project_id}).all()
+
+
+def building(conn: Connection, project_id: str) -> list[RequestSpec]:
+    return [from_json(decoded(text)) for (text,) in conn.execute(_BUILDING, {"project": project_id})]
+
+
+def claimed(conn: Connection, project_id: str) -> list[tuple[str, str, int, int, RequestSpec | None]]:
+    """Return server UUID, claim UUID, vCPUs and memory. The request is parsed only if it has other resources."""
+    return [
+        (server, claim, vcpus, memory_mb, from_json(decoded(text)) if text else None)
+        for server, claim, vcpus, memory_mb, text in conn.execute(_CLAIMS, {"project": project_id})
+    ]
+
+
+def held_pci_devices(conn: Connection, project_id: str) -> Sequence[Any]:
+    """Return rows of server UUID, claim UUID, configured resource class, vendor id and product id."""
+    return conn.execute(_HELD, {"project": project_id}).all()
+
+
+def device_kinds(conn: Connection) -> list[Pool]:
+    """Return one pool, without location or count, for each kind of PCI device in the fleet."""
+    return [
+        Pool(vendor, product, None, DeviceType(dev_type), "", 0, decoded(tags), resource_class=resource_class)
+        for vendor, product, dev_type, tags, resource_class in conn.execute(_KINDS)
+    ]
+
+
+def other_device_classes(conn: Connection) -> set[str]:
+    """Return the resource classes of the fleet's vGPUs and accelerators."""
+    of_vgpus = {name for (text,) in conn.execute(sa.select(vgpu_cards.c.totals).distinct()) for name in decoded(text)}
+    return of_vgpus.union(conn.execute(sa.select(accelerators.c.resource_class).distinct()).scalars())
+
+
+def reservations(conn: Connection, project_id: str) -> list[tuple[str, Counter[str]]]:
+    """Return the server UUID and amounts of each reservation whose instance action is still running."""
+    return [(server, Counter(decoded(text))) for server, text in conn.execute(_RESERVED, {"project": project_id})]
+
+
+def reserve(conn: Connection, server: Server, request_id: str, amounts: Mapping[str, int]) -> None:
+    """Store a reservation, and delete the project's lapsed ones."""
+    conn.execute(quota_reservations.delete().where(_r.project_id == server.project_id, ~_ACTION_RUNS))
+    conn.execute(
+        quota_reservations.insert().values(
+            instance_uuid=server.uuid, request_id=request_id, project_id=server.project_id, amounts=canonical(amounts)
+        )
+    )
+
+
+def image_bytes(conn: Connection, project_id: str) -> int:
+    return int(conn.execute(sa.select(sa.func.sum(images.c.size)).where(images.c.owner == project_id)).scalar() or 0)
+
+
+def group_count(conn: Connection, project_id: str, user_id: str | None = None) -> int:
+    query = sa.select(sa.func.count()).where(server_groups.c.project_id == project_id)
+    return conn.execute(query.where(server_groups.c.user_id == user_id) if user_id else query).scalar_one()
+
+
+def key_pair_count(conn: Connection, user_id: str) -> int:
+    return conn.execute(sa.select(sa.func.count()).where(key_pairs.c.user_id == user_id)).scalar_one()

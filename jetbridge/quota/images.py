@@ -1,0 +1,34 @@
+"""The quota on a project's image storage."""
+
+from __future__ import annotations
+
+from jetbridge.db import quota_usage, quotas
+from jetbridge.db.connection import Connection, is_writer
+from jetbridge.quota.checks import Quotas
+from jetbridge.quota.resources import IMAGE_SIZE, UNLIMITED, Allowance, require
+
+MIB = 1 << 20
+
+
+def used_mib(conn: Connection, project_id: str) -> int:
+    return _mib(quota_usage.image_bytes(conn, project_id))
+
+
+def image_allowance(conn: Connection, project_id: str) -> Allowance | None:
+    """Return the limit with its use, or None if there is no limit. A writer takes the project's lock."""
+    limit = Quotas().limits_for(conn, project_id).get(IMAGE_SIZE, UNLIMITED)
+    if limit == UNLIMITED:
+        return None
+    if is_writer(conn):
+        quotas.lock(conn, project_id)
+    return Allowance(IMAGE_SIZE, limit, used_mib(conn, project_id))
+
+
+def require_space(allowance: Allowance | None, size_bytes: int) -> None:
+    """Raises ``OverQuota``."""
+    if allowance is not None:
+        require([allowance], {IMAGE_SIZE: _mib(size_bytes)})
+
+
+def _mib(size_bytes: int) -> int:
+    return (size_bytes + MIB - 1) // MIB

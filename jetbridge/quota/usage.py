@@ -1,0 +1,51 @@
+"""Count a project's use from its rows. No counter is stored, so a crash cannot leave one wrong."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from jetbridge.db import quota_usage as rows
+from jetbridge.db.connection import Connection
+from jetbridge.quota import demand
+from jetbridge.quota.resources import CORES, INSTANCES, RAM
+
+
+@dataclass(frozen=True)
+class ProjectUsage:
+    """Both mappings are by server UUID."""
+
+    servers: Mapping[str, Counter[str]]
+    users: Mapping[str, str]
+
+    def total(self, user_id: str | None = None) -> Counter[str]:
+        total: Counter[str] = Counter()
+        for server, user in self.users.items():
+            if user_id in (None, user):
+                total.update(self.servers[server])
+        return total
+
+
+def project_usage(conn: Connection, project_id: str, kinds: demand.Kinds | None) -> ProjectUsage:
+    """Count each server with the largest of its claims and pending requests. Without ``kinds``, skip PCI devices.
+
+    A resized server counts with the larger of its two sizes until it is confirmed, so a revert needs no check.
+    """
+    # Claims commit between these statements. Reading the pending amounts first counts a server in at least one.
+    amounts = rows.reservations(conn, project_id)
+    held: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
+    if kinds is not None:
+        amounts += [(spec.instance_uuid, demand.of_server(spec, kinds)) for spec in rows.building(conn, project_id)]
+        for server, claim, *kind in rows.held_pci_devices(conn, project_id):
+            held[server, claim].update(demand.device_classes(*kind))
+    for server, claim, vcpus, memory_mb, spec in rows.claimed(conn, project_id):
+        held[server, claim].update({CORES: vcpus, RAM: memory_mb, **(demand.of_groups(spec) if spec else {})})
+    amounts += [(server, of_claim) for (server, _), of_claim in held.items()]
+    servers, users = {}, {}
+    for server, user, vcpus, memory_mb in rows.sizes(conn, project_id):
+        servers[server], users[server] = Counter({INSTANCES: 1, CORES: vcpus, RAM: memory_mb}), user
+    for server, amount in amounts:
+        if server in servers:
+            servers[server] |= amount
+    return ProjectUsage(servers, users)

@@ -1,0 +1,74 @@
+"""A cloud with an admin and members of two projects."""
+
+import bcrypt
+
+from jetbridge.api.middleware.auth import stable_id
+from jetbridge.config.settings import Settings
+
+PROJECTS = {"admin": "admin", "ana": "vision", "ali": "vision", "bo": "=speech"}
+VISION = stable_id("project", "vision")
+
+
+def with_users(folder):
+    secret = bcrypt.hashpw(b"secret", bcrypt.gensalt(4)).decode()
+    path = folder / "users"
+    lines = [
+        f"{user}:{secret}:{project}:{'admin' if user == 'admin' else 'member'}" for user, project in PROJECTS.items()
+    ]
+    path.write_text("\n".join(lines))
+    return Settings(auth_strategy="http_basic", http_basic_auth_user_file=path)
+
+
+class Teams:
+    """Sends requests as the admin, or as the named user."""
+
+    def __init__(self, cloud):
+        self.cloud = cloud
+        cloud.client.auth = ("admin", "secret")
+        cloud.reported()
+        self.image = cloud.image()
+
+    def send(self, method, path, body=None, user="admin", **more):
+        url = self.cloud.url + path if path.startswith(("/jetbridge", "/network", "/image", "/accelerator")) else path
+        return self.cloud.client.request(method, url, json=body, auth=(user, "secret"), **more)
+
+    def ok(self, *arguments, **more):
+        answer = self.send(*arguments, **more)
+        assert answer.status_code < 300, answer.text
+        return answer.json() if answer.content else None
+
+    def create(self, flavor, user="ana", hints=None, url="/servers", **more):
+        server = {"name": "s", "flavorRef": flavor, "imageRef": self.image, "networks": "none", **more}
+        return self.send("POST", url, {"server": server, "os:scheduler_hints": hints}, user)
+
+    def boot(self, *arguments, **more):
+        answer = self.create(*arguments, **more)
+        assert answer.status_code == 202, answer.text
+        return self.cloud.wait(answer.json()["server"]["id"], "ACTIVE", "ERROR")
+
+    def servers(self):
+        listed = self.ok("GET", "/servers?all_tenants=1")["servers"]
+        return [self.cloud.wait(server["id"], "ACTIVE", "ERROR") for server in listed]
+
+    def delete(self, server):
+        self.cloud.delete(server["id"])
+        self.cloud.wait_gone(server["id"])
+
+    def delete_all(self):
+        for server in self.ok("GET", "/servers?all_tenants=1")["servers"]:
+            self.delete(server)
+
+    def limit(self, project="vision", **limits):
+        self.ok("PUT", f"/jetbridge/v1/quotas/{project}", {"limits": limits})
+
+    def used(self):
+        return {row["resource"]: row["used"] for row in self.ok("GET", "/jetbridge/v1/quotas", user="ana")["quotas"]}
+
+    def capacity(self, flavor, user="ana"):
+        return next(
+            one for one in self.ok("GET", "/jetbridge/v1/capacity", user=user)["flavors"] if one["id"] == flavor
+        )
+
+
+def host_of(server):
+    return server["OS-EXT-SRV-ATTR:host"]
