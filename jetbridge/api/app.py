@@ -10,9 +10,12 @@ from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.api import errors, openapi, placement
 from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.compute import routes as compute_routes
+from jetbridge.api.console import routes as console
+from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import capacity, hosts, quotas, servers, status, usage, vgpus
+from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestFrame
@@ -55,13 +58,28 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     authenticator.tokens = StoredTokens(services.database)
     errors.install(app)
     openapi.install(app)
-    for door in (compute_routes, identity, image, network, status, capacity, quotas, usage, hosts, servers, vgpus):
+    for door in (
+        compute_routes,
+        identity,
+        image,
+        network,
+        status,
+        capacity,
+        quotas,
+        usage,
+        hosts,
+        servers,
+        vgpus,
+        console,
+        metrics,
+    ):
         app.include_router(door.router(services))
     app.include_router(placement.router(services))
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))
     # The last added is the outermost.
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
+    app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
     app.add_middleware(RequestFrame, seams=services.seams)
     return app

@@ -183,3 +183,9 @@ def in_period(conn: Connection, start: datetime, end: datetime, project_id: str 
     if project_id is not None:
         query = query.where(_h.project_id == project_id)
     return (Holding(*row) for row in conn.execute(query.execution_options(yield_per=1000)))
+
+
+def current_of_servers(conn: Connection, server_uuids: Iterable[str]) -> list[Holding]:
+    """Return the devices that the servers hold now."""
+    query = _HOLDINGS.where(_h.instance_uuid.in_(list(server_uuids)), _h.ended_at.is_(None)).order_by(_h.id)
+    return [Holding(*row) for row in conn.execute(query)]

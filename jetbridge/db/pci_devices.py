@@ -57,7 +57,7 @@ _WITH_RELATIVES = (
 IS_FREE = sa.case((sa.and_(_t.status == Status.AVAILABLE.value, _t.condition == Condition.OK.value), 1), else_=0)
 """1 for a device that can be given out, else 0."""
 
-_SET_APART = sa.and_(
+SET_APART = sa.and_(
     _t.status == Status.AVAILABLE.value,
     _t.condition == Condition.OK.value,
     sa.or_(*(_t.extra_info.contains(canonical({"one_time_use": mark})[1:-1]) for mark in ("used", "reserved"))),
@@ -252,7 +252,7 @@ def existing(conn: Connection) -> list[Existing]:
     """How many devices of each kind there are on all hosts; their resource class is as their line has it."""
     kind = _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
     cleaning = sa.func.sum(sa.case((_t.condition == Condition.CLEANING.value, 1), else_=0))
-    apart = sa.func.sum(sa.case((_SET_APART, 1), else_=0))
+    apart = sa.func.sum(sa.case((SET_APART, 1), else_=0))
     query = (
         sa.select(*kind, sa.func.count(), sa.func.sum(IS_FREE), cleaning, apart).where(_t.deleted == 0).group_by(*kind)
     )

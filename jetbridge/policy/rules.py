@@ -119,6 +119,7 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),
+    "jetbridge:metrics": f"{ADMIN} or role:monitor",
     **_each("jetbridge:hosts:", ADMIN, "list", "scan"),
     **_each("jetbridge:devices:", ADMIN, "list", "clean"),
     **_each("jetbridge:servers:", READER, "list", "show", "explain"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Annotated, Any
 
@@ -144,22 +144,27 @@ def _add_actions(routes: APIRouter, services: ApiServices) -> None:
     def audit(context: ContextOf, host: str | None = None) -> Any:
         with services.database.read() as conn:
             nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
-        findings: list[Any] = []
-        unseen: dict[str, str] = {}
-        for node in nodes:
-            try:
-                answer = services.bus.call(
-                    context, "compute", "audit", {}, source="api", server=node.host, timeout=AUDIT_SECONDS
-                )
-            except JetbridgeError as error:
-                unseen[node.host] = error.message
-                continue
-            findings += [{"host": node.host, **finding} for finding in answer["findings"]]
-        return {"hosts": len(nodes), "findings": findings, "unseen": unseen}
+        return audit_hosts(context, services, [node.host for node in nodes])
 
     @routes.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
     def reload(context: ContextOf) -> Any:
         return reload_fleet(context, services)
+
+
+def audit_hosts(context: RequestContext, services: ApiServices, hosts: Sequence[str]) -> dict[str, Any]:
+    """Collect the findings of each host. ``unseen`` has the error of each host that could not be audited."""
+    findings: list[Any] = []
+    unseen: dict[str, str] = {}
+    for host in hosts:
+        try:
+            answer = services.bus.call(
+                context, "compute", "audit", {}, source="api", server=host, timeout=AUDIT_SECONDS
+            )
+        except JetbridgeError as error:
+            unseen[host] = error.message
+            continue
+        findings += [{"host": host, **finding} for finding in answer["findings"]]
+    return {"hosts": len(hosts), "findings": findings, "unseen": unseen}
 
 
 def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, list[str]]:

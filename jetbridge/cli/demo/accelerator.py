@@ -12,7 +12,7 @@ from jetbridge.cli.failures import CliError
 from jetbridge.model.events import SeamEvent
 
 if TYPE_CHECKING:
-    from jetbridge.cli.demo.command import Teller
+    from jetbridge.cli.demo.teller import Teller
 
 API = "/accelerator/v2"
 PROFILE = "infer"

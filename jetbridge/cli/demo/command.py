@@ -8,14 +8,16 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.demo.fleet_options import with_options
+from jetbridge.cli.demo.teller import Teller
+from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json
+from jetbridge.cli.up import parse_port
 
 if TYPE_CHECKING:
     from jetbridge.cli.demo.accelerator import AcceleratorStory
@@ -34,6 +36,13 @@ def demo(
         ),
     ] = None,
     as_json: Json = False,
+    serve: Annotated[
+        bool, typer.Option("--serve", help="Keep a fleet with example servers running, for the web console.")
+    ] = False,
+    port: Annotated[
+        int | None,
+        typer.Option("--port", parser=parse_port, metavar="PORT", help="Port for --serve.", show_default="a free one"),
+    ] = None,
 ) -> None:
     """Watch one device travel from a line in a flavor into a guest, and back.
 
@@ -50,11 +59,22 @@ def demo(
 
       jetbridge demo
 
+      jetbridge demo --serve
+
       jetbridge demo --fleet my-fleet.yaml
     """
     from jetbridge.cli.output import print_json
     from jetbridge.config.fleet import load_fleet
 
+    if serve and fleet:
+        raise CliError(f"--serve uses its own fleet. To serve yours, run: jetbridge up --fleet {fleet}", USAGE)
+    if serve:
+        from jetbridge.cli.demo.serve import serve as serve_examples
+
+        serve_examples(port or 0, as_json=as_json)
+        return
+    if port is not None:
+        raise CliError(f"--port {port} needs --serve", USAGE)
     path = fleet or Path(__file__).with_name("example-fleet.yaml")
     teller = Teller(quiet=as_json)
     story = _play(load_fleet(path), teller)
@@ -120,7 +140,7 @@ def _play_placement(fleet: Fleet, folder: Path, story: Story, teller: Teller) ->
     from jetbridge.errors import JetbridgeError
 
     teller.chapter("The same by Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
-    switched = _merged(fleet, SWITCHES)
+    switched = with_options(fleet, SWITCHES)
     try:
         with _service(switched, folder, teller) as (journey, aliases, placement):
             journey.wait_for_hosts(aliases)
@@ -238,16 +258,7 @@ def _parsed(line: str) -> Any:
 
 
 def _with_lines(fleet: Fleet, extra: Mapping[str, Any]) -> Fleet:
-    return _merged(fleet, {"pci": {key: [value] for key, value in extra.items()}})
-
-
-def _merged(fleet: Fleet, options: Mapping[str, Mapping[str, Any]]) -> Fleet:
-    def merged(config: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-        return {**config, **{section: {**config.get(section, {}), **values} for section, values in options.items()}}
-
-    # A host's own configuration carries the fleet's.
-    hosts = tuple(replace(host, config=merged(host.config)) for host in fleet.hosts)
-    return replace(fleet, config=merged(fleet.config), hosts=hosts)
+    return with_options(fleet, {"pci": {key: [value] for key, value in extra.items()}})
 
 
 def _shown(extra: Mapping[str, Any]) -> str:
@@ -273,68 +284,3 @@ def _offered(pools: Mapping[str, Sequence[Any]]) -> str:
 
 def _some(names: Sequence[str]) -> str:
     return ", ".join(names) if len(names) <= 4 else f"{', '.join(names[:3])} and {len(names) - 3} more hosts"
-
-
-# --- telling --------------------------------------------------------------------------------------
-
-
-class Teller:
-    """Shows the story: with colours on a terminal, as plain lines when piped, not at all when ``quiet``."""
-
-    def __init__(self, *, quiet: bool) -> None:
-        from jetbridge.cli.output import console
-
-        self._quiet = quiet
-        self._console = console()
-        self._chapters = 0
-        self._began: float | None = None
-
-    def say(self, line: str, style: str = "") -> None:
-        if not self._quiet:
-            self._console.print(line, style=style or None, markup=False)
-            sys.stdout.flush()
-
-    def chapter(self, title: str, text: str) -> None:
-        self._chapters += 1
-        self._began = None
-        if not self._quiet:
-            from rich.text import Text
-
-            heading = Text(f"{self._chapters}  {title}", style="bold")
-            self._console.print(heading.append(f"  {text}", style="not bold") if text else heading)
-
-    def event(self, event: SeamEvent) -> None:
-        if self._quiet:
-            return
-        from rich.text import Text
-
-        from jetbridge.cli.output import SEAM_STYLES
-
-        self._began = event.at if self._began is None else self._began
-        after = max(0.0, event.at - self._began) * 1000
-        took = f"  {event.seconds * 1000:.0f} ms" if event.seconds is not None else ""
-        line = Text()
-        line.append(f"  {after:5.0f} ms  ", style="dim")
-        line.append(f"{event.seam.value:<9}", style=SEAM_STYLES.get(event.seam.value, ""))
-        line.append(f"{event.source} -> {event.target}".ljust(29) + " ")
-        line.append(event.what, style="bold")
-        line.append(took, style="dim")
-        self._console.print(line)
-
-    def outcome(self, story: Story) -> None:
-        assert story.alias is not None
-        device = story.device
-        wanted = " or ".join(
-            ", ".join(f"{key}={value}" for key, value in properties.items()) for properties in story.alias.properties
-        )
-        node = f", NUMA node {device['numa_node']}" if device["numa_node"] is not None else ""
-        for label, text in (
-            ("alias", f"{story.alias.name}: {wanted}"),
-            ("request", f"{device['request_id']}: fixed before scheduling"),
-            ("host", story.host),
-            ("device", f"{device['address']} {device['vendor_id']}:{device['product_id']}{node}, {device['status']}"),
-            ("XML", f"of {story.domain}, as read back from the hypervisor:"),
-        ):
-            self.say(f"   {label:<8} {text}")
-        for line in story.hostdev.splitlines():
-            self.say(f"     {line}", "cyan")

@@ -1,0 +1,87 @@
+"""The data of the fleet page and the host page."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any, Literal
+
+from jetbridge.api.jetbridge.views import device_view, host_view
+from jetbridge.api.services import ApiServices
+from jetbridge.db import cleanings, compute_nodes, holdings, inventory, pci_devices, providers, servers
+from jetbridge.db import services as service_rows
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.inventory import HostInventory
+
+HostFilter = Literal["", "up", "down", "disabled", "free", "faulty"]
+"""A state of the host, or of at least one of its devices."""
+
+
+def overview(services: ApiServices, text: str, model: str, state: HostFilter, page: slice) -> dict[str, Any]:
+    """Return totals of the whole fleet, and one page of the hosts that match."""
+    with services.database.read() as conn:
+        hosts = inventory.by_host(conn, utcnow(), services.settings.service_down_time)
+        matching = [host for host in hosts if _matches(host, text.strip().lower(), model, state)]
+        return {
+            "models": model_counts(hosts),
+            "host_states": {each: sum(host.state == each for host in hosts) for each in inventory.HOST_STATES},
+            "servers": servers.counts_by_state(conn),
+            "matching": len(matching),
+            "hosts": _host_views(conn, matching[page]),
+        }
+
+
+def model_counts(hosts: Iterable[HostInventory]) -> list[dict[str, Any]]:
+    """Count devices by state, for each kind and model, and for each address if the inventory has addresses."""
+    counts: dict[tuple[str, str, str], dict[str, int]] = {}
+    for host in hosts:
+        for (kind, model, state, address), count in host.devices.items():
+            counts.setdefault((address, model, kind), dict.fromkeys(inventory.STATES, 0))[state] += count
+    return [
+        {"address": address, "model": model, "kind": kind, "states": states}
+        for (address, model, kind), states in sorted(counts.items())
+    ]
+
+
+def _matches(host: HostInventory, text: str, model: str, state: str) -> bool:
+    groups = [group for group in host.devices if model in ("", group.model)]
+    return (
+        (not model or bool(groups))
+        and (text in host.name.lower() or any(text in group.model.lower() for group in groups))
+        and (state in ("", host.state) or any(group.state == state for group in groups))
+    )
+
+
+def _host_views(conn: Connection, hosts: Sequence[HostInventory]) -> list[dict[str, Any]]:
+    ids = [host.id for host in hosts]
+    nodes = {node.id: node for node in compute_nodes.listing(conn, ids)}
+    usage, errors = compute_nodes.usage(conn, ids), providers.errors(conn)
+    agents = service_rows.computes(conn, [host.name for host in hosts])
+    views = []
+    for host in hosts:
+        used = usage.get(host.id, compute_nodes.Usage())
+        view = host_view(nodes[host.id], used, agents.get(host.name), True, {}, errors.get(host.id))
+        views.append(view | {"state": host.state, "devices": model_counts([host])})
+    return views
+
+
+def host_details(services: ApiServices, name: str) -> dict[str, Any]:
+    """Return a host with its NUMA nodes and each device. Raises ``HostNotFound``."""
+    with services.database.read() as conn:
+        node = compute_nodes.of_host(conn, name)
+        (view,) = _host_views(conn, inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id))
+        functions = {each.device.address: each for each in pci_devices.listing(conn, host=name)}
+        cleaned = cleanings.last(conn, {node.id})
+        held = holdings.current_on_host(conn, name)
+    for device in view["devices"]:
+        address = device["address"]
+        device["holders"] = [each for each in held if each.address == address]
+        if device["kind"] == holdings.PCI:
+            listed = functions[address]
+            device.update({key: listed.device.extra_info.get(key) for key in ("switch", "fabric")})
+            device.update(device_view(listed, cleaned.get((node.id, address))))
+    view["numa_nodes"] = [
+        {"id": cell.id, "cpus": len(cell.cpus | cell.pinnable), "memory_mb": cell.memory_mb}
+        for cell in (node.numa.cells if node.numa else ())
+    ]
+    return view

@@ -1,0 +1,150 @@
+"""Explains a span: its purpose, the data it carried, and whether it caused or undid a failure. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+
+from jetbridge.accelerator.profile import PROFILE
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.holdings import VGPU, Holding
+from jetbridge.db.verdicts import StoredVerdict
+from jetbridge.journey.tree import Step
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.model.span import Span
+from jetbridge.placement.groups import groups_of
+
+DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
+"""Prefixes of the flavor keys that request devices."""
+
+_DESCRIPTIONS = {
+    "api": ("Accept the request", "The API checks the caller and the request, stores it, and responds before the work is done."),
+    "conductor build_servers": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
+    "conductor build_failed": ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed."),
+    "scheduler select_destinations": ("Choose a host", "The scheduler filters the hosts by their free devices and ranks those that pass. Filtering consumes no device."),
+    "placement GET /resource_providers": ("Find resource providers", "Placement reports which providers have the free resources and the traits that the request needs."),
+    "placement GET /allocations": ("Read the allocation", "Placement reports what is allocated to this server."),
+    "placement PUT /allocations": ("Reserve the resources", "Placement records the whole allocation or none of it, so two schedulers cannot promise the same resource."),
+    "placement POST /allocations": ("Transfer the allocation", "Placement moves resources between the server and its migration in one transaction."),
+    "placement DELETE /allocations": ("Delete the allocation", "Any resources that Placement reserved for this server become free."),
+    "accelerator GET /device_profiles": ("Read the device profile", "Each group of the profile becomes a request to Placement."),
+    "accelerator POST /accelerator_requests": ("Create accelerator requests", "The accelerator service creates one request (ARQ) for each device of the profile."),
+    "accelerator PATCH /accelerator_requests": ("Bind the accelerator requests", "The accelerator service assigns a device of the chosen provider to each request."),
+    "accelerator GET /accelerator_requests": ("Read the accelerator requests", "A bound request has an attach handle: the address of its device."),
+    "accelerator DELETE /accelerator_requests": ("Delete the accelerator requests", "The accelerator service frees their devices."),
+    "compute build_server": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
+    "compute delete_server": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
+    "compute stop_server": ("Stop the server on its host", "A stopped server keeps its devices."),
+    "network bind": ("Bind the port", "The network service records the port's host and, for SR-IOV, its virtual function."),
+    "network release": ("Release the port", "The port is unbound, or deleted if it was created for this server."),
+    "libvirt node_devices": ("Inspect the host's devices", "The agent verifies that the hardware still matches its records."),
+    "libvirt create_mdev": ("Create the vGPU", "The GPU's driver creates a mediated device, which is identified by a UUID."),
+    "libvirt destroy_mdev": ("Remove the vGPU", "Its share of the card becomes free."),
+    "libvirt create_root_disk": ("Create the root disk", "The guest's disk is created from its image."),
+    "libvirt define_domain": ("Define the guest", "libvirt receives the guest's XML. Each assigned device is an element in it."),
+    "libvirt start_domain": ("Start the guest", "QEMU opens the devices through VFIO. Once the guest runs, claimed devices become allocated."),
+    "libvirt shutdown_domain": ("Shut the guest down", "The guest is asked to power off."),
+    "libvirt destroy_domain": ("Power the guest off", "QEMU exits and closes the devices."),
+    "libvirt undefine_domain": ("Remove the guest's definition", "libvirt deletes the guest's XML."),
+    "libvirt delete_guest_files": ("Delete the guest's disk", "The guest's files are removed from the host."),
+}  # fmt: skip
+_REVERSING = ("destroy", "undefine", "delete", "release", "clear", "detach")
+
+
+@dataclass(frozen=True)
+class Facts:
+    """``devices`` were held at some time during the request. ``node`` is the server's present host."""
+
+    server: Server
+    spec: RequestSpec | None
+    devices: Sequence[Holding]
+    verdicts: Sequence[StoredVerdict]
+    node: ComputeNode | None
+    request_id: str
+
+
+def service_of(name: str) -> str:
+    """Return the service of a span's source or target, without its host."""
+    return "network" if name == "neutron" else name.partition(":")[0]
+
+
+def operation_of(what: str) -> str:
+    """Return a span's operation without object ids."""
+    return "/".join(what.split("/")[:2])
+
+
+def describe(span: Span) -> tuple[str, str]:
+    """Return a title and an explanation."""
+    service = service_of(span.target)
+    known = _DESCRIPTIONS.get(f"{service} {operation_of(span.what)}") or _DESCRIPTIONS.get(service)
+    return known or (span.what[:1].upper() + span.what[1:].replace("_", " "), "")
+
+
+def carried(span: Span, facts: Facts) -> list[dict[str, str]]:
+    """Return the forms of the device request that appear in this hop: alias, request, pool, device or xml."""
+    service = service_of(span.target)
+    found: dict[str, list[str]] = {"xml": span.essentials.get("xml", "").splitlines()}
+    if service == "api" and facts.spec:
+        extra = facts.spec.flavor.extra_specs
+        found["alias"] = [f"{key}={value}" for key, value in extra.items() if key.startswith(DEVICE_KEYS)]
+    elif service == "conductor" and span.source == "api" and facts.spec:
+        found["request"] = list(_requests(facts.spec))
+    elif service == "scheduler":
+        ended = span.started_at + timedelta(seconds=span.seconds)
+        found["pool"] = [
+            each.group.hosts[0] + each.group.reason.text.removeprefix("chosen")
+            for each in facts.verdicts
+            if each.group.passed and each.group.reason and span.started_at <= each.created_at <= ended
+        ]
+    elif service == "compute":
+        found["device"] = [
+            f"{each.model} {each.device_key}" for each in facts.devices if span.target == f"compute:{each.host}"
+        ]
+    return [{"form": form, "value": "\n".join(lines)} for form, lines in found.items() if lines]
+
+
+def _requests(spec: RequestSpec) -> Iterator[str]:
+    of_aliases = [group for request in spec.pci_requests for group in groups_of(request, spec.groups)]
+    for request in spec.pci_requests:
+        wanted = " or ".join(", ".join(f"{key}={value}" for key, value in each.items()) for each in request.spec)
+        classes = {name for group in groups_of(request, spec.groups) for name in group.resources}
+        yield f"{request.count} × {', '.join(classes) or request.alias_name or 'port'} ({wanted})"
+    for group in spec.groups:
+        if group not in of_aliases:
+            yield from (f"{amount} × {name}" for name, amount in group.resources.items())
+
+
+def device_models(facts: Facts) -> list[str]:
+    """Return the device models that the request uses."""
+    spec = facts.spec
+    if spec is None:
+        return []
+    in_placement = [bool(groups_of(each, spec.groups)) for each in spec.pci_requests if each.alias_name]
+    used = {
+        "Alias passthrough": False in in_placement,
+        "PCI in Placement": True in in_placement,
+        "vGPU": any(each.kind == VGPU for each in facts.devices) or any("VGPU" in g.resources for g in spec.groups),
+        "Cyborg": PROFILE in spec.flavor.extra_specs or bool(spec.port_profiles),
+        "SR-IOV port": any(not each.alias_name for each in spec.pci_requests),
+    }
+    return [name for name, is_used in used.items() if is_used]
+
+
+def cause_of(way: Sequence[Step]) -> int | None:
+    """Return the index of the hop at which a failed request first went wrong."""
+    failed = [at for at, step in enumerate(way) if step.span.error or step.span.what == "build_failed"]
+    if not failed:
+        return len(way) - 1 if way else None
+    cause = failed[0]
+    for at in failed[1:]:  # an error passes up through the calls that wait for it
+        if way[cause].span.error and way[at].span.parent_id == way[cause].span.span_id:
+            cause = at
+    return cause
+
+
+def is_undo(span: Span, action: str, after_failure: bool) -> bool:
+    """Whether a hop of a request with a failure reversed an earlier change. A boot removes things only to undo."""
+    removed = span.what.lower().startswith(_REVERSING) and not span.error and span.essentials.get("status") != "404"
+    return removed and (action == "create" or (after_failure and action != "delete"))

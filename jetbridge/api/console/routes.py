@@ -1,0 +1,82 @@
+"""/jetbridge/v1/console: data shaped for the console's pages. These endpoints change with the console."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Annotated, Any, Literal
+
+from fastapi import APIRouter, Query, Request
+
+from jetbridge import __version__
+from jetbridge.api import policy
+from jetbridge.api.call import ContextOf
+from jetbridge.api.console import fleet, journeys
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.servers import SHOW_HOST
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import activity, holdings
+
+PAGE = 25
+Offset = Annotated[int, Query(ge=0, lt=2**31)]
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=f"{PREFIX}/console", include_in_schema=False)
+    hardware = [needs("jetbridge:hosts:list"), needs("jetbridge:devices:list")]
+    journey = [needs("jetbridge:servers:journey")]
+
+    @routes.get("/session")
+    def session(request: Request, context: ContextOf) -> Any:
+        principal = request.state.principal
+        return {
+            "user": principal.user_name,
+            "project": principal.project_name,
+            "project_id": context.project,
+            "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
+            "version": __version__,
+        }
+
+    @routes.get("/fleet", dependencies=hardware)
+    def overview(q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0) -> Any:
+        return fleet.overview(services, q, model, state, slice(offset, offset + PAGE))
+
+    @routes.get("/hosts/{host}", dependencies=hardware)
+    def one_host(host: str) -> Any:
+        return fleet.host_details(services, host)
+
+    @routes.get("/hosts/{host}/devices/{address}/history", dependencies=hardware)
+    def history(request: Request, host: str, address: str, offset: Offset = 0) -> Any:
+        with services.database.read() as conn:
+            found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
+        people = request.state.authenticator.principals()
+        projects = {each.project_id: each.project_name for each in people}
+        users = {each.user_id: each.user_name for each in people}
+        named = [
+            asdict(each)
+            | {"project": projects.get(each.project_id, each.project_id), "user": users.get(each.user_id, each.user_id)}
+            for each in found[:PAGE]
+        ]
+        return {"holdings": named, "more": len(found) > PAGE}
+
+    @routes.get("/holdings", dependencies=[needs("jetbridge:servers:show")])
+    def held(context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
+        with services.database.read() as conn:
+            found = holdings.current_of_servers(conn, servers.split(","))
+        hidden = {} if policy.allowed(context, SHOW_HOST) else {"host": None}
+        return {"holdings": [asdict(each) | hidden for each in found if context.sees(each.project_id)]}
+
+    @routes.get("/journeys", dependencies=journey)
+    def recent(
+        context: ContextOf, outcome: Literal["running", "succeeded", "failed"] | None = None, offset: Offset = 0
+    ) -> Any:
+        with services.database.read() as conn:
+            scope = context.project_scope
+            found = activity.requests(conn, project_id=scope, outcome=outcome, limit=PAGE + 1, offset=offset)
+        return {"requests": found[:PAGE], "more": len(found) > PAGE}
+
+    @routes.get("/journeys/{key}", dependencies=journey)
+    def one_journey(context: ContextOf, key: str, request: str | None = None) -> Any:
+        return journeys.journey(services, find_server(services, context, key, deleted_too=True), request)
+
+    return routes

@@ -1,0 +1,51 @@
+"""Serves the console's static files at /ui/. They hold no data, so they need no authentication."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from starlette.datastructures import Headers
+from starlette.exceptions import HTTPException
+from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
+from starlette.staticfiles import StaticFiles
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+HEADERS = {
+    "Content-Security-Policy": (
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none';"
+        " form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+    ),
+    "Cross-Origin-Opener-Policy": "same-origin",
+    "Cross-Origin-Resource-Policy": "same-origin",
+    "Referrer-Policy": "same-origin",
+    "X-Content-Type-Options": "nosniff",
+    "Cache-Control": "no-cache",  # browsers revalidate, so an upgrade never mixes two versions
+}
+
+
+class ConsoleSite:
+    """ASGI middleware. It also redirects a browser from / to the console."""
+
+    def __init__(self, app: ASGIApp, auth_strategy: str) -> None:
+        self.app = app
+        self._auth_strategy = auth_strategy
+        self._files = StaticFiles(directory=Path(__file__).with_name("static"))
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        path = scope["path"] if scope["type"] == "http" else ""
+        if path == "/" and "text/html" in Headers(scope=scope).get("accept", ""):
+            await RedirectResponse("/ui/", 302)(scope, receive, send)
+        elif path == "/ui" or path.startswith("/ui/"):
+            response = await self._file(path.removeprefix("/ui").lstrip("/") or "index.html", scope)
+            response.headers.update(HEADERS)
+            await response(scope, receive, send)
+        else:
+            await self.app(scope, receive, send)
+
+    async def _file(self, name: str, scope: Scope) -> Response:
+        if name == "config.json":
+            return JSONResponse({"auth_strategy": self._auth_strategy})
+        try:
+            return await self._files.get_response(name, scope)
+        except HTTPException as error:
+            return PlainTextResponse(f"{error.detail}. The console is at /ui/", error.status_code)

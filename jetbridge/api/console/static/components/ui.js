@@ -1,0 +1,161 @@
+// The building blocks of every page.
+
+import { fill, h } from "../lib/dom.js";
+import { href, withQuery } from "../lib/route.js";
+import { icon } from "./icons.js";
+
+export const PAGE = 25;
+export const toasts = h("div", { class: "toasts", role: "status" });
+
+/** @param {string} text */
+export function toast(text) {
+  const element = h("p", "toast", text);
+  fill(toasts, element);
+  setTimeout(() => element.remove(), 5000);
+}
+
+/** @param {Child} label @param {string[]} segments @param {Record<string, unknown>} [query] */
+export const link = (label, segments, query) => h("a", { href: href(segments, query) }, label);
+
+/** @param {Child} label @param {() => unknown} click */
+export const button = (label, click, kind = "") =>
+  h("button", { type: "button", class: `button ${kind}`, on: { click } }, label);
+
+/** Shows a state by text, icon and colour. @param {string} text @param {Tone} tone */
+export const badge = (text, tone) => h("span", `badge ${tone}`, icon(tone, { width: 12, height: 12 }), text);
+
+/** @param {Child} text */
+export const tag = (text) => h("span", "tag", text);
+
+/** @param {Child[]} text */
+export const hint = (...text) => h("div", "hint", text);
+
+/** @param {Child} text */
+export const mono = (text) => (text ? h("code", "", text) : null);
+
+/** @param {string} title @param {{trail?: Child[], badges?: Child, text?: Child, actions?: Child}} parts */
+export function heading(title, { trail, badges, text, actions } = {}) {
+  document.title = `${title} · Jetbridge`;
+  return h(
+    "div",
+    "heading",
+    h(
+      "div",
+      "",
+      trail && h("nav", { class: "trail", "aria-label": "Breadcrumb" }, trail),
+      h("div", "row", h("h1", "", title), badges),
+      text && h("p", "lead", text),
+    ),
+    h("div", "row", actions),
+  );
+}
+
+/** @param {string} title @param {Child} body @param {Child} [aside] */
+export const card = (title, body, aside) =>
+  h("section", "card", h("div", "card-head", h("h2", "", title), aside), body);
+
+/** @param {string} label @param {Child} value @param {Child} detail */
+export const stat = (label, value, detail) => h("div", "card stat", hint(label), h("strong", "", value), hint(detail));
+
+/** @param {Tone} tone @param {string} title @param {Child[]} body */
+export const notice = (tone, title, ...body) =>
+  h(
+    "div",
+    `notice ${tone}`,
+    icon(tone),
+    h(
+      "div",
+      "",
+      h("strong", "", title),
+      body.map((each) => each && h("div", "", each)),
+    ),
+  );
+
+/** @param {string} title @param {Child[]} next what the user can do about it */
+export const empty = (title, ...next) =>
+  h(
+    "div",
+    "empty",
+    h("strong", "", title),
+    next.map((each) => h("div", "", each)),
+  );
+
+/** On a phone each row becomes a block with labelled cells. @param {string[]} columns @param {Child[][]} rows */
+export function table(columns, rows) {
+  return h(
+    "table",
+    "",
+    h(
+      "thead",
+      "",
+      h(
+        "tr",
+        "",
+        columns.map((name) => h("th", { scope: "col" }, name)),
+      ),
+    ),
+    h(
+      "tbody",
+      "",
+      rows.map((cells) =>
+        h(
+          "tr",
+          "",
+          cells.map((cell, at) =>
+            h("td", { "data-label": columns[at] }, h("div", "", cell || cell === 0 ? cell : "–")),
+          ),
+        ),
+      ),
+    ),
+  );
+}
+
+/** Lists the properties that have a value. @param {Record<string, Child>} values */
+export function facts(values) {
+  return h(
+    "dl",
+    "facts",
+    Object.entries(values).map(([name, value]) => (value || value === 0) && [h("dt", "", name), h("dd", "", value)]),
+  );
+}
+
+/** @param {string} text */
+export function code(text) {
+  const block = h("pre", { tabindex: 0 }, text);
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(text);
+      toast("Copied");
+    } catch {
+      getSelection()?.selectAllChildren(block); // the clipboard API needs HTTPS or localhost
+      toast("Selected. Press Ctrl+C to copy.");
+    }
+  }
+  return h(
+    "div",
+    "code",
+    block,
+    h("button", { type: "button", "aria-label": "Copy", title: "Copy", on: { click: copy } }, icon("copy")),
+  );
+}
+
+/** @param {string} name the query value that selects the tab @param {Record<string, string>} labels @param {string} selected */
+export function tabs(name, labels, selected) {
+  return h(
+    "nav",
+    { class: "tabs", "aria-label": "Sections" },
+    Object.entries(labels).map(([value, label]) =>
+      h("a", { href: withQuery({ [name]: value, offset: "" }), "aria-current": value === selected && "page" }, label),
+    ),
+  );
+}
+
+/** @param {number} offset @param {boolean} more */
+export function pager(offset, more, summary = "") {
+  /** @param {string} label @param {number} to */
+  const turn = (label, to) => h("a", { class: "button", href: withQuery({ offset: Math.max(0, to) }) }, label);
+  return (
+    (offset > 0 || more) &&
+    h("div", "pager", hint(summary), offset > 0 && turn("Previous", offset - PAGE), more && turn("Next", offset + PAGE))
+  );
+}

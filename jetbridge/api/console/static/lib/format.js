@@ -1,0 +1,51 @@
+// Formats numbers, sizes and times.
+
+import { h } from "./dom.js";
+
+/** @param {number[]} values */
+export const sum = (values) => values.reduce((total, value) => total + value, 0);
+
+/** @param {number} value */
+export const decimal = (value) => value.toLocaleString("en", { maximumFractionDigits: value < 1 ? 2 : 1 });
+
+/** @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${decimal(count)} ${noun}${count === 1 ? "" : "s"}`;
+
+/** @param {number} mib */
+export function size(mib) {
+  if (mib >= 2 ** 20) return `${decimal(mib / 2 ** 20)} TiB`;
+  return mib && mib < 1024 ? `${mib} MiB` : `${decimal(mib / 1024)} GiB`;
+}
+
+/** @param {number} seconds */
+export function duration(seconds) {
+  if (seconds < 1) return `${(seconds * 1000).toFixed(seconds < 0.01 ? 1 : 0)} ms`;
+  if (seconds < 120) return `${decimal(seconds)} s`;
+  if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
+  return seconds < 172800 ? `${decimal(seconds / 3600)} h` : `${decimal(seconds / 86400)} days`;
+}
+
+/** The API's times are in UTC, with or without a zone. @param {string} text */
+const parse = (text) => new Date(/(Z|\+\d\d:\d\d)$/.test(text) ? text : `${text}Z`);
+
+/** @param {string} start @param {string | null} end */
+export const elapsed = (start, end) => duration(Math.max(0, (end ? +parse(end) : Date.now()) - +parse(start)) / 1000);
+
+/** @param {string} text */
+export function time(text) {
+  const date = parse(text);
+  return h(
+    "time",
+    { datetime: date.toISOString(), title: date.toISOString() },
+    date.toLocaleString([], { dateStyle: "medium", timeStyle: "short" }),
+  );
+}
+
+/** Turns an identifier such as VERIFY_RESIZE or confirmResize into words. @param {string} name */
+export function words(name) {
+  const text = name
+    .replace(/([a-z])([A-Z])/g, "$1 $2")
+    .replace(/[_-]/g, " ")
+    .toLowerCase();
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,146 @@
+// Starts the console: signs in, draws the navigation and shows the page that the URL names.
+
+import { icon } from "./components/icons.js";
+import { failure } from "./components/live.js";
+import { button, empty, heading, link, toasts } from "./components/ui.js";
+import { CONSOLE, can, get, session, signOut } from "./lib/api.js";
+import { fill, h } from "./lib/dom.js";
+import { current, href } from "./lib/route.js";
+
+/**
+ * Each page by its path: the navigation section, and the module that draws it.
+ * @type {[string, string, () => Promise<{default: (visit: Visit) => Child}>][]}
+ */
+const PAGES = [
+  ["fleet", "fleet", () => import("./pages/fleet.js")],
+  ["hosts/*", "fleet", () => import("./pages/host.js")],
+  ["hosts/*/devices/*", "fleet", () => import("./pages/device.js")],
+  ["servers", "servers", () => import("./pages/servers.js")],
+  ["servers/*", "servers", () => import("./pages/server.js")],
+  ["launch", "servers", () => import("./pages/launch.js")],
+  ["journeys", "journeys", () => import("./pages/journeys.js")],
+  ["journeys/*", "journeys", () => import("./pages/journey.js")],
+  ["learn", "learn", () => import("./pages/learn.js")],
+];
+const THEME = "jetbridge.theme";
+
+const main = h("main", { tabindex: -1 });
+const navigation = h("nav", { "aria-label": "Main" });
+const config = get("/ui/config.json");
+let visit = new AbortController();
+let shownPath = "";
+let signingIn = false;
+
+/** @param {string | undefined} selected */
+function drawNavigation(selected) {
+  const sections = {
+    fleet: can("jetbridge:hosts:list") ? "Fleet" : "Capacity",
+    servers: "Servers",
+    journeys: can("jetbridge:servers:journey") && "Journeys",
+    learn: "Learn",
+  };
+  fill(
+    navigation,
+    Object.entries(sections).map(
+      ([id, label]) =>
+        label && h("a", { href: href([id]), "aria-current": id === selected && "page" }, icon(id), label),
+    ),
+  );
+}
+
+async function showPage() {
+  if (signingIn) return;
+  visit.abort();
+  visit = new AbortController();
+  const { signal } = visit;
+  const { segments, query } = current();
+  const pattern = segments.map((each, at) => (at % 2 ? "*" : each)).join("/") || "fleet";
+  const [, section, load] = PAGES.find(([path]) => path === pattern) ?? [];
+  drawNavigation(section);
+  main.ariaBusy = "true";
+  const page = await load?.().then(
+    (module) => module.default,
+    (error) => () => failure(error, () => location.reload()),
+  );
+  if (signal.aborted) return;
+  const params = segments.filter((_, at) => at % 2);
+  document.title = "Jetbridge";
+  fill(
+    main,
+    page
+      ? page({ params, query, signal })
+      : [heading("Page not found"), empty("The console has no page at this address", link("Go to the start page", []))],
+  );
+  main.ariaBusy = null;
+  if (shownPath && shownPath !== href(segments)) {
+    main.focus();
+    scrollTo(0, 0);
+  }
+  shownPath = href(segments);
+}
+
+function switchTheme() {
+  const { dataset } = document.documentElement;
+  const system = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+  const next = (dataset.theme || system) === "dark" ? "light" : "dark";
+  dataset.theme = next === system ? "" : next;
+  localStorage.setItem(THEME, dataset.theme);
+}
+
+/** @param {boolean} authenticated */
+function header(authenticated) {
+  /** @param {string} name @param {string} label @param {() => unknown} click */
+  const tool = (name, label, click) =>
+    h("button", { type: "button", "aria-label": label, title: label, on: { click } }, icon(name));
+  return h(
+    "header",
+    "",
+    button("Skip to content", () => main.focus(), "skip"),
+    h(
+      "a",
+      { class: "brand", href: href([]), title: `Version ${session.version}` },
+      h("img", { src: "/ui/icon.svg", alt: "" }),
+      "Jetbridge",
+    ),
+    navigation,
+    h(
+      "div",
+      "account",
+      h("span", "", session.user, h("small", "", `Project ${session.project}`)),
+      tool("theme", "Switch between light and dark", switchTheme),
+      authenticated && tool("exit", "Sign out", signOut),
+    ),
+  );
+}
+
+async function start() {
+  Object.assign(session, await get(`${CONSOLE}/session`));
+  fill(document.body, header((await config).auth_strategy !== "none"), main, toasts);
+  signingIn = false;
+  showPage();
+}
+
+async function showSignIn() {
+  if (signingIn) return;
+  signingIn = true;
+  visit.abort();
+  fill(main);
+  const { signInPage } = await import("./pages/sign-in.js");
+  fill(document.body, signInPage((await config).auth_strategy, start));
+  document.querySelector("input")?.focus();
+}
+
+document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? "";
+addEventListener("hashchange", showPage);
+addEventListener("signed-out", showSignIn);
+start().catch((error) => {
+  if (!signingIn)
+    fill(
+      document.body,
+      h(
+        "main",
+        "",
+        failure(error, () => location.reload()),
+      ),
+    );
+});

@@ -1,0 +1,97 @@
+// One device: its properties, and the servers that have held it.
+
+import { deviceBadge, KINDS } from "../components/devices.js";
+import { live } from "../components/live.js";
+import { badge, card, empty, facts, heading, hint, link, mono, notice, pager, table } from "../components/ui.js";
+import { CONSOLE, get, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { elapsed, time } from "../lib/format.js";
+import { hostLoader } from "./host.js";
+
+/** @param {Visit} visit */
+export default function devicePage({ params: [name, address], query, signal }) {
+  const offset = Number(query.get("offset"));
+  const loadHost = hostLoader(name);
+  const load = () =>
+    Promise.all([loadHost(), get(url(CONSOLE, "hosts", name, "devices", address, "history"), { offset })]);
+  return live(signal, load, ([host, { holdings, more }]) => {
+    const device = host.devices.find((each) => each.address === address);
+    return [
+      heading(device?.model ?? address, {
+        trail: [link("Fleet", ["fleet"]), link(name, ["hosts", name])],
+        badges: device && deviceBadge(device),
+        text: [mono(address), ` on ${name}`],
+      }),
+      device
+        ? problems(device)
+        : notice(
+            "warn",
+            "The host offers no device at this address",
+            "It may have been removed from the host or from device_spec.",
+          ),
+      h(
+        "div",
+        "columns wide-left",
+        card("History", [history(holdings), pager(offset, more)]),
+        device && card("Properties", properties(host, device)),
+      ),
+    ];
+  });
+}
+
+/** @param {Device} device */
+function problems(device) {
+  return [
+    device.states.cleaning > 0 &&
+      notice(
+        "warn",
+        "The device awaits cleaning",
+        device.cleaning?.reason,
+        "Run jetbridge devices clean to retry, or add --by-hand if you cleaned it yourself.",
+      ),
+    device.states.blocked > 0 &&
+      notice("quiet", "A related function is in use", "The device becomes free when that function is released."),
+  ];
+}
+
+/** @param {Host} host @param {Device} device */
+function properties(host, device) {
+  const companions = host.devices.filter(
+    (each) => each.address !== device.address && each.iommu_group === device.iommu_group,
+  );
+  const sibling = (/** @type {string} */ address) => link(mono(address), ["hosts", host.host, "devices", address]);
+  return facts({
+    "Assigned as": KINDS[device.kind],
+    Status: device.status,
+    Condition: device.condition,
+    "PCI ID": device.vendor_id && mono(`${device.vendor_id}:${device.product_id}`),
+    Type: device.dev_type,
+    "Physical function": mono(device.parent_addr),
+    "NUMA node": device.numa_node,
+    "PCIe switch": mono(device.switch),
+    "IOMMU group": device.iommu_group && [
+      device.iommu_group,
+      companions.map((each) => hint("shared with ", sibling(each.address))),
+    ],
+    "NVLink group": device.fabric,
+    "Host driver": device.driver,
+    "Serial number": device.serial,
+    Provider: mono(device.rp_uuid),
+  });
+}
+
+/** @param {Holding[]} holdings */
+function history(holdings) {
+  if (!holdings.length) return empty("No server has held this device yet", link("Launch a server", ["launch"]));
+  return table(
+    ["Server", "Project and user", "From", "Until", "Held for"],
+    holdings.map((each) => [
+      // A deleted server has no page, but it keeps its journey.
+      h("strong", "", link(each.server_name, [each.ended_at ? "journeys" : "servers", each.instance_uuid])),
+      [each.project, hint(each.user)],
+      time(each.started_at),
+      each.ended_at ? time(each.ended_at) : badge("Still held", "info"),
+      elapsed(each.started_at, each.ended_at),
+    ]),
+  );
+}

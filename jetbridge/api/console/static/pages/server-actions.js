@@ -1,0 +1,247 @@
+// The operations on a server. Each is offered only in the statuses and under the policy rule that allow it.
+
+import { flavorSummary, loadCapacity } from "../components/flavors.js";
+import { byId, dialog, field, options } from "../components/forms.js";
+import { messageOf, refreshAll } from "../components/live.js";
+import { button, toast } from "../components/ui.js";
+import { COMPUTE, can, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { href } from "../lib/route.js";
+import { loadImages } from "./launch.js";
+import { isBusy } from "./servers.js";
+
+/**
+ * @typedef {object} Action
+ * @property {string} label
+ * @property {string} rule
+ * @property {string[]} [statuses] absent: any status, even during another operation
+ * @property {string} effect shown before the user confirms
+ * @property {(server: Server, values: Record<string, string>) => Promise<unknown>} run
+ * @property {(server: Server) => Promise<Child>} [fields]
+ * @property {boolean} [prominent] has its own button outside the menu
+ * @property {boolean} [destroys]
+ */
+
+/** Sends a Compute API action, with the dialog's values as its arguments. @param {string} name @param {object} [fixed] @returns {Action["run"]} */
+const post = (name, fixed) => (server, values) =>
+  send("POST", url(COMPUTE, "servers", server.id, "action"), {
+    [name]: Object.keys(values).length ? values : (fixed ?? null),
+  });
+
+/** @param {Action["run"]} run @returns {Action["run"]} */
+const thenLeave = (run) => (server, values) => run(server, values).then(() => location.assign(href(["servers"])));
+
+/** @param {Server} server */
+async function flavorField(server) {
+  const others = (await loadCapacity()).filter((each) => each.name !== server.flavor.original_name);
+  return field(
+    "New flavor",
+    h(
+      "select",
+      { name: "flavorRef", required: true },
+      options(others.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`])),
+    ),
+  );
+}
+
+const NOVA = "os_compute_api";
+const SETTLED = ["ACTIVE", "SHUTOFF"];
+
+/** @type {Action[]} */
+const ACTIONS = [
+  {
+    label: "Start",
+    rule: `${NOVA}:servers:start`,
+    statuses: ["SHUTOFF"],
+    prominent: true,
+    effect: "The guest boots with the devices it holds.",
+    run: post("os-start"),
+  },
+  {
+    label: "Stop",
+    rule: `${NOVA}:servers:stop`,
+    statuses: ["ACTIVE"],
+    prominent: true,
+    effect: "The guest shuts down. It keeps its devices and its disk.",
+    run: post("os-stop"),
+  },
+  {
+    label: "Reboot",
+    rule: `${NOVA}:servers:reboot`,
+    statuses: ["ACTIVE"],
+    effect: "The guest is asked to restart.",
+    run: post("reboot", { type: "SOFT" }),
+  },
+  {
+    label: "Hard reboot",
+    rule: `${NOVA}:servers:reboot`,
+    statuses: [...SETTLED, "ERROR"],
+    effect: "The guest is powered off and started again. Unsaved data is lost.",
+    run: post("reboot", { type: "HARD" }),
+  },
+  {
+    label: "Pause",
+    rule: `${NOVA}:os-pause-server:pause`,
+    statuses: ["ACTIVE"],
+    effect: "The guest's CPUs halt. It keeps its memory and its devices.",
+    run: post("pause"),
+  },
+  {
+    label: "Unpause",
+    rule: `${NOVA}:os-pause-server:unpause`,
+    statuses: ["PAUSED"],
+    prominent: true,
+    effect: "The guest continues where it was paused.",
+    run: post("unpause"),
+  },
+  {
+    label: "Snapshot",
+    rule: `${NOVA}:servers:create_image`,
+    statuses: [...SETTLED, "PAUSED"],
+    effect: "The root disk is saved as a new image.",
+    run: post("createImage"),
+    fields: async (server) =>
+      field("Image name", h("input", { name: "name", required: true, value: `${server.name}-snapshot` })),
+  },
+  {
+    label: "Shelve",
+    rule: `${NOVA}:os-shelve:shelve`,
+    statuses: [...SETTLED, "PAUSED"],
+    effect: "The guest shuts down and its disk is saved. Its devices become free for other servers.",
+    run: post("shelve"),
+  },
+  {
+    label: "Unshelve",
+    rule: `${NOVA}:os-shelve:unshelve`,
+    statuses: ["SHELVED", "SHELVED_OFFLOADED"],
+    prominent: true,
+    effect: "The server starts from its saved disk on a host with free devices.",
+    run: post("unshelve"),
+  },
+  {
+    label: "Resize",
+    rule: `${NOVA}:servers:resize`,
+    statuses: SETTLED,
+    effect: "The server restarts with the new flavor's devices. You then confirm or revert.",
+    run: post("resize"),
+    fields: flavorField,
+  },
+  {
+    label: "Migrate",
+    rule: `${NOVA}:os-migrate-server:migrate`,
+    statuses: SETTLED,
+    effect: "The server restarts on another host. You then confirm or revert.",
+    run: post("migrate"),
+  },
+  {
+    label: "Confirm",
+    rule: `${NOVA}:servers:confirm_resize`,
+    statuses: ["VERIFY_RESIZE"],
+    prominent: true,
+    effect: "The previous devices and the previous copy of the disk are released.",
+    run: post("confirmResize"),
+  },
+  {
+    label: "Revert",
+    rule: `${NOVA}:servers:revert_resize`,
+    statuses: ["VERIFY_RESIZE"],
+    prominent: true,
+    destroys: true,
+    effect: "The server returns to its previous flavor, host and disk. Data written since the move is lost.",
+    run: post("revertResize"),
+  },
+  {
+    label: "Rebuild",
+    rule: `${NOVA}:servers:rebuild`,
+    statuses: [...SETTLED, "ERROR"],
+    destroys: true,
+    effect: "The root disk is erased and created again from the image. The server keeps its devices.",
+    run: post("rebuild"),
+    fields: async (server) =>
+      field(
+        "Image",
+        h("select", { name: "imageRef", required: true }, options(byId(await loadImages()), server.image.id)),
+      ),
+  },
+  {
+    label: "Evacuate",
+    rule: `${NOVA}:os-evacuate`,
+    statuses: [...SETTLED, "ERROR"],
+    destroys: true,
+    effect:
+      "The server is built again on another host. Its host must be down. Data on that host's local disk cannot follow.",
+    run: post("evacuate", {}),
+  },
+  {
+    label: "Reset state",
+    rule: `${NOVA}:os-admin-actions:reset_state`,
+    effect: "Only the recorded status changes. The guest is not touched.",
+    run: post("os-resetState"),
+    fields: async () =>
+      field(
+        "New status",
+        h(
+          "select",
+          { name: "state" },
+          options([
+            ["active", "Active"],
+            ["error", "Failed"],
+          ]),
+        ),
+      ),
+  },
+  {
+    label: "Delete",
+    rule: `${NOVA}:servers:delete`,
+    destroys: true,
+    effect: "The server and its disk are deleted permanently. Its devices become free.",
+    run: thenLeave((server) => send("DELETE", url(COMPUTE, "servers", server.id))),
+  },
+  {
+    label: "Force delete",
+    rule: `${NOVA}:os-deferred-delete:force`,
+    destroys: true,
+    effect: "The server and its disk are deleted permanently, in any state.",
+    run: thenLeave(post("forceDelete")),
+  },
+];
+
+/** @param {Server} server @param {Action} action */
+async function ask(server, { label, effect, fields, run, destroys }) {
+  /** @param {Record<string, string>} values */
+  async function submit(values) {
+    await run(server, values);
+    toast(`${label} requested for ${server.name}`);
+    refreshAll();
+  }
+  try {
+    dialog(
+      `${label}: ${server.name}`,
+      [h("p", "", effect), await fields?.(server)],
+      label,
+      submit,
+      destroys ? "primary danger" : "primary",
+    );
+  } catch (error) {
+    toast(messageOf(error));
+  }
+}
+
+/** @param {Server} server */
+export function actionBar(server) {
+  const neverBuilt = server.status === "ERROR" && !server.hostId;
+  const offered = ACTIONS.filter(
+    ({ rule, statuses }) =>
+      can(rule) && (!statuses || (statuses.includes(server.status) && !isBusy(server) && !neverBuilt)),
+  );
+  const control = (/** @type {Action} */ action) =>
+    button(action.label, () => ask(server, action), action.destroys ? "danger" : "");
+  const others = offered.filter((action) => !action.prominent);
+  const menu = h("div", { class: "menu", id: "server-actions", popover: true }, others.map(control));
+  const opener = h("button", { type: "button", class: "button", popovertarget: menu.id }, "More actions");
+  menu.addEventListener("beforetoggle", () => {
+    const { bottom, right } = opener.getBoundingClientRect();
+    Object.assign(menu.style, { top: `${bottom + scrollY + 6}px`, left: `max(0.5rem, ${right}px - 12rem)` });
+  });
+  return [offered.filter((action) => action.prominent).map(control), others.length > 0 && [opener, menu]];
+}

@@ -1,0 +1,245 @@
+// One server: details, devices, scheduling decisions, events, console log and XML.
+
+import { KINDS } from "../components/devices.js";
+import { live, refreshAll } from "../components/live.js";
+import {
+  badge,
+  button,
+  card,
+  code,
+  empty,
+  facts,
+  heading,
+  hint,
+  link,
+  mono,
+  notice,
+  table,
+  tabs,
+} from "../components/ui.js";
+import { COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { counted, size, sum, time, words } from "../lib/format.js";
+import { href } from "../lib/route.js";
+import { actionBar } from "./server-actions.js";
+import { hostLink, isBusy, loadHoldings, statusBadge } from "./servers.js";
+
+const JOURNEY = "jetbridge:servers:journey";
+
+/** @type {Record<string, {label: string, rule: string, view: (server: Server, signal: AbortSignal) => Child}>} */
+const TABS = {
+  "": { label: "Overview", rule: "os_compute_api:servers:show", view: overview },
+  scheduling: { label: "Scheduling", rule: "jetbridge:servers:explain", view: scheduling },
+  events: { label: "Events", rule: "os_compute_api:os-instance-actions:list", view: events },
+  log: { label: "Console log", rule: "os_compute_api:os-console-output", view: consoleLog },
+  xml: { label: "XML", rule: "jetbridge:servers:xml", view: xml },
+};
+
+/** @param {Visit} visit */
+export default function serverPage({ params: [id], query, signal }) {
+  const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
+  const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
+  let tab = new AbortController();
+  /** @param {Server} server */
+  function render(server) {
+    tab.abort();
+    tab = new AbortController();
+    const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
+    return [
+      heading(server.name, {
+        trail: [link("Servers", ["servers"])],
+        badges: [statusBadge(server), server.locked && badge("Locked", "quiet")],
+        text: server.description,
+        actions: [journey, actionBar(server)],
+      }),
+      server.fault &&
+        notice(
+          "bad",
+          "This server failed",
+          server.fault.details || server.fault.message,
+          can(JOURNEY)
+            ? link("See where its request stopped", ["journeys", id])
+            : link("See the scheduler's reasons", ["servers", id], { tab: "scheduling" }),
+        ),
+      tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
+      TABS[selected].view(server, AbortSignal.any([signal, tab.signal])),
+    ];
+  }
+  return live(
+    signal,
+    async () => (await get(url(COMPUTE, "servers", id))).server,
+    render,
+    (server) => (isBusy(server) ? 1 : 5),
+  );
+}
+
+/** @param {Server} server @param {AbortSignal} signal */
+function overview(server, signal) {
+  const { flavor } = server;
+  const details = facts({
+    ID: mono(server.id),
+    Flavor: [
+      flavor.original_name,
+      hint(`${counted(flavor.vcpus, "vCPU")} · ${size(flavor.ram)} memory · ${flavor.disk} GiB disk`),
+      Object.entries(flavor.extra_specs ?? {}).map((pair) => hint(mono(pair.join("=")))),
+    ],
+    Image: mono(server.image.id),
+    Host: hostLink(server),
+    Zone: server["OS-EXT-AZ:availability_zone"],
+    Project: mono(server.tenant_id),
+    "Key pair": server.key_name,
+    Created: time(server.created),
+  });
+  const devices = live(
+    signal,
+    () => loadHoldings([server.id]),
+    (held) =>
+      held.length
+        ? table(
+            ["Model", "Assigned as", "Address or UUID", "Since"],
+            held.map((each) => [
+              h("strong", "", each.host ? link(each.model, ["hosts", each.host, "devices", each.address]) : each.model),
+              KINDS[each.kind],
+              mono(each.device_key),
+              time(each.started_at),
+            ]),
+          )
+        : empty("This server holds no device", "A server gets the devices of its flavor when a host builds it."),
+  );
+  const networks = Object.entries(server.addresses).map(([name, all]) => [
+    name,
+    all.length
+      ? all.map((each) => h("div", "", mono(each.addr)))
+      : hint("No address is known yet. Check the console log."),
+  ]);
+  const addresses = networks.length
+    ? table(["Network", "Address"], networks)
+    : empty("This server is on no network", "Attach one with openstack server add network.");
+  return h(
+    "div",
+    "columns wide-left",
+    h("div", "stack", card("Devices", devices), card("Addresses", addresses)),
+    card("Details", details),
+  );
+}
+
+/** @param {Server} server @param {AbortSignal} signal */
+function scheduling(server, signal) {
+  return live(
+    signal,
+    () => get(url(OURS, "servers", server.id, "verdicts")),
+    (/** @type {{verdicts: Verdict[], warnings: string[]}} */ { verdicts, warnings }) => {
+      const attempts = [...Map.groupBy(verdicts, (each) => each.attempt)].reverse();
+      return [
+        warnings.map((text) => notice("warn", "Check the flavor", text)),
+        !attempts.length &&
+          card(
+            "Scheduling",
+            empty(
+              "No decision is stored",
+              "The server has not been scheduled yet, or the record has expired. See its events.",
+            ),
+          ),
+        attempts.map(([attempt, all]) =>
+          card(attempts.length > 1 ? `Attempt ${attempt}` : "Why each host was chosen or refused", verdictTable(all)),
+        ),
+      ];
+    },
+  );
+}
+
+/** @param {Verdict[]} verdicts */
+function verdictTable(verdicts) {
+  const rank = (/** @type {Verdict} */ each) => Number(each.passed) + Number(each.rule === "chosen");
+  const alike = Map.groupBy(
+    verdicts.toSorted((a, b) => rank(b) - rank(a)),
+    (each) => `${each.filter} ${each.text}`,
+  );
+  return table(
+    ["Result", "Hosts", "Reason", "Filter"],
+    [...alike.values()].map((group) => {
+      const [first] = group;
+      const names = group.flatMap((each) => each.hosts ?? []);
+      const unnamed = sum(group.map((each) => each.host_count)) - names.length;
+      return [
+        [badge("Refused", "bad"), badge("Not chosen", "quiet"), badge("Chosen", "good")][rank(first)],
+        h(
+          "span",
+          "row",
+          names.map((name) => link(name, ["hosts", name])),
+          unnamed > 0 && counted(unnamed, names.length ? "more host" : "host"),
+        ),
+        [first.text?.replace(/^chosen[:;] /, "") ?? "no filter refused it", hint(first.hint)],
+        mono(first.filter),
+      ];
+    }),
+  );
+}
+
+/** @param {Server} server @param {AbortSignal} signal */
+function events(server, signal) {
+  /** @param {ServerEvent} each */
+  const row = (each, at = 0) => [
+    h("strong", "", words(each.action)),
+    at === 0 && isBusy(server)
+      ? badge("Running", "info")
+      : each.message
+        ? badge("Had an error", "bad")
+        : badge("Done", "good"),
+    time(each.start_time),
+    can(JOURNEY)
+      ? link(mono(each.request_id), ["journeys", server.id], { request: each.request_id })
+      : mono(each.request_id),
+  ];
+  return card(
+    "Events",
+    live(
+      signal,
+      () => get(url(COMPUTE, "servers", server.id, "os-instance-actions")),
+      ({ instanceActions }) => table(["Action", "Result", "Started", "Request"], instanceActions.map(row)),
+    ),
+  );
+}
+
+/** @param {Server} server */
+function noGuest(server) {
+  return (
+    (!server.hostId || server.status === "BUILD") &&
+    empty("This server has no guest on a host", link("See its events", ["servers", server.id], { tab: "events" }))
+  );
+}
+
+/** @param {Server} server @param {AbortSignal} signal */
+function consoleLog(server, signal) {
+  const load = () =>
+    send("POST", url(COMPUTE, "servers", server.id, "action"), { "os-getConsoleOutput": { length: 500 } });
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: a guest's log has terminal escape sequences
+  const plain = (/** @type {string} */ text) => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, "");
+  const log =
+    noGuest(server) ||
+    live(
+      signal,
+      load,
+      ({ output }) =>
+        output
+          ? code(plain(output))
+          : empty("The log is empty", "Check that the image writes to the first serial port."),
+      () => 0,
+    );
+  return card("Last 500 lines", log, button("Reload", refreshAll));
+}
+
+/** @param {Server} server @param {AbortSignal} signal */
+function xml(server, signal) {
+  return card(
+    "Domain XML",
+    noGuest(server) ||
+      live(
+        signal,
+        () => get(url(OURS, "servers", server.id, "xml")),
+        (domain) => code(domain.xml),
+        () => 0,
+      ),
+    hint("As libvirt holds it"),
+  );
+}

@@ -1,0 +1,118 @@
+// The list of servers.
+
+import { deviceList, launchButton } from "../components/flavors.js";
+import { filters, options } from "../components/forms.js";
+import { live } from "../components/live.js";
+import { badge, card, empty, heading, hint, link, PAGE, table } from "../components/ui.js";
+import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { time, words } from "../lib/format.js";
+import { current, withQuery } from "../lib/route.js";
+
+/** @type {Record<string, [string, Tone]>} */
+const STATUSES = {
+  ACTIVE: ["Active", "good"],
+  BUILD: ["Building", "info"],
+  SHUTOFF: ["Stopped", "quiet"],
+  PAUSED: ["Paused", "quiet"],
+  SHELVED_OFFLOADED: ["Shelved", "quiet"],
+  VERIFY_RESIZE: ["Awaiting confirmation", "warn"],
+  ERROR: ["Failed", "bad"],
+};
+const ALL_PROJECTS = "os_compute_api:servers:detail:get_all_tenants";
+
+/** @param {Server} server */
+export const isBusy = (server) => server.status === "BUILD" || Boolean(server["OS-EXT-STS:task_state"]);
+
+/** @param {Server} server */
+export function statusBadge(server) {
+  const task = server["OS-EXT-STS:task_state"];
+  return task
+    ? badge(`${words(task)}…`, "info")
+    : badge(...(STATUSES[server.status] ?? [words(server.status), "quiet"]));
+}
+
+/** @param {Server} server */
+export function hostLink(server) {
+  const host = server["OS-EXT-SRV-ATTR:host"];
+  return host && link(host, ["hosts", host]);
+}
+
+/** @param {string[]} ids @returns {Promise<Holding[]>} */
+export const loadHoldings = async (ids) => (await get(`${CONSOLE}/holdings`, { servers: ids.join() })).holdings;
+
+async function load() {
+  const { q, status, host, marker } = Object.fromEntries(current().query);
+  const name = q?.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"); // the API takes a regular expression
+  /** @type {{servers: Server[]}} */
+  const { servers } = await get(`${COMPUTE}/servers/detail`, {
+    name,
+    status,
+    host,
+    marker,
+    limit: PAGE + 1,
+    all_tenants: can(ALL_PROJECTS),
+  });
+  return {
+    servers,
+    holdings: await loadHoldings(servers.map((each) => each.id)),
+    marker,
+    filtered: Boolean(q || status || host || marker),
+  };
+}
+
+/** @param {Visit} visit */
+export default function serversPage({ query, signal }) {
+  const list = live(signal, load, serverTable, ({ servers }) => (servers.some(isBusy) ? 1 : 10));
+  const controls = [
+    h("input", {
+      type: "search",
+      name: "q",
+      value: query.get("q"),
+      placeholder: "Search servers",
+      "aria-label": "Search servers",
+    }),
+    h(
+      "select",
+      { name: "status", "aria-label": "Status" },
+      options(
+        [["", "Any status"], ...Object.entries(STATUSES).map(([status, [label]]) => [status, label])],
+        query.get("status"),
+      ),
+    ),
+  ];
+  const scope = can(ALL_PROJECTS) ? "All projects" : `Project ${session.project}`;
+  return [
+    heading("Servers", { text: "Virtual machines and the devices they hold.", actions: launchButton() }),
+    card(query.has("host") ? `On host ${query.get("host")}` : scope, list, filters(controls, list.refresh)),
+  ];
+}
+
+/** @param {Awaited<ReturnType<typeof load>>} data */
+function serverTable({ servers, holdings, marker, filtered }) {
+  if (!servers.length)
+    return filtered
+      ? empty("No server matches", link("Clear the filters", ["servers"]))
+      : empty("No servers yet", "Choose a flavor and an image to start the first one.", launchButton());
+  const withHosts = can("os_compute_api:os-extended-server-attributes");
+  const rows = servers.slice(0, PAGE).map((server) => {
+    const models = Map.groupBy(
+      holdings.filter((each) => each.instance_uuid === server.id),
+      (each) => each.model,
+    );
+    return [
+      [h("strong", "", link(server.name, ["servers", server.id])), hint(server.description)],
+      statusBadge(server),
+      server.flavor.original_name,
+      deviceList(Object.fromEntries([...models].map(([model, held]) => [model, held.length]))),
+      ...(withHosts ? [hostLink(server)] : []),
+      time(server.created),
+    ];
+  });
+  /** @param {string} label @param {string} to */
+  const turn = (label, to) => h("a", { class: "button", href: withQuery({ marker: to }) }, label);
+  return [
+    table(["Name", "Status", "Flavor", "Devices", ...(withHosts ? ["Host"] : []), "Created"], rows),
+    h("div", "pager", marker && turn("Newest", ""), servers.length > PAGE && turn("Older", servers[PAGE - 1].id)),
+  ];
+}

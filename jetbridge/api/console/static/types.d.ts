@@ -1,0 +1,135 @@
+// The API responses that the console reads. Only the type checker uses this file.
+
+type Child = Node | string | number | false | null | undefined | Child[];
+type Tone = "good" | "info" | "warn" | "bad" | "quiet";
+/** `signal` aborts when the user leaves the page. */
+type Visit = { params: string[]; query: URLSearchParams; signal: AbortSignal };
+type Session = { user: string; project: string; project_id: string; rules: string[]; version: string };
+type Named = { id: string; name: string };
+type Finding = { code: string; severity: string; location: string; cause: string; fix: string };
+
+type DeviceState = "free" | "used" | "blocked" | "cleaning" | "faulty" | "offline";
+type Counted = { kind: string; model: string; states: Record<DeviceState, number> };
+type Holding = {
+  instance_uuid: string;
+  server_name: string;
+  project_id: string;
+  user_id: string;
+  project?: string;
+  user?: string;
+  host: string | null;
+  kind: string;
+  address: string;
+  device_key: string;
+  model: string;
+  resource_class: string;
+  started_at: string;
+  ended_at: string | null;
+};
+type Device = Counted & {
+  address: string;
+  holders: Holding[];
+  vendor_id?: string;
+  product_id?: string;
+  dev_type?: string;
+  status?: string;
+  condition?: string;
+  numa_node?: number | null;
+  switch?: string;
+  fabric?: string;
+  iommu_group?: string;
+  driver?: string;
+  serial?: string;
+  parent_addr?: string;
+  rp_uuid?: string;
+  cleaning?: { state: string; reason: string | null };
+};
+type Host = {
+  host: string;
+  state: string;
+  disabled_reason: string | null;
+  probe_error: string | null;
+  report_error: string | null;
+  vcpus: number;
+  vcpus_used: number;
+  memory_mb: number;
+  memory_mb_used: number;
+  disk_gb: number;
+  disk_gb_used: number;
+  servers: number;
+  devices: Device[];
+  numa_nodes: { id: number; cpus: number; memory_mb: number }[];
+};
+type Fleet = {
+  models: Counted[];
+  host_states: Record<string, number>;
+  servers: Record<string, number>;
+  matching: number;
+  hosts: Host[];
+};
+type Capacity = Named & {
+  vcpus: number;
+  memory_mb: number;
+  devices: Record<string, number>;
+  fits: number;
+  reason: string | null;
+};
+
+type Server = Named & {
+  status: string;
+  hostId: string;
+  description: string | null;
+  tenant_id: string;
+  created: string;
+  locked: boolean;
+  key_name: string | null;
+  image: { id: string };
+  fault?: { message: string; details?: string };
+  flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
+  addresses: Record<string, { addr: string }[]>;
+  "OS-EXT-STS:task_state": string | null;
+  "OS-EXT-AZ:availability_zone": string;
+  "OS-EXT-SRV-ATTR:host"?: string | null;
+};
+type ServerEvent = { action: string; request_id: string; start_time: string; message: string | null };
+type Verdict = {
+  attempt: number;
+  passed: boolean;
+  filter: string | null;
+  rule: string | null;
+  text: string | null;
+  hint: string | null;
+  host_count: number;
+  hosts: string[] | null;
+};
+
+type ServerRequest = {
+  request_id: string;
+  action: string;
+  server: string;
+  server_name: string;
+  started_at: string;
+  finished_at: string | null;
+  outcome: string;
+};
+type Hop = {
+  depth: number;
+  seam: string;
+  from: string;
+  to: string;
+  what: string;
+  at: number;
+  seconds: number;
+  title: string;
+  text: string;
+  error: string | null;
+  undo: boolean;
+  essentials: Record<string, string>;
+  carried: { form: string; value: string }[];
+  checks: { shows: string; command: string; expect: string }[];
+};
+type Journey = ServerRequest & {
+  models: string[];
+  hops: Hop[];
+  failure: { hop: number | null; reason: string; undone: string[] } | null;
+};

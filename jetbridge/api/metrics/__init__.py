@@ -1,0 +1,1 @@
+"""Prometheus metrics. They are read from the database, so one API process reports for all services."""

@@ -1,0 +1,119 @@
+"""jetbridge demo --serve: a simulated fleet with servers to explore in the web console."""
+
+from __future__ import annotations
+
+import shlex
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+import typer
+
+from jetbridge.cli.client import Client
+from jetbridge.cli.demo.fleet_options import with_options
+from jetbridge.cli.demo.placement import SWITCHES
+from jetbridge.cli.demo.story import BUILD_SECONDS, COMPUTE, OURS
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.output import note, print_json
+from jetbridge.cli.stop_signal import StopSignal
+from jetbridge.config.fleet import Fleet, load_fleet
+from jetbridge.config.settings import Settings
+from jetbridge.service.allinone import AllInOne
+
+FLEET = Path(__file__).with_name("served-fleet.yaml")
+ALIAS = "pci_passthrough:alias"
+
+
+@dataclass(frozen=True)
+class Example:
+    server: str
+    shows: str
+    flavor: str
+    vcpus: int
+    extra_specs: Mapping[str, str]
+    status: str = "ACTIVE"
+
+
+BY_ALIAS = Example("inference", "alias passthrough", "t4.x1", 4, {ALIAS: "T4:1"})
+WITH_PLACEMENT = (
+    Example("training", "PCI in Placement", "h100.x2", 32, {ALIAS: "H100:2"}),
+    Example("desktop", "a vGPU", "a40.12q", 4, {"resources:VGPU": "1"}),
+    Example("transcode", "a Cyborg device profile", "v100.x1", 8, {"accel:device_profile": "v100"}),
+    Example("too-large", "a request that no host can serve", "t4.x6", 16, {ALIAS: "T4:6"}, "ERROR"),
+    Example("bad-host", "a failed start that is undone", "l40s.x1", 8, {ALIAS: "L40S:1"}, "ERROR"),
+)
+
+
+def serve(port: int, *, as_json: bool) -> None:
+    """Serve the example fleet until SIGTERM or Ctrl-C."""
+    stop = StopSignal()
+    note("starting a simulated fleet")
+    with tempfile.TemporaryDirectory(prefix="jetbridge-demo-") as folder, example_cloud(Path(folder), port) as url:
+        if as_json:
+            print_json({"url": url, "console": f"{url}/ui/", "state_dir": folder})
+            typer.echo(nl=False)  # flushes the output for a program that waits for it
+        else:
+            typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(f'{folder}/clouds.yaml')} OS_CLOUD=jetbridge")
+            typer.echo(f"console {url}/ui/")
+        note("Ctrl-C stops the demo and deletes its state")
+        stop.wait()
+
+
+@contextmanager
+def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
+    """Boot the example servers and yield the API's URL. Raises ``CliError``.
+
+    ``pci_in_placement`` applies to every alias, so the first server boots before a restart enables it.
+    """
+    fleet = load_fleet(FLEET)
+    with _running(fleet, folder, port) as client:
+        client.post("/accelerator/v2/device_profiles", [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}])
+        _boot(client, BY_ALIAS)
+    with _running(with_options(fleet, SWITCHES), folder, port) as client:
+        _wait(lambda: all(each["rp_uuid"] for each in client.get(f"{OURS}/devices")["devices"]), "the PCI providers")
+        for example in WITH_PLACEMENT:
+            _boot(client, example)
+        yield client.base
+
+
+@contextmanager
+def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[Client]:
+    service = AllInOne(Settings(), fleet, folder, "127.0.0.1", port)
+    url = service.start()
+    try:
+        with closing(Client(url)) as client:
+            _wait(lambda: all(host["reported"] for host in client.get(f"{OURS}/hosts")["hosts"]), "the hosts")
+            yield client
+    finally:
+        service.stop()
+
+
+def _boot(client: Client, example: Example) -> None:
+    sizes = {"vcpus": example.vcpus, "ram": example.vcpus * 4096, "disk": 20}
+    client.post(f"{COMPUTE}/flavors", {"flavor": {"id": example.flavor, "name": example.flavor, **sizes}})
+    client.post(f"{COMPUTE}/flavors/{example.flavor}/os-extra_specs", {"extra_specs": example.extra_specs})
+    body = {
+        "name": example.server,
+        "description": f"Example of {example.shows}",
+        "flavorRef": example.flavor,
+        "imageRef": client.get("/image/v2/images", name="tiny")["images"][0]["id"],
+        "networks": "auto",
+    }
+    path = f"{COMPUTE}/servers/" + client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+    _wait(lambda: client.get(path)["server"]["status"] != "BUILD", f"server {example.server}")
+    server = client.get(path)["server"]
+    if server["status"] != example.status:
+        reason = server.get("fault", {}).get("message", "no fault was recorded")
+        raise CliError(f"server {example.server} is {server['status']} instead of {example.status}: {reason}")
+    note(f"  {example.server:<10} {server['status']:<7} {example.shows}")
+
+
+def _wait(ready: Callable[[], bool], subject: str) -> None:
+    deadline = time.monotonic() + BUILD_SECONDS
+    while not ready():
+        if time.monotonic() > deadline:
+            raise CliError(f"timed out after {BUILD_SECONDS:.0f} s waiting for {subject}. Run the demo again")
+        time.sleep(0.1)

@@ -1,0 +1,72 @@
+"""Prints the demo's chapters and events."""
+
+from __future__ import annotations
+
+import sys
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from jetbridge.cli.demo.story import Story
+    from jetbridge.model.events import SeamEvent
+
+
+class Teller:
+    """Shows the story: with colours on a terminal, as plain lines when piped, not at all when ``quiet``."""
+
+    def __init__(self, *, quiet: bool) -> None:
+        from jetbridge.cli.output import console
+
+        self._quiet = quiet
+        self._console = console()
+        self._chapters = 0
+        self._began: float | None = None
+
+    def say(self, line: str, style: str = "") -> None:
+        if not self._quiet:
+            self._console.print(line, style=style or None, markup=False)
+            sys.stdout.flush()
+
+    def chapter(self, title: str, text: str) -> None:
+        self._chapters += 1
+        self._began = None
+        if not self._quiet:
+            from rich.text import Text
+
+            heading = Text(f"{self._chapters}  {title}", style="bold")
+            self._console.print(heading.append(f"  {text}", style="not bold") if text else heading)
+
+    def event(self, event: SeamEvent) -> None:
+        if self._quiet:
+            return
+        from rich.text import Text
+
+        from jetbridge.cli.output import SEAM_STYLES
+
+        self._began = event.at if self._began is None else self._began
+        after = max(0.0, event.at - self._began) * 1000
+        took = f"  {event.seconds * 1000:.0f} ms" if event.seconds is not None else ""
+        line = Text()
+        line.append(f"  {after:5.0f} ms  ", style="dim")
+        line.append(f"{event.seam.value:<9}", style=SEAM_STYLES.get(event.seam.value, ""))
+        line.append(f"{event.source} -> {event.target}".ljust(29) + " ")
+        line.append(event.what, style="bold")
+        line.append(took, style="dim")
+        self._console.print(line)
+
+    def outcome(self, story: Story) -> None:
+        assert story.alias is not None
+        device = story.device
+        wanted = " or ".join(
+            ", ".join(f"{key}={value}" for key, value in properties.items()) for properties in story.alias.properties
+        )
+        node = f", NUMA node {device['numa_node']}" if device["numa_node"] is not None else ""
+        for label, text in (
+            ("alias", f"{story.alias.name}: {wanted}"),
+            ("request", f"{device['request_id']}: fixed before scheduling"),
+            ("host", story.host),
+            ("device", f"{device['address']} {device['vendor_id']}:{device['product_id']}{node}, {device['status']}"),
+            ("XML", f"of {story.domain}, as read back from the hypervisor:"),
+        ):
+            self.say(f"   {label:<8} {text}")
+        for line in story.hostdev.splitlines():
+            self.say(f"     {line}", "cyan")

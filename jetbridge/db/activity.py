@@ -1,0 +1,65 @@
+"""Queries over recent requests, for the console's journeys and for metrics."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db.tables import instance_actions, instance_faults, instances, spans
+
+RUNNING, SUCCEEDED, FAILED = "running", "succeeded", "failed"
+
+_a, _i, _s = instance_actions.c, instances.c, spans.c
+_OUTCOME = sa.case(
+    (_a.finish_time.is_(None), RUNNING),
+    (sa.and_(_a.action == "create", _i.launched_at.is_not(None)), SUCCEEDED),  # possibly on a second host
+    (sa.or_(_a.action == "create", _a.message.is_not(None)), FAILED),
+    else_=SUCCEEDED,
+)
+_REQUESTS = sa.select(
+    _a.request_id, _a.action, _a.instance_uuid, _i.display_name, _a.start_time, _a.finish_time, _OUTCOME
+).join_from(instance_actions, instances, _i.uuid == _a.instance_uuid)
+
+
+@dataclass(frozen=True)
+class ServerRequest:
+    request_id: str
+    action: str
+    server: str
+    server_name: str
+    started_at: datetime
+    finished_at: datetime | None
+    outcome: str
+
+
+def requests(
+    conn: Connection,
+    *,
+    project_id: str | None = None,
+    server: str | None = None,
+    outcome: str | None = None,
+    limit: int | None = None,
+    offset: int = 0,
+) -> list[ServerRequest]:
+    """Return requests that changed servers, newest first."""
+    wanted = (_i.project_id, project_id), (_a.instance_uuid, server), (_OUTCOME, outcome)
+    query = _REQUESTS.where(*(column == value for column, value in wanted if value is not None))
+    return [ServerRequest(*row) for row in conn.execute(query.order_by(_a.id.desc()).limit(limit).offset(offset))]
+
+
+def boots_since(conn: Connection, since: datetime) -> list[ServerRequest]:
+    """Return the boots that ended with a running guest or a fault. Boots cancelled by a delete are left out."""
+    has_fault = sa.exists().where(instance_faults.c.instance_uuid == _i.uuid)
+    ended = _a.action == "create", _a.finish_time >= since, sa.or_(_i.launched_at.is_not(None), has_fault)
+    return [ServerRequest(*row) for row in conn.execute(_REQUESTS.where(*ended))]
+
+
+def durations(conn: Connection, since: datetime, after_id: int, limit: int) -> list[tuple[int, str, str, float]]:
+    """Return the id, target, operation and seconds of the calls made for servers, in the order they were stored."""
+    query = sa.select(_s.id, _s.target, _s.what, _s.duration).where(
+        _s.id > after_id, _s.started_at >= since, _s.server.is_not(None), _s.seam != "CAST"
+    )
+    return [(row.id, row.target, row.what, row.duration) for row in conn.execute(query.order_by(_s.id).limit(limit))]

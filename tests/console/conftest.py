@@ -1,0 +1,93 @@
+"""Two running clouds and a browser. Every test fails on a script error, a CSP violation or an outside request."""
+
+import json
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+import bcrypt
+import httpx
+import pytest
+from playwright.sync_api import expect
+
+from jetbridge.config.settings import Settings
+from tests.console.browser import chromium
+from tests.system.cloud import fleet, gpu, host, running
+
+TIMEOUT_MS = 60_000
+PASSWORD = "correct horse"
+USERS = {"admin": "admin:admin", "member": "vision:member", "reader": "vision:reader", "outsider": "speech:member"}
+expect.set_options(timeout=TIMEOUT_MS / 2)
+
+
+@dataclass
+class Demo:
+    url: str
+    state: Path
+    servers: dict
+
+
+@pytest.fixture(scope="session")
+def demo():
+    """`jetbridge demo --serve`. Tests only read it."""
+    command = [sys.executable, "-m", "jetbridge.cli.main", "demo", "--serve", "--json"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            text = ""
+            for line in process.stdout:
+                text += line
+                if line.rstrip().endswith("}"):
+                    break
+            said = json.loads(text)
+            servers = httpx.get(f"{said['url']}/jetbridge/v1/servers", timeout=60).json()["servers"]
+            yield Demo(said["url"], Path(said["state_dir"]), {each["name"]: each for each in servers})
+        finally:
+            process.terminate()
+    assert process.returncode == 0
+    assert not Path(said["state_dir"]).exists()
+
+
+@pytest.fixture(scope="session")
+def secured(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("secured")
+    hashed = bcrypt.hashpw(PASSWORD.encode(), bcrypt.gensalt(4)).decode()
+    (folder / "users").write_text("".join(f"{user}:{hashed}:{rest}\n" for user, rest in USERS.items()))
+    settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=folder / "users")
+    hosts = host("secret-[1-2]", [gpu(0x3B), gpu(0x5E)], simulate={"delay": {"start_domain": 1}})
+    with running(folder, fleet(hosts), settings) as cloud:
+        cloud.client.auth = ("admin", PASSWORD)
+        cloud.reported()
+        for count in (1, 2, 3):
+            cloud.flavor(f"t4.x{count}", {"pci_passthrough:alias": f"GPU:{count}"}, id=f"t4.x{count}")
+        yield cloud
+
+
+@pytest.fixture
+def cloud(secured):
+    """A cloud with passwords, two hosts and no servers."""
+    yield secured
+    secured.client.auth = ("admin", PASSWORD)
+    for server in secured.client.get("/servers", params={"all_tenants": 1}).json()["servers"]:
+        secured.client.delete(f"/servers/{server['id']}")
+        secured.wait_gone(server["id"])
+
+
+@pytest.fixture(scope="session")
+def browser():
+    with chromium() as started:
+        yield started
+
+
+@pytest.fixture
+def page(browser):
+    page = browser.new_page(viewport={"width": 1440, "height": 1000}, reduced_motion="reduce")
+    page.set_default_timeout(TIMEOUT_MS)
+    problems, requested = [], []
+    page.on("pageerror", lambda error: problems.append(error.stack))
+    page.on("console", lambda line: "Content Security Policy" in line.text and problems.append(line.text))
+    page.on("request", lambda request: requested.append(request.url))
+    yield page
+    page.close()
+    assert problems == []
+    assert [url for url in requested if not url.startswith("http://127.0.0.1:")] == []
