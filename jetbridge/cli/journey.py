@@ -94,7 +94,8 @@ def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
 def _essentials(essentials: Mapping[str, str]) -> str:
     from jetbridge.cli.output import cell
 
-    return f"  {cell(essentials)}" if essentials else ""
+    short = {key: value for key, value in essentials.items() if key != "xml"}
+    return f"  {cell(short)}" if short else ""
 
 
 def _ms(seconds: float) -> str:

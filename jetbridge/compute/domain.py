@@ -36,6 +36,7 @@ from jetbridge.virt.guest import (
 )
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.vfio import still_held
+from jetbridge.virt.xml import passthrough_elements
 
 logger = logging.getLogger(__name__)
 
@@ -112,7 +113,9 @@ def define_domain(
     xml = domain_xml(
         host, context, claim, [each for driver in drivers for each in driver.guest_devices(context, claim)]
     )
-    with host.library(context, "define_domain", claim.server.uuid, domain=claim.server.domain_name):
+    with host.library(
+        context, "define_domain", claim.server.uuid, domain=claim.server.domain_name, xml=passthrough_elements(xml)
+    ):
         host.connection.define_domain(keep_layout(xml, layout_of) if layout_of else xml)
 
 

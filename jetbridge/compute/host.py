@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -131,13 +131,12 @@ class AgentHost:
     def network(
         self, context: RequestContext | None, what: str, server: str, **essentials: str
     ) -> AbstractContextManager[object]:
-        """Around a call of the Network service; our own tables are no other service."""
-        if self.neutron is None:
-            return nullcontext()
+        """Record a call of Neutron or of the embedded network service."""
+        seam, target = (Seam.LIBRARY, "network") if self.neutron is None else (Seam.REST, "neutron")
         return self.seams.crossing(
-            Seam.REST,
+            seam,
             self.source,
-            "neutron",
+            target,
             what,
             request_id=context.request_id if context else None,
             server=server,

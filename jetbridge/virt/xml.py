@@ -35,3 +35,12 @@ def parse_xml(text: str) -> Element:
 def child_text(element: Element, path: str) -> str | None:
     """Stripped text at ``path``; None when the element is absent or empty."""
     return (element.findtext(path) or "").strip() or None
+
+
+def passthrough_elements(domain: str) -> str:
+    """Return the elements of a domain's XML that give it host devices."""
+    devices = parse_xml(domain).iterfind("devices/*")
+    found = [each for each in devices if each.tag == "hostdev" or each.get("type") in ("hostdev", "vdpa")]
+    for each in found:
+        etree.indent(each)
+    return "\n".join(etree.tostring(each, encoding="unicode", with_tail=False) for each in found)
