@@ -1,6 +1,6 @@
 """The ``openstack`` command, configured by the clouds.yaml that the service writes.
 
-Starting it takes longer than what it does: one process (``python -m tests.system.clients``) runs the real shell once per command.
+Importing the client takes seconds. It is imported once, and a fork of that process runs the commands of each cloud.
 """
 
 from __future__ import annotations
@@ -10,13 +10,15 @@ import io
 import json
 import logging
 import os
-import subprocess
+import socket
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
+from tests.servers import forks
 from tests.system.cloud import Cloud
 
 
@@ -30,16 +32,13 @@ class Result:
 @dataclass(frozen=True)
 class OpenStack:
     cloud: Cloud
-    process: subprocess.Popen[str]
+    stream: io.TextIOWrapper
 
     def run(self, *words: str, version: str | None = None) -> Result:
         """Whatever it answers, it isn't a traceback."""
         asked = [*(() if version is None else ("--os-compute-api-version", version)), *words]
-        assert self.process.stdin is not None
-        assert self.process.stdout is not None
-        self.process.stdin.write(json.dumps(asked) + "\n")
-        self.process.stdin.flush()
-        result = Result(**json.loads(self.process.stdout.readline()))
+        print(json.dumps(asked), file=self.stream, flush=True)
+        result = Result(**json.loads(self.stream.readline()))
         assert "Traceback" not in result.err + result.out, result.err
         return result
 
@@ -63,33 +62,39 @@ def openstack_client(cloud: Cloud, clouds: Path | None = None) -> Iterator[OpenS
     """``clouds``: another file than that of the state folder."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith("OS_")}
     environment = {**kept, "OS_CLIENT_CONFIG_FILE": str(clouds or cloud.state / "clouds.yaml"), "OS_CLOUD": "jetbridge"}
-    with subprocess.Popen(
-        [sys.executable, "-W", "ignore", "-m", "tests.system.clients"],
-        env=environment,
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        text=True,
-    ) as process:
-        yield OpenStack(cloud, process)
-        assert process.stdin is not None
-        process.stdin.close()
+    with forks.ask(_parent(), json.dumps(environment), [2]) as connection, connection.makefile("rw") as stream:
+        yield OpenStack(cloud, stream)
 
 
-def main() -> None:
+@cache
+def _parent() -> str:
+    return str(forks.start("tests.system.clients", "-W", "ignore"))
+
+
+def _run(words: list[str]) -> dict[str, Any]:
     from openstackclient.shell import OpenStackShell
 
-    answers = sys.stdout
-    for line in sys.stdin:
-        out, err = io.StringIO(), io.StringIO()
-        with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
-            try:
-                code = OpenStackShell().run(json.loads(line))
-            except SystemExit as ending:
-                code = ending.code if isinstance(ending.code, int) else 1
-        logging.getLogger().handlers.clear()  # each shell adds its own, with its streams
-        answers.write(json.dumps({"code": code, "out": out.getvalue(), "err": err.getvalue()}) + "\n")
-        answers.flush()
+    out, err = io.StringIO(), io.StringIO()
+    with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
+        try:
+            code = OpenStackShell().run(words)
+        except SystemExit as ending:
+            code = ending.code if isinstance(ending.code, int) else 1
+    logging.getLogger().handlers.clear()  # each shell adds its own, with its streams
+    return {"code": code, "out": out.getvalue(), "err": err.getvalue()}
+
+
+def _serve_commands(connection: socket.socket, environment: str, files: list[int]) -> None:
+    os.environ.clear()
+    os.environ.update(json.loads(environment))
+    for line in connection.makefile():
+        connection.sendall(f"{json.dumps(_run(json.loads(line)))}\n".encode())
+
+
+def _prepare() -> forks.Run:
+    _run(["help", "server", "list"])  # loads the plugins without contacting a cloud
+    return _serve_commands
 
 
 if __name__ == "__main__":
-    main()
+    forks.serve(sys.argv[1], _prepare)
