@@ -39,6 +39,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Bus
+from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import LAST_SECONDS
 from jetbridge.service.accelerators import OwnDoor, embedded_service, external_client
 from jetbridge.service.agents import AgentKit, Agents, local_agent
@@ -226,7 +227,7 @@ class Process:
         self._undo.callback(self._end_cleanings)
         self._undo.callback(self._withdraw)
         self._undo.callback(self._stop_agents)
-        self.bus = make(self._executor)
+        self.bus = CheckedBus(make(self._executor))
         self.ticker = Ticker(self._submit)
         self._undo.callback(self.ticker.stop)
         # In its own thread: behind a hundred builds in the pool, signs of life come so late that the process counts as dead.

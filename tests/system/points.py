@@ -138,7 +138,7 @@ def discovered() -> dict[str, tuple[Point, ...]]:
         cloud = Cloud(Path(folder))
         cloud.write_fleet(FLEET)
         cloud.start()
-        bus = cloud.service and cloud.service.bus
+        bus = cloud.service and cloud.service.bus.transport
         assert isinstance(bus, InProcessBus)
         try:
             flavors = {flow: make_flavor(cloud, flow) for flow in FLOWS}

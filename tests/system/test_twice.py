@@ -56,7 +56,7 @@ def test_a_task_that_comes_again_does_not_touch_a_server_in_use(launch: Launch, 
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")
     before, told = cloud.ledgers(), actions(cloud)
-    again(cloud, server_id, method, hard=True)
+    again(cloud, server_id, method, **({"hard": True} if method == "reboot_server" else {}))
     assert cloud.ledgers() == before
     assert actions(cloud) == told
 

@@ -1,0 +1,164 @@
+"""The payload type and version of every RPC method. ``CheckedBus`` enforces them.
+
+Payloads hold IDs; the state is in the database. Handlers are idempotent, because a message may arrive twice or never.
+Adding an optional field increments a method's minor version. Any other change increments the major version.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Literal, NotRequired
+
+from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
+
+
+class Empty(TypedDict):
+    pass
+
+
+class OneServer(TypedDict):
+    server_uuid: str
+
+
+class Servers(TypedDict):
+    server_uuids: list[str]
+
+
+class BuildFailed(OneServer):
+    build_id: int
+    host: str
+    generation: int
+    kind: Literal["claim_lost", "host_failed", "aborted"]
+    reason: str
+
+
+class DeleteServer(OneServer):
+    host: NotRequired[str]
+
+
+class SelectDestinations(Servers):
+    exclude_hosts: NotRequired[list[str]]
+    operation_id: NotRequired[int | None]  # since 1.1
+
+
+class RequestSpecs(TypedDict):
+    specs: list[Any]  # from db.request_specs.to_json
+
+
+class DryRunRequest(TypedDict):
+    spec: Any
+    count: int
+    name_hosts: bool
+
+
+class HostSelection(TypedDict):
+    host: str
+    compute_node_id: int
+    generation: int
+    providers: NotRequired[dict[str, list[str]]]
+
+
+class BuildServer(OneServer):
+    build_id: int
+    selection: HostSelection
+
+
+class RebootServer(OneServer):
+    hard: bool
+
+
+class AttachInterface(OneServer):
+    port_id: str | None
+    network_id: str | None
+    fixed_ips: list[str]
+    tag: str | None
+
+
+class DetachInterface(OneServer):
+    port_id: str
+
+
+class ConsoleOutput(OneServer):
+    length: NotRequired[int | None]
+
+
+class ExternalEvent(OneServer):
+    name: str
+    tag: str
+    status: str
+
+
+class ExportDisks(OneServer):
+    storage: str
+
+
+class CleanDevice(TypedDict):
+    address: str
+    by_hand: bool
+
+
+class SetDeviceEnabled(TypedDict):
+    address: str
+    enabled: bool
+    reason: str | None
+
+
+class OpenConsole(OneServer):
+    kind: str
+
+
+class RunOperation(TypedDict):
+    operation_id: int
+
+
+class ReloadFleet(TypedDict):
+    check_only: NotRequired[bool]
+
+
+@dataclass(frozen=True)
+class Method:
+    payload: type
+    version: tuple[int, int] = (1, 0)
+
+
+METHODS: Mapping[str, Mapping[str, Method]] = {
+    "conductor": {
+        "build_servers": Method(Servers),
+        "build_failed": Method(BuildFailed),
+        "delete_server": Method(DeleteServer),
+        "run_operation": Method(RunOperation),
+        "retire_hosts": Method(Empty),
+    },
+    "scheduler": {
+        "select_destinations": Method(SelectDestinations, (1, 1)),
+        "dry_run": Method(DryRunRequest),
+        "count_capacity": Method(RequestSpecs),
+        "describe_filters": Method(Empty),
+    },
+    "compute": {
+        "build_server": Method(BuildServer),
+        "delete_server": Method(OneServer),
+        "stop_server": Method(OneServer),
+        "start_server": Method(OneServer),
+        "reboot_server": Method(RebootServer),
+        "run_operation": Method(RunOperation),
+        "pause_server": Method(OneServer),
+        "unpause_server": Method(OneServer),
+        "drop_claims": Method(OneServer),
+        "replace_devices": Method(OneServer),
+        "list_consoles": Method(OneServer),
+        "open_console": Method(OpenConsole),
+        "attach_interface": Method(AttachInterface),
+        "detach_interface": Method(DetachInterface),
+        "console_output": Method(ConsoleOutput),
+        "domain_xml": Method(OneServer),
+        "external_event": Method(ExternalEvent),
+        "export_disks": Method(ExportDisks),
+        "update_resources": Method(Empty),
+        "scan": Method(Empty),
+        "audit": Method(Empty),
+        "set_device_enabled": Method(SetDeviceEnabled),
+        "clean_device": Method(CleanDevice),
+        "reload_fleet": Method(ReloadFleet),
+    },
+}
+"""By topic and method name."""

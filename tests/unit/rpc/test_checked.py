@@ -1,0 +1,62 @@
+"""Payload types and versions."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from jetbridge.errors import JetbridgeError, ServiceUnavailable, UnknownDestination
+from jetbridge.model.context import RequestContext
+from jetbridge.rpc.checked import VERSION, CheckedBus
+from jetbridge.rpc.inprocess import InProcessBus
+
+CONTEXT = RequestContext("u", "p", frozenset(), "req-1")
+REBOOT = {"server_uuid": "s", "hard": True}
+
+
+def echo(context, payload):
+    return payload
+
+
+@pytest.fixture
+def bus():
+    with ThreadPoolExecutor(1) as pool:
+        checked = CheckedBus(InProcessBus(pool))
+        checked.serve("compute", {"reboot_server": echo})
+        yield checked
+
+
+def reboot(bus, payload):
+    return bus.call(CONTEXT, "compute", "reboot_server", payload, source="test")
+
+
+def test_the_version_travels_but_the_handler_does_not_see_it(bus):
+    assert reboot(bus, REBOOT) == REBOOT
+    bus.transport.serve("compute", {"reboot_server": echo})
+    assert reboot(bus, REBOOT) == {**REBOOT, VERSION: [1, 0]}
+
+
+def test_a_message_of_the_first_release_is_accepted(bus):
+    assert reboot(bus.transport, REBOOT) == REBOOT
+
+
+@pytest.mark.parametrize("version", [[1, 1], [2, 0], [0, 0]])
+def test_an_incompatible_version_is_refused(bus, version):
+    with pytest.raises(ServiceUnavailable, match=r"supports reboot_server 1\.0, but received"):
+        reboot(bus.transport, {**REBOOT, VERSION: version})
+
+
+@pytest.mark.parametrize(
+    ("payload", "field"),
+    [({"server_uuid": "s"}, "hard"), ({**REBOOT, "hard": "no"}, "hard"), ({**REBOOT, "soft": 1}, "soft")],
+)
+def test_sender_and_receiver_name_a_bad_field(bus, payload, field):
+    with pytest.raises(JetbridgeError, match=f"reboot_server: {field}: "):
+        bus.cast(CONTEXT, "compute", "reboot_server", payload, source="test")
+    with pytest.raises(JetbridgeError, match=f"reboot_server: {field}: "):
+        reboot(bus.transport, payload)
+
+
+def test_an_undeclared_method_cannot_be_called(bus):
+    bus.serve("compute", {"echo": echo})
+    with pytest.raises(UnknownDestination, match=r"compute\.echo is not declared"):
+        bus.cast(CONTEXT, "compute", "echo", {}, source="test")
