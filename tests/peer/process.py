@@ -43,11 +43,11 @@ class Peer:
 
 
 @contextmanager
-def peer() -> Iterator[Peer]:
+def peer(side: Path = SIDE) -> Iterator[Peer]:
     """Needs ``make setup-peer``."""
     if not PYTHON.exists():
         raise RuntimeError(f"{PYTHON} is missing: run make setup-peer")
-    process = subprocess.Popen([PYTHON, SIDE], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    process = subprocess.Popen([PYTHON, side], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     try:
         yield Peer(process)
     finally:
