@@ -32,6 +32,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, Invalid, NotFound
 from jetbridge.extra_specs.resolve import guest_settings
+from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.request_group import RequestGroup
@@ -119,13 +120,13 @@ def plan(call: Call, body: CreateServer) -> Plan:
 
 def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[Chosen]) -> frozenset[str]:
     """Of the host that the server needs. An alias' or a port's own policy is left to the fit of the devices."""
-    guest_settings(flavor, image_properties)
+    traits = required_traits(guest_settings(flavor, image_properties)) | image_traits(image_properties)
     needed = {
         SOCKET_POLICY: flavor_policy(flavor.extra_specs, image_properties) is NumaPolicy.SOCKET,
         ACCELERATORS: PROFILE in flavor.extra_specs,
         REMOTE_MANAGED_PORTS: any(nic.vnic_type is VnicType.REMOTE_MANAGED for nic in nics),
     }
-    return frozenset(trait for trait, is_needed in needed.items() if is_needed) | image_traits(image_properties)
+    return traits.union(trait for trait, is_needed in needed.items() if is_needed)
 
 
 def create(call: Call, planned: Plan) -> tuple[Server, ...]:
@@ -216,7 +217,11 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         created_at=planned.now,
         key_name=new.key_name,
         user_data=new.user_data,
-        config_drive=new.config_drive,
+        config_drive=new.config_drive or planned.image.properties.get("img_config_drive") == "mandatory",
+        access_ip_v4=new.accessIPv4,
+        access_ip_v6=new.accessIPv6,
+        auto_disk_config=new.disk_config == "AUTO",
+        admin_password=new.adminPass,
         availability_zone=planned.placement.zone,
         reservation_id=planned.reservation_id,
         launch_index=index,

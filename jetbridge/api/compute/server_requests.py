@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 from collections.abc import Mapping
+from ipaddress import IPv4Address, IPv6Address
 from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
@@ -13,6 +14,7 @@ from jetbridge import limits
 from jetbridge.api.fields import Body, Description, HostName, Hostname, IpAddress, Line, Metadata, Name, Tag, Text, Uuid
 from jetbridge.api.fields import _no_boolean as no_boolean
 from jetbridge.api.microversions import Version, check_request
+from jetbridge.db.servers import Changes
 from jetbridge.errors import Invalid
 
 MOST_SERVERS = limits.SERVERS.maximum
@@ -85,7 +87,33 @@ class BlockDevice(Body):
     delete_on_termination: bool = True
 
 
-class NewServer(Body):
+def _access_ip(kind: type[IPv4Address | IPv6Address]) -> AfterValidator:
+    return AfterValidator(lambda text: str(kind(kind(text).packed)) if text else "")
+
+
+class AccessFields(Body):
+    """Fields of create, update and rebuild. As with Nova's libvirt driver, they are stored for clients."""
+
+    accessIPv4: Annotated[str, _access_ip(IPv4Address)] | None = None
+    accessIPv6: Annotated[str, _access_ip(IPv6Address)] | None = None
+    disk_config: Literal["AUTO", "MANUAL"] | None = Field(None, alias="OS-DCF:diskConfig")
+
+    def access_changes(self) -> Changes:
+        changes: Changes = {}
+        if self.accessIPv4 is not None:
+            changes["access_ip_v4"] = self.accessIPv4
+        if self.accessIPv6 is not None:
+            changes["access_ip_v6"] = self.accessIPv6
+        if self.disk_config is not None:
+            changes["auto_disk_config"] = self.disk_config == "AUTO"
+        return changes
+
+
+class SecurityGroup(Body):
+    name: Name
+
+
+class NewServer(AccessFields):
     name: Name
     flavorRef: FlavorRef
     imageRef: ImageRef = ""
@@ -106,6 +134,8 @@ class NewServer(Body):
     hypervisor_hostname: HostName | None = None
     description: Description | None = None
     hostname: Hostname | None = None
+    adminPass: Text | None = None
+    security_groups: tuple[SecurityGroup, ...] = ()
 
 
 HintValue = Text | tuple[Text, ...]
@@ -151,6 +181,13 @@ def check_new_server(new: NewServer, version: Version) -> None:
         raise Invalid(
             f"Unable to launch {high} servers with a port ID: a port is one NIC. Give networks, or one server."
         )
+    if high > 1 and isinstance(new.networks, tuple) and any(network.fixed_ip for network in new.networks):
+        raise Invalid(f"Unable to launch {high} servers with one fixed_ip. Omit it, or create one server.")
+    for group in new.security_groups:
+        if group.name != "default":
+            raise Invalid(
+                f"security_groups={group.name!r} is not supported. Boot with a Neutron port that has the group."
+            )
     if new.hostname is not None:
         if high > 1:
             raise Invalid(f"Invalid hostname={new.hostname!r} for {high} servers: a hostname is for one server.")

@@ -108,8 +108,13 @@ def created(call: Call, server: Server) -> dict[str, Any]:
     return {
         "id": server.uuid,
         "links": links(call, f"/servers/{server.uuid}"),
-        "OS-DCF:diskConfig": "MANUAL",
+        "OS-DCF:diskConfig": _disk_config(server),
+        **({"adminPass": server.admin_password} if server.admin_password else {}),
     }
+
+
+def _disk_config(server: Server) -> str:
+    return "AUTO" if server.auto_disk_config else "MANUAL"
 
 
 def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
@@ -129,9 +134,9 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
         "created": timestamp(server.created_at),
         "updated": timestamp(server.updated_at or server.created_at),
         "addresses": addresses(server),
-        "accessIPv4": "",
-        "accessIPv6": "",
-        "OS-DCF:diskConfig": "MANUAL",
+        "accessIPv4": server.access_ip_v4 or "",
+        "accessIPv6": server.access_ip_v6 or "",
+        "OS-DCF:diskConfig": _disk_config(server),
         "OS-EXT-AZ:availability_zone": zone or "",
         "config_drive": "True" if server.config_drive else "",
         "key_name": server.key_name,
@@ -169,7 +174,7 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
 
 
 def addresses(server: Server) -> dict[str, list[Any]]:
-    """Networks by name. Known are addresses that ports were given; others are given out by the networks themselves."""
+    """Return the server's IP addresses by network name."""
     found: dict[str, list[Any]] = {nic.network: [] for nic in server.networks}
     for nic in server.networks:
         found[nic.network] += [

@@ -13,7 +13,7 @@ from pydantic import Field
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_create, server_views
 from jetbridge.api.compute.server_queries import Filters, server_filter, server_page
-from jetbridge.api.compute.server_requests import CreateServer
+from jetbridge.api.compute.server_requests import AccessFields, CreateServer
 from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import cut, next_link
@@ -30,7 +30,7 @@ router = APIRouter(tags=["servers"])
 SOURCE = "api"
 
 
-class ServerChange(Body):
+class ServerChange(AccessFields):
     name: Name | None = None
     description: Description | None = None
     hostname: Hostname | None = None
@@ -149,7 +149,7 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
         raise Invalid("Invalid input for field/attribute name. Value: None. A name is a text.")
     if change.hostname is not None and "." in change.hostname and not call.at_least(94):
         raise Invalid(f"Invalid hostname={change.hostname!r}: a name with dots exists from 2.94; use one label.")
-    changes: db.Changes = {}
+    changes = change.access_changes()
     if change.name is not None:
         changes["display_name"] = change.name
     if "description" in given:
