@@ -1,0 +1,1 @@
+"""Sets up Jetbridge on one machine, and holds the files that ship for that."""

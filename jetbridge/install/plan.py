@@ -1,0 +1,97 @@
+"""The files that ``jetbridge init`` writes."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import yaml
+
+from jetbridge.identity.users import user_line
+from jetbridge.install.gpus import Gpu
+from jetbridge.install.shipped import shipped_text
+from jetbridge.service.clouds import cloud_entry
+
+ACCOUNT = "jetbridge"
+CONFIG = Path("etc/jetbridge/jetbridge.conf")
+USERS = CONFIG.with_name("users")
+CLOUDS = CONFIG.with_name("clouds.yaml")
+STATE = Path("var/lib/jetbridge")
+UNITS = Path("etc/systemd/system")
+
+_CONFIGURATION = """\
+# After a change, run `jetbridge lint {config}` and `systemctl restart jetbridge`.
+# Guests keep running during a restart.
+
+[DEFAULT]
+# After a reboot of this machine, start the servers that were running.
+resume_guests_state_on_host_boot = true
+
+[api]
+# Manage users with `jetbridge user`.
+auth_strategy = http_basic
+http_basic_auth_user_file = {users}
+
+[libvirt]
+# kvm needs /dev/kvm. qemu emulates the CPU and is much slower.
+virt_type = {virt_type}
+
+[pci]
+# A device_spec offers a device to guests. An alias names a model for flavors.
+# `jetbridge scan` prints these lines for every other device.
+{devices}"""
+
+
+@dataclass(frozen=True)
+class PlannedFile:
+    path: Path
+    text: str
+    mode: int
+    purpose: str
+
+
+def plan_files(root: Path, gpus: Sequence[Gpu], *, kvm: bool, port: int) -> list[PlannedFile]:
+    configuration = _CONFIGURATION.format(
+        config=root / CONFIG,
+        users=root / USERS,
+        virt_type="kvm" if kvm else "qemu",
+        devices="".join(f"{line}\n" for line in _device_lines(gpus)),
+    )
+    password = secrets.token_urlsafe(18)
+    cloud = cloud_entry(f"http://127.0.0.1:{port}", "http_basic")
+    cloud["auth"] |= {
+        "username": "admin",
+        "password": password,
+        "project_name": "admin",
+        "project_domain_name": "Default",
+    }
+    service = shipped_text("jetbridge.service").replace("--port 8774", f"--port {port}")
+    helper = "jetbridge-helper.service"
+    return [
+        PlannedFile(root / CONFIG, configuration, 0o640, "the configuration"),
+        PlannedFile(
+            root / CLOUDS,
+            yaml.safe_dump({"clouds": {"jetbridge": cloud}}),
+            0o600,
+            "admin's random password, for clients",
+        ),
+        PlannedFile(root / USERS, user_line("admin", password, "admin", ["admin"]) + "\n", 0o640, "the user admin"),
+        PlannedFile(root / UNITS / "jetbridge.service", service, 0o644, f"runs `jetbridge up` as the user {ACCOUNT}"),
+        PlannedFile(root / UNITS / helper, shipped_text(helper), 0o644, "runs the privileged helper"),
+    ]
+
+
+def _device_lines(gpus: Sequence[Gpu]) -> Iterator[str]:
+    aliases = dict.fromkeys(gpu.lines.alias for gpu in gpus if gpu.objection is None)
+    for gpu in gpus:
+        lines = (gpu.lines.device_spec, *gpu.lines.companion_specs)
+        yield f"\n# {gpu.address} {gpu.name}"
+        if gpu.objection is None:
+            yield from lines
+        else:
+            yield f"# Left out: {gpu.objection}."
+            yield from (f"#{line}" for line in (*lines, gpu.lines.alias) if line not in aliases)
+    if aliases:
+        yield from ("", *aliases)
