@@ -14,11 +14,14 @@ from jetbridge.cli import (
     database,
     devices,
     fleet,
+    helper,
+    init,
     inventory,
     journey,
     lint,
     quota,
     scan,
+    serial_console,
     servers,
     services,
     status,
@@ -49,7 +52,10 @@ _DIAGNOSE = "Diagnose"
 _SHARE = "Share"
 _HARDWARE = "Hardware"
 
+app.command(rich_help_panel=_RUN)(init.init)
 app.command(rich_help_panel=_RUN)(up.up)
+app.command(rich_help_panel=_RUN)(init.files)
+app.command(rich_help_panel=_RUN)(helper.helper)
 app.command(rich_help_panel=_RUN)(demo.demo)
 for _service in (services.api, services.conductor, services.scheduler, services.compute, services.placement):
     app.command(rich_help_panel=_SEPARATE)(_service)
@@ -58,6 +64,7 @@ app.command(rich_help_panel=_LOOK)(servers.servers)
 app.command(rich_help_panel=_LOOK)(servers.explain)
 app.command(rich_help_panel=_LOOK)(journey.journey)
 app.command(rich_help_panel=_LOOK)(servers.xml)
+app.command(rich_help_panel=_LOOK)(serial_console.console)
 app.add_typer(devices.devices, name="devices", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_LOOK)(inventory.pools)
 app.command(rich_help_panel=_LOOK)(inventory.hosts)
@@ -96,6 +103,8 @@ def root(
       jetbridge demo             watch a device travel into a (simulated) guest
 
       jetbridge scan             what this machine has, and how to configure it
+
+      jetbridge init             set up this machine
 
       jetbridge up --fleet FILE  serve a simulated fleet; without: this machine
 

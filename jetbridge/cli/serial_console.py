@@ -14,7 +14,11 @@ from jetbridge.cli.options import Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
 
 if TYPE_CHECKING:
+    from ssl import SSLContext
+
     from websockets.sync.client import ClientConnection
+
+    from jetbridge.cli.client import Client
 
 ESCAPE = b"\x1d"
 QUIET_SECONDS = 2.0
@@ -45,9 +49,7 @@ def console(
         "url"
     ]
     try:
-        with open_socket(
-            address, ssl=client.tls, proxy=client.uses_proxy or None, open_timeout=client.seconds
-        ) as socket:
+        with open_socket(address, ssl=_tls(client, address), proxy=None, open_timeout=client.seconds) as socket:
             note(f"connected to {server}. Press Enter for a prompt, and Ctrl-] to leave")
             with _raw_terminal():
                 _converse(socket)
@@ -57,6 +59,12 @@ def console(
         raise CliError(f"the connection to the console of {server} failed: {error}", UNREACHABLE) from None
     print(file=sys.stderr)
     note("console closed")
+
+
+def _tls(client: Client, address: str) -> SSLContext | None:
+    import httpx
+
+    return httpx.create_ssl_context(client.trust()) if address.startswith("wss:") else None
 
 
 def _converse(socket: ClientConnection) -> None:

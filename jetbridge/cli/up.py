@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import shlex
+import socket
 from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
@@ -30,10 +31,16 @@ def parse_port(text: str | int) -> int:
 
 
 def free_or(port: int, placement_port: int | None) -> int:
-    """Placement's port: as given, or a free one beside a free one."""
+    """Choose Placement's port. A second instance, which has another API port, takes a free one."""
     if placement_port is not None:
         return placement_port
-    return PLACEMENT_PORT if port else 0
+    if port in (0, DEFAULT_PORT):
+        return PLACEMENT_PORT if port else 0
+    try:
+        socket.create_server(("127.0.0.1", PLACEMENT_PORT)).close()
+    except OSError:
+        return 0
+    return PLACEMENT_PORT
 
 
 def up(
@@ -56,7 +63,7 @@ def up(
             parser=parse_port,
             metavar="PORT",
             help="Port of the embedded Placement; 0 takes a free one.",
-            show_default=f"{PLACEMENT_PORT}, or a free one with --port 0",
+            show_default=f"{PLACEMENT_PORT}, or a free one beside another instance",
         ),
     ] = None,
     database: DatabaseUrl = None,

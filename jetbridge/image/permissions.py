@@ -31,7 +31,7 @@ def restrict(path: Path) -> None:
         with suppress(KeyError):
             readers.add(pwd.getpwnam(name).pw_uid)
     try:
-        os.setxattr(path, "system.posix_acl_access", _acl(readers))
+        grant(path, readers, os.R_OK)
     except OSError as error:
         if error.errno not in (errno.EOPNOTSUPP, errno.EINVAL):
             raise
@@ -42,12 +42,14 @@ def restrict(path: Path) -> None:
         logger.warning("Local users can read image %s: its file system has no POSIX ACLs. Restrict its folder", path)
 
 
-def _acl(readers: set[int]) -> bytes:
+def grant(path: Path, users: set[int], access: int) -> None:
+    """Replace the ACL, so that only the owner and ``users`` have access."""
     entries = [
         (_OWNER, os.R_OK | os.W_OK, _NO_ID),
-        *((_USER, os.R_OK, uid) for uid in sorted(readers)),
+        *((_USER, access, uid) for uid in sorted(users)),
         (_GROUP, 0, _NO_ID),
-        (_MASK, os.R_OK, _NO_ID),
+        (_MASK, access, _NO_ID),
         (_OTHER, 0, _NO_ID),
     ]
-    return struct.pack("<I", _VERSION) + b"".join(struct.pack("<HHI", *entry) for entry in entries)
+    acl = struct.pack("<I", _VERSION) + b"".join(struct.pack("<HHI", *entry) for entry in entries)
+    os.setxattr(path, "system.posix_acl_access", acl)

@@ -323,7 +323,8 @@ def test_a_network_is_added_to_a_server_and_removed(openstack: OpenStack, cloud:
         "ACTIVE",
     )
     assert [each.get("type") for each in domain(cloud, server).findall("devices/interface")] == ["network"]
-    assert openstack.json("server", "show", server["id"])["addresses"] == {"default": []}
+    (address,) = openstack.json("server", "show", server["id"])["addresses"]["default"]
+    assert address.startswith("192.168.122.")
     openstack.ok("server", "remove", "network", server["id"], "default")
     cloud.until(lambda: list(sdk.network.ports()) == [], "the port that was made for the server is gone")
     assert domain(cloud, server).findall("devices/interface") == []

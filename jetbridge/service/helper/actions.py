@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 import stat
-import struct
 import threading
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
@@ -15,6 +14,7 @@ from pathlib import Path
 from jetbridge.compute.devices.pci.cleaner import run_cleaner
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
+from jetbridge.image.permissions import grant
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
@@ -24,10 +24,6 @@ from jetbridge.virt.sysfs_documents import pci_documents
 _DEVICE = r"/sys/bus/pci/devices/[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]"
 WRITABLE: Mapping[str, str] = {f"{_DEVICE}/nvidia/current_vgpu_type": r"[0-9]{1,9}\n?"}
 """Patterns of the sysfs files that the agent may write, and of their values."""
-
-# Tags of POSIX ACL entries, from linux/posix_acl.h.
-_OWNER, _USER, _GROUP, _MASK, _OTHER = 0x01, 0x02, 0x04, 0x10, 0x20
-_ACL_VERSION, _READ_WRITE = 2, 6
 
 
 @dataclass(frozen=True)
@@ -80,12 +76,7 @@ def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:
         status = os.fstat(current)
         if not stat.S_ISREG(status.st_mode) or status.st_nlink != 1:
             raise Forbidden(f"{path!r} is a link, or not a regular file")
-        os.setxattr(f"/proc/self/fd/{current}", "system.posix_acl_access", _acl_for(caller.uid))
-
-
-def _acl_for(uid: int) -> bytes:
-    entries = ((_OWNER, _READ_WRITE), (_USER, _READ_WRITE), (_GROUP, 0), (_MASK, _READ_WRITE), (_OTHER, 0))
-    return struct.pack("<I", _ACL_VERSION) + b"".join(struct.pack("<HHI", *entry, uid) for entry in entries)
+        grant(Path(f"/proc/self/fd/{current}"), {caller.uid}, os.R_OK | os.W_OK)
 
 
 ACTIONS: Mapping[str, Callable[..., object]] = {

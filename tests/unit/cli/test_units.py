@@ -14,8 +14,8 @@ UNITS = sorted((Path(__file__).parents[3] / "packaging" / "systemd").glob("*.ser
 
 
 def test_each_service_has_a_unit() -> None:
-    assert {unit.stem.rstrip("@") for unit in UNITS} == {
-        f"jetbridge-{role}" for role in ("api", "compute", "conductor", "placement", "scheduler")
+    assert {unit.stem.rstrip("@") for unit in UNITS} == {"jetbridge"} | {
+        f"jetbridge-{role}" for role in ("api", "compute", "conductor", "helper", "placement", "scheduler")
     }
 
 
@@ -24,7 +24,7 @@ def test_a_unit_starts_what_there_is(unit: Path) -> None:
     (line,) = [line for line in unit.read_text().splitlines() if line.startswith("ExecStart=")]
     program, role, *words = shlex.split(line.removeprefix("ExecStart="))
     assert program == "/usr/bin/jetbridge"
-    assert unit.stem.startswith(f"jetbridge-{role}")
+    assert unit.stem.rstrip("@") == ("jetbridge" if role == "up" else f"jetbridge-{role}")
     command = typer.main.get_command(app).commands[role]  # type: ignore[attr-defined]
     known = {name for parameter in command.params for name in parameter.opts}
     assert {word for word in words if word.startswith("--")} <= known
@@ -34,5 +34,5 @@ def test_a_unit_starts_what_there_is(unit: Path) -> None:
 def test_a_unit_can_read_the_configuration_that_the_page_installs(unit: Path) -> None:
     """The agent ran with group libvirt in the place of its own: /etc/jetbridge is for group jetbridge (docs/how-to/separate-services.md)."""
     lines = unit.read_text().splitlines()
-    assert "Group=jetbridge" in lines
-    assert ("SupplementaryGroups=libvirt" in lines) == (unit.stem == "jetbridge-compute")
+    assert ({"User=jetbridge", "Group=jetbridge"} <= set(lines)) == (unit.stem != "jetbridge-helper")
+    assert ("SupplementaryGroups=libvirt" in lines) == (unit.stem in ("jetbridge", "jetbridge-compute"))
