@@ -1,0 +1,141 @@
+"""Users, tokens, TLS, SIGHUP, backup and restore on a running service."""
+
+import io
+import json
+import signal
+import subprocess
+import sys
+
+import pytest
+
+from jetbridge.cli.main import run
+from tests.servers.certificates import Certificates
+from tests.system.clients import openstack_client
+from tests.system.cloud import Cloud, fleet, gpu, host, running
+from tests.unit.api.doors import PasswordFile
+
+FLEET = fleet(host("gpu1", [gpu(0x10), gpu(0x11)]))
+
+
+@pytest.fixture
+def people(tmp_path):
+    people = PasswordFile(tmp_path / "users", ["# our staff"])
+    people.add("root", "pw", "ops", "admin")
+    return people
+
+
+@pytest.fixture
+def cloud(tmp_path, people):
+    with running(tmp_path, FLEET, people.settings) as cloud:
+        yield cloud
+
+
+@pytest.fixture
+def jetbridge(tmp_path, monkeypatch, capsys):
+    def command(*words, typed="", code=0):
+        monkeypatch.setattr(sys, "stdin", io.StringIO(typed))
+        result = run([*map(str, words), "--state-dir", str(tmp_path / "state")])
+        output = capsys.readouterr()
+        assert result == code, output
+        return output.err if code else output.out
+
+    return command
+
+
+def log_in(cloud, name, password):
+    identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
+    response = cloud.client.post(f"{cloud.url}/identity/v3/auth/tokens", json={"auth": {"identity": identity}})
+    return {"X-Auth-Token": response.headers["X-Subject-Token"]}
+
+
+def status(cloud, url="/flavors", **credentials):
+    return cloud.client.get(url, **credentials).status_code
+
+
+def test_user_changes_apply_without_a_restart(cloud, people, jetbridge):
+    before, providers = people.path.read_text(), f"{cloud.placement_url}/resource_providers"
+    jetbridge("user", "add", "zoë", "--role", "admin", typed="first\n")
+    assert [user["name"] for user in json.loads(jetbridge("user", "list", "--json"))] == ["root", "zoë"]
+    token = log_in(cloud, "zoë", "first")
+    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "first"))) == (200, 200)
+    jetbridge("user", "passwd", "zoë", typed="second\r\n")
+    assert (status(cloud, headers=token), status(cloud, auth=("zoë", "first"))) == (401, 401)
+    token = log_in(cloud, "zoë", "second")
+    jetbridge("user", "remove", "zoë")
+    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "second"))) == (401, 401)
+
+    assert "last user" in jetbridge("user", "remove", "root", code=1)
+    assert "is not in" in jetbridge("user", "remove", "zoë", code=3)
+    assert "already exists" in jetbridge("user", "add", "root", typed="x", code=1)
+    assert "colons" in jetbridge("user", "add", "a:b", typed="x", code=1)
+    assert "1 to 72 bytes" in jetbridge("user", "add", "ann", code=1)
+    assert "did you mean member" in jetbridge("user", "add", "ann", "--role", "memebr", typed="x", code=1)
+    assert people.path.read_text() == before
+
+
+def test_tokens_survive_a_restart(cloud):
+    token = log_in(cloud, "root", "pw")
+    cloud.stop()
+    cloud.start()
+    assert status(cloud, headers=token) == 200
+
+
+def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, people, jetbridge, tmp_path):
+    archive, damaged = tmp_path / "backup.tar.gz", tmp_path / "damaged.tar.gz"
+    cloud.client.headers.update(token := log_in(cloud, "root", "pw"))
+    flavor, image = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}), cloud.state / "images" / cloud.image()
+    old = cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]
+    assert "not included: guest disks" in jetbridge("backup", archive, "--with-images")
+    assert archive.stat().st_mode & 0o077 == 0
+    assert "already exists" in jetbridge("backup", archive, code=1)
+    later = cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]
+    assert "used by another jetbridge" in jetbridge("restore", archive, "--yes", code=1)
+    cloud.stop()
+
+    damaged.write_bytes(archive.read_bytes()[:-3000])
+    assert "Nothing was restored" in jetbridge("restore", damaged, "--yes", code=1)
+    assert "add --yes" in jetbridge("restore", archive, code=2)
+    assert cloud.owned(later)
+    people.path.unlink()
+    image.unlink()
+    assert "the previous one is in" in jetbridge("restore", archive, "--yes")
+    cloud.start()
+    assert status(cloud, headers=token) == 401
+    cloud.client.auth = ("root", "pw")
+    assert [server["id"] for server in cloud.client.get("/servers").json()["servers"]] == [old]
+    assert cloud.client.get(f"{cloud.url}/placement/allocations/{old}").json()["allocations"]
+    assert (len(cloud.domains("gpu1")), image.exists()) == (2, True)
+
+
+@pytest.mark.slow
+def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, people, jetbridge, request):
+    cloud, files, config = Cloud(tmp_path), Certificates(tmp_path), tmp_path / "jetbridge.conf"
+    cloud.write_fleet(FLEET)
+    config.write_text(
+        f"[api]\nauth_strategy = http_basic\nhttp_basic_auth_user_file = {people.path}\n"
+        f"ssl_cert_file = {files.cert_file}\nssl_key_file = {files.key_file}\nssl_ca_file = {files.ca_file}\n"
+    )
+    options = ["--fleet", cloud.fleet_file, "--config-file", config, "--state-dir", cloud.state, "--port", "0"]
+    service = subprocess.Popen(
+        [sys.executable, "-m", "jetbridge.cli.main", "up", *options], stdout=subprocess.PIPE, text=True
+    )
+    request.addfinalizer(service.communicate)
+    request.addfinalizer(service.terminate)
+    url = next(line for line in service.stdout if line.startswith("ready https://")).split()[1]
+    assert "OS_CACERT" in jetbridge("hosts", "--url", url, code=4)
+    with openstack_client(cloud) as openstack:
+        for words in (
+            "quota show",
+            "token issue",
+            "catalog list",
+            "resource provider create new",
+            "resource provider list",
+        ):
+            assert openstack.json("--os-username", "root", "--os-password", "pw", *words.split())
+
+    Certificates(tmp_path)
+    log = cloud.state / "jetbridge.log"
+    log.rename(tmp_path / "rotated.log")
+    service.send_signal(signal.SIGHUP)
+    cloud.until(lambda: log.exists() and "SIGHUP" in cloud.log(), "the log is reopened")
+    assert "gpu1" in jetbridge("hosts", "--user", "root", "--password", "pw")

@@ -1,0 +1,59 @@
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.errors import InvalidConfiguration
+from jetbridge.policy.engine import read_policy_file
+from tests.unit.api.clouds import open_cloud
+from tests.unit.api.doors import PasswordFile
+
+OVERRIDES = """
+"context_is_admin": "role:operator"
+"os_compute_api:servers:delete": "user_id:%(user_id)s"
+"os_compute_api:os-lock-server:lock": "rule:project_reader_api"
+"os_compute_api:os-hypervisors:list": "role:auditor"
+"""
+
+
+def test_overrides_apply_without_a_restart_and_outlast_a_broken_file(tmp_path):
+    people, policy = PasswordFile(tmp_path / "users"), tmp_path / "policy.yaml"
+    ann, bob, eve = (people.add(role, "pw", "research", role) for role in ("admin", "member", "auditor"))
+    operator = people.add("operator", "pw", "ops", "operator")
+    policy.write_text("# no overrides yet\n")
+    with open_cloud(tmp_path, settings=replace(people.settings, policy_file=str(policy))) as cloud:
+        cloud.client.headers.update(ann)
+        path = f"/servers/{cloud.booted(cloud.flavor())}"
+        assert cloud.get("/os-hypervisors", headers=eve).status_code == 403
+        assert cloud.get(path, headers=operator).status_code == 404
+        for text in (OVERRIDES, "{"):
+            policy.write_text(text)
+            assert cloud.get("/os-hypervisors", headers=eve).status_code == 200
+            assert cloud.get(path, headers=operator).status_code == 200
+            assert cloud.get("/os-services").status_code == 403
+            assert cloud.ask("DELETE", path, headers=bob).status_code == 403
+        assert cloud.ask("DELETE", path).status_code == 204
+        assert cloud.ask("POST", f"{path}/action", {"lock": None}, headers=eve).status_code == 202
+
+
+@pytest.mark.parametrize(
+    ("text", "cause"),
+    [
+        ("- a", "not a mapping"),
+        ("add_image: true", "in quotes"),
+        ("add_image: role:admin or", "invalid check"),
+        ("add_image: admin", "invalid check"),
+        ("add_image: rule:missing", "undefined rule"),
+        ("add_image: rule:add_image", "refers to itself"),
+        ("add_image: domain_id:%(domain_id)s", "can be substituted"),
+    ],
+)
+def test_an_invalid_file_is_refused_with_its_cause(tmp_path, text, cause):
+    (tmp_path / "policy.yaml").write_text(text)
+    with pytest.raises(InvalidConfiguration, match=f"policy.yaml.*{cause}"):
+        read_policy_file(tmp_path / "policy.yaml")
+
+
+def test_a_rule_that_is_never_checked_is_named(tmp_path, caplog):
+    (tmp_path / "policy.yaml").write_text('"os_compute_api:server:create": "!"')
+    read_policy_file(tmp_path / "policy.yaml")
+    assert "did you mean os_compute_api:servers:create?" in caplog.text

@@ -1,0 +1,29 @@
+import pytest
+from fastapi import APIRouter, WebSocket
+from starlette.websockets import WebSocketDisconnect
+
+from tests.unit.api.doors import PasswordFile, open_door
+
+URL = "ws://127.0.0.1:8774/new"
+
+
+def new_route(services):
+    routes = APIRouter()
+
+    @routes.websocket("/new")
+    async def greet(socket: WebSocket):
+        await socket.accept()
+        await socket.send_text(socket.state.principal.user_name)
+
+    return routes
+
+
+def test_a_websocket_needs_credentials_and_our_origin(tmp_path):
+    people = PasswordFile(tmp_path / "users")
+    ann = people.add("ann", "pw", "research", "member")
+    with open_door(tmp_path, [new_route], settings=people.settings) as door:
+        for headers in ({}, {**ann, "Origin": "http://127.0.0.1:3000"}):
+            with pytest.raises(WebSocketDisconnect), door.websocket_connect(URL, headers=headers):
+                pass
+        with door.websocket_connect(URL, headers=ann) as socket:
+            assert socket.receive_text() == "ann"
