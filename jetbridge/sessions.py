@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 import requests
-from keystoneauth1 import http_basic, identity, session
+from keystoneauth1 import http_basic, identity, service_token, session, token_endpoint
+from keystoneauth1.plugin import BaseAuthPlugin
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.model.context import RequestContext
 
 TIMEOUT_SECONDS = 60.0
 CONNECTIONS = 64
@@ -40,6 +42,19 @@ def keystone_password(settings: Settings, group: str) -> identity.Password:
     require_options(settings, group, "auth_url", "username", "password", "project_name")
     names = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
     return identity.Password(**{name: _option(settings, group, name) for name in names})
+
+
+def on_behalf_of(context: RequestContext | None, service_user: BaseAuthPlugin) -> BaseAuthPlugin:
+    """Authenticate as the caller, if the caller has a Keystone token. Use it with absolute URLs.
+
+    The service user's token is sent too, so that a long operation can outlast the caller's token.
+    """
+    if context is None or context.token is None:
+        return service_user
+    caller = token_endpoint.Token("", context.token)
+    if isinstance(service_user, identity.Password):
+        return service_token.ServiceTokenAuthWrapper(caller, service_user)
+    return caller
 
 
 def basic_auth(settings: Settings, group: str) -> http_basic.HTTPBasicAuth:

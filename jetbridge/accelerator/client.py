@@ -193,6 +193,12 @@ class AcceleratorClient:
                     microversion=microversion,
                     global_request_id=self.request_id,
                     log=False,
+                    # A repeated POST would create requests twice, and a repeated PATCH is refused.
+                    connect_retries=(retries := 2 if method in ("GET", "DELETE") else 0),
+                    status_code_retries=retries,
+                    retriable_status_codes=[500, 502, 503, 504],
+                    connect_retry_delay=0.2,
+                    status_code_retry_delay=0.2,
                 )
             except exceptions.ClientException as error:
                 said = (str(error).splitlines() or [type(error).__name__])[0]

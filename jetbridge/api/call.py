@@ -10,6 +10,7 @@ from fastapi import Depends, Request
 from jetbridge.api import microversions, policy
 from jetbridge.api.microversions import Version
 from jetbridge.api.services import ApiServices
+from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 
 
@@ -53,6 +54,8 @@ class Call:
 async def context_of(request: Request) -> RequestContext:
     """Return the caller's context. Raises ``Forbidden`` for a reader's change to a route without its own rule."""
     context: RequestContext = request.state.context
+    if (project := getattr(request.state, "url_project", context.project)) != context.project:
+        raise Invalid(f"The URL names project {project}, but the caller's project is {context.project}.")
     if not hasattr(request.state, "rule"):
         policy.require_method(context, request.method)
     return context

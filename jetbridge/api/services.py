@@ -7,8 +7,11 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from jetbridge.config.settings import Settings
+from jetbridge.image.catalog import EmbeddedCatalog, GlanceCatalog, ImageCatalog
+from jetbridge.image.client import ImageClient
 from jetbridge.journey.seams import Seams
 from jetbridge.network.embedded import EmbeddedPorts
+from jetbridge.network.neutron import NeutronPorts
 from jetbridge.network.ports import Ports
 from jetbridge.pci.request import AliasTable
 from jetbridge.placement.client import PlacementClient
@@ -40,9 +43,15 @@ class ApiServices:
     accelerators: AcceleratorService | None = None
     accelerator_client: AcceleratorClient | None = None
     settle_spans: Callable[[], None] = lambda: None
-    neutron: Ports | None = None
+    neutron: NeutronPorts | None = None
     placement: PlacementClient | None = None
     device_limits: DeviceLimits | None = None
+    glance: ImageClient | None = None
+    """None: images are our own."""
+
+    @property
+    def image_catalog(self) -> ImageCatalog:
+        return GlanceCatalog(self.glance) if self.glance else EmbeddedCatalog(self.images)
 
     @property
     def quotas(self) -> Quotas:

@@ -96,6 +96,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
                 "config_drive": None,
                 "host_status": HOST_STATUS,
                 "key_name": None,
+                "security_groups": None,
                 "os-extended-volumes:volumes_attached": None,
                 "locked_reason": None,
             }.items()
@@ -193,6 +194,8 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
 }
 
 ROUTES: Mapping[str, Span] = {
+    "images": until(35),
+    "image-metadata": until(38),
     "flavor-update": since(55),
     "hypervisor-uptime": until(87),
     "hypervisor-statistics": until(87),

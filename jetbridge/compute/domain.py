@@ -85,7 +85,10 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
         server = replace(server, networks=interfaces.of_server(conn, server.uuid))  # binding may have changed them
-    files = config_drive_files(server, public_key=key["public_key"] if key else None, random_seed=host.random(512))
+    networks = {nic.network_id: host.ports.network(nic.network_id) for nic in server.networks if host.neutron}
+    files = config_drive_files(
+        server, public_key=key["public_key"] if key else None, random_seed=host.random(512), networks=networks
+    )
     with host.library(context, "create_config_drive", server.uuid):
         return host.connection.create_config_drive(server.folder, files)
 

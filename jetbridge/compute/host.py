@@ -37,6 +37,7 @@ from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.hostfacts import SysfsFacts
+from jetbridge.virt.switch import Switch
 
 
 @dataclass(frozen=True)
@@ -75,6 +76,7 @@ class AgentHost:
     stopping: threading.Event = field(default_factory=threading.Event)
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
     helper: Helper | None = None  # None: the agent acts with its own privileges
+    switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root
 
     @cached_property
     def drivers(self) -> tuple[DeviceDriver, ...]:

@@ -33,6 +33,13 @@ SETTINGS = (
         "a URL without a path, such as https://gpu.example.org:8774",
     ),
     *(each for each in _SERVICE_USER if each.name not in ("endpoint_override", "auth_type", "valid_interfaces")),
+    _setting(
+        "oslo_limit",
+        cfg.StrOpt(
+            "endpoint_id", help="The compute endpoint's id in Keystone. If set, device quotas come from unified limits."
+        ),
+        "an id from `openstack endpoint list`",
+    ),
     _setting(KEYSTONE, cfg.StrOpt("auth_type", choices=["password"], help="How the service user logs in."), "password"),
     _setting(
         KEYSTONE,

@@ -27,7 +27,7 @@ SETTINGS: tuple[Setting, ...] = (
         ),
         example="http://controller:9696",
         project_name=(
-            "For auth_type password: the project of the services, where the user has the role admin or service: it binds other "
+            "For auth_type password: the project of the services, where the user has the roles admin and service: it binds other "
             "projects' ports."
         ),
     ),
@@ -46,6 +46,30 @@ SETTINGS: tuple[Setting, ...] = (
             "[neutron_physnet_PHYSNET]. A server with a guest topology and a port on one of them gets a cell there.",
         ),
         "names of physical networks separated by commas, such as physnet0,physnet1",
+    ),
+    Setting(
+        "DEFAULT",
+        "vif_plugging_timeout",
+        cfg.IntOpt(
+            "vif_plugging_timeout",
+            min=0,
+            help="Seconds that a build waits for Neutron to activate its ports. 0: no wait.",
+        ),
+        "a number of seconds",
+    ),
+    Setting(
+        "DEFAULT",
+        "vif_plugging_is_fatal",
+        cfg.BoolOpt(
+            "vif_plugging_is_fatal", help="Fail the build after vif_plugging_timeout, instead of logging a warning."
+        ),
+        "true or false",
+    ),
+    Setting(
+        "os_vif_ovs",
+        "ovsdb_connection",
+        cfg.StrOpt("ovsdb_connection", regex="^(unix|tcp):.", help="The host's Open vSwitch database."),
+        "unix:PATH or tcp:ADDRESS:PORT",
     ),
     Setting(
         TUNNEL,

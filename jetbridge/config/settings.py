@@ -149,6 +149,12 @@ class Settings:
     keystone_authtoken_interface: str = "internal"
     keystone_authtoken_token_cache_time: int = 300
     keystone_authtoken_service_token_roles: tuple[str, ...] = ("service",)
+    # [oslo_limit]
+    oslo_limit_endpoint_id: str | None = None
+    # plugging of Neutron's ports
+    vif_plugging_timeout: int = 0
+    vif_plugging_is_fatal: bool = True
+    ovsdb_connection: str = "unix:/run/openvswitch/db.sock"
     # [glance] and [image_cache]
     glance_endpoint_override: str | None = None
     glance_auth_type: str = "none"  # none, http_basic, password

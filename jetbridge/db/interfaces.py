@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import datetime
 from typing import Any, Literal, TypedDict, Unpack
 
@@ -14,6 +14,7 @@ from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import virtual_interfaces
+from jetbridge.model.network import Plug
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 
@@ -61,6 +62,7 @@ def add(
                 made=nic.made,
                 fixed_ips=canonical(list(nic.fixed_ips)),
                 host=nic.host,
+                security_groups=canonical(nic.security_groups),
                 task=nic.task,
                 created_at=at,
             )
@@ -119,6 +121,10 @@ def set_automatic_ips(conn: Connection, nic_id: int, addresses: Sequence[str]) -
     conn.execute(query.values(fixed_ips=canonical(list(addresses)), automatic_ips=bool(addresses)))
 
 
+def set_plug(conn: Connection, nic_id: int, plug: Plug | None) -> None:
+    conn.execute(virtual_interfaces.update().where(_t.id == nic_id).values(plug=plug and canonical(asdict(plug))))
+
+
 def delete(conn: Connection, nic_id: int) -> bool:
     """Whether there was such a NIC."""
     return conn.execute(virtual_interfaces.delete().where(_t.id == nic_id)).rowcount == 1
@@ -144,5 +150,7 @@ def _nic(row: Row[Any]) -> NetworkRequest:
         task=row.task,
         automatic_ips=bool(row.automatic_ips),
         id=row.id,
+        security_groups=tuple(decoded(row.security_groups) or ()),
+        plug=Plug(**decoded(row.plug)) if row.plug else None,
         claim_uuid=row.claim_uuid,
     )

@@ -409,6 +409,8 @@ virtual_interfaces = Table(
     Column("host", short_text(255), index=True),  # who has bound the port, or is about to
     Column("automatic_ips", Boolean),
     Column("task", short_text(16)),  # attach, detach
+    Column("security_groups", long_text()),
+    Column("plug", long_text()),
     Column("claim_uuid", short_text(36)),
     *_times(),
 )

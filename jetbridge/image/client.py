@@ -14,7 +14,7 @@ from keystoneauth1.plugin import BaseAuthPlugin
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ServiceUnavailable
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import basic_auth, keystone_password, pooled_connection, require_options, verify
+from jetbridge.sessions import basic_auth, keystone_password, on_behalf_of, pooled_connection, require_options, verify
 
 GROUP = "glance"
 CHUNK_BYTES = 1024 * 1024
@@ -24,9 +24,10 @@ class ImageClient:
     """Raises ``NotFound``, ``Forbidden``, ``Conflict`` or ``Invalid`` for a refusal, otherwise ``ServiceUnavailable``."""
 
     def __init__(self, settings: Settings) -> None:
+        self._auth = _auth(settings)
         self._adapter = adapter.Adapter(
             session.Session(
-                auth=_auth(settings),
+                auth=self._auth,
                 session=pooled_connection(),
                 verify=verify(settings, GROUP),
                 timeout=settings.glance_timeout,
@@ -74,6 +75,8 @@ class ImageClient:
                 f"{root}/v2{path}",
                 method,
                 log=False,
+                auth=on_behalf_of(context, self._auth),
+                connect_retries=2 if method == "GET" else 0,
                 global_request_id=context.request_id if context else None,
                 **arguments,
             )

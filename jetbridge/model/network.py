@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from jetbridge.model.context import ADMIN_ID
@@ -12,6 +13,19 @@ from jetbridge.pci.request import NumaPolicy
 
 DEVICE_OWNER = "compute:nova"
 """``device_owner`` of ports that servers have, by which clients tell them from others."""
+
+
+@dataclass(frozen=True)
+class Subnet:
+    """A Neutron subnet. ``routes`` are pairs of destination and next hop."""
+
+    id: str
+    cidr: str
+    gateway: str | None = None
+    dhcp: bool = True
+    ipv6_mode: str | None = None
+    dns: tuple[str, ...] = ()
+    routes: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -30,6 +44,12 @@ class Network:
     segmentation_id: int | None = None
     description: str = ""
     kinds: tuple[str, ...] = ()
+    mtu: int | None = None
+    port_security: bool = False
+    subnets: tuple[Subnet, ...] = ()
+
+    def subnet_of(self, address: str) -> Subnet | None:
+        return next((subnet for subnet in self.subnets if ip_address(address) in ip_network(subnet.cidr)), None)
 
     @property
     def vlan(self) -> int | None:
@@ -64,10 +84,12 @@ class Port:
     description: str = ""
     admin_state_up: bool = True
     qos: bool = False
+    reported_status: str | None = None  # Neutron's
+    subnet_ids: Mapping[str, str | None] = field(default_factory=dict)  # by fixed IP
 
     @property
     def status(self) -> str:
-        return "ACTIVE" if self.host and self.admin_state_up else "DOWN"
+        return self.reported_status or ("ACTIVE" if self.host and self.admin_state_up else "DOWN")
 
     def wish(self, network: Network) -> PortWish:
         return PortWish(self.id, self.vnic_type, network.physical_network, self.profile, self.numa_policy)
@@ -92,3 +114,28 @@ class NewPort:
     project_id: str
     mac: str
     fixed_ips: tuple[str, ...] = ()
+    security_groups: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Plug:
+    """A port's connection to an Open vSwitch bridge. A ``hybrid`` plug adds a Linux bridge, where iptables filters.
+
+    Neutron's agents find the devices by these names.
+    """
+
+    port_id: str
+    server_uuid: str
+    mac: str
+    bridge: str
+    hybrid: bool = False
+    mtu: int | None = None
+    datapath: str = "system"
+
+    @property
+    def tap(self) -> str:
+        return f"tap{self.port_id[:11]}"
+
+    @property
+    def guest_bridge(self) -> str:
+        return f"qbr{self.port_id[:11]}" if self.hybrid else self.bridge

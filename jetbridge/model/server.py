@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import Literal
 
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.network import Plug
 from jetbridge.pci.port import VnicType
 
 
@@ -63,6 +64,8 @@ class NetworkRequest:
     id: int = field(default=0, compare=False)
     claim_uuid: str | None = None  # the claim that the port is bound for
     automatic_ips: bool = False  # ``fixed_ips`` were assigned, not requested
+    security_groups: tuple[str, ...] = ()  # ids, for a port that is still to be created
+    plug: Plug | None = None
 
     @property
     def requested_ips(self) -> tuple[str, ...]:

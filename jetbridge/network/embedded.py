@@ -16,6 +16,7 @@ from jetbridge.db import ports as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, NotFound, PortInUse
+from jetbridge.model.context import RequestContext
 from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port
 from jetbridge.network.nics import DEFAULT
 from jetbridge.pci.port import VnicType, without_binding
@@ -45,11 +46,11 @@ class EmbeddedPorts:
 
     # --- networks ---
 
-    def networks(self) -> tuple[Network, ...]:
+    def networks(self, context: RequestContext | None = None) -> tuple[Network, ...]:
         with self._database.read() as conn:
             return _networks(conn)
 
-    def network(self, key: str) -> Network:
+    def network(self, key: str, context: RequestContext | None = None) -> Network:
         for network in self.networks():
             if key in (network.id, network.name):
                 return network

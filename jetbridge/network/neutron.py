@@ -1,228 +1,228 @@
-"""Networks and ports of a Neutron, through openstacksdk (https://docs.openstack.org/api-ref/network/v2/)."""
+"""Networks, ports and security groups in Neutron (https://docs.openstack.org/api-ref/network/v2/)."""
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from dataclasses import replace
 from typing import Any
-
-from keystoneauth1 import exceptions as auth_errors
-from keystoneauth1 import noauth, session
-from keystoneauth1.plugin import BaseAuthPlugin
+from urllib.parse import quote
 
 from jetbridge.config.settings import Settings
-from jetbridge.errors import (
-    Invalid,
-    NetworkServiceFailed,
-    NotFound,
-    NotSupported,
-    PortBindingFailed,
-    PortInUse,
-)
-from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port
+from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound, NotSupported, PortBindingFailed, PortInUse
+from jetbridge.model.context import RequestContext
+from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port, Subnet
+from jetbridge.network.neutron_client import GROUP as GROUP
+from jetbridge.network.neutron_client import NeutronClient, retried, status_of
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.pci.request import NumaPolicy
-from jetbridge.sessions import basic_auth, keystone_password, require_options, verify
 
-GROUP = "neutron"
+IDS_PER_REQUEST = 100
+Resource = Mapping[str, Any]
 
 
 class NeutronPorts:
-    """``Ports`` over HTTP, as the service's own user: what the caller may see is looked at by who asks us. Raises ``InvalidConfiguration``
-    naming what the options lack."""
+    """Implements ``Ports``. Neutron decides what a caller sees; the service user reads provider attributes and binds."""
 
     def __init__(self, settings: Settings) -> None:
-        self._settings = settings
-        self._auth = _auth(settings)
-        self._guard = threading.Lock()
-        self._proxy: Any = None
+        self._client = NeutronClient(settings)
+        self.url = self._client.url
 
-    @property
-    def url(self) -> str:
-        return self._settings.neutron_endpoint_override or f"that {self._settings.neutron_auth_url} names"
+    @retried
+    def networks(self, context: RequestContext | None = None) -> Sequence[Network]:
+        return sorted(map(_network, self._client.list("networks", context)), key=lambda network: network.name)
 
-    def networks(self) -> Sequence[Network]:
-        with self._asking() as neutron:
-            found = [_network(each) for each in neutron.networks()]
-        return sorted(found, key=lambda network: network.name)
+    @retried
+    def network(self, key: str, context: RequestContext | None = None) -> Network:
+        client = self._client
+        found = (client.list("networks", context, id=key) or client.list("networks", context, name=key)) if key else []
+        if not found:
+            raise NotFound(noun="Network", key=key)
+        if len(found) > 1:
+            raise Invalid(f"There are several networks of the name {key!r}: give the id.")
+        (seen,) = found
+        full = client.request("GET", f"networks/{seen['id']}")["network"] if context and context.token else seen
+        if not full.keys() & {"provider:network_type", "segments"}:
+            client.require_roles()
+        if full.get("segments") and _network(full).physical_network is None:
+            raise Invalid(f"No segment of network {full['id']} has a physical network: give it one.")
+        subnets = client.list("subnets", network_id=seen["id"]) if full.get("subnets") else []
+        # An RBAC rule makes a network shared for some projects only.
+        return replace(_network(full), shared=bool(seen.get("shared")), subnets=tuple(map(_subnet, subnets)))
 
-    def network(self, key: str) -> Network:
-        from openstack import exceptions
-
-        with self._asking() as neutron:
-            try:
-                found = neutron.find_network(key, ignore_missing=True)
-            except exceptions.DuplicateResource as error:
-                raise Invalid(f"There are several networks of the name {key!r}: give the id.") from error
-            if found is None:
-                raise NotFound(noun="Network", key=key)
-            return _network(found)
-
+    @retried
     def port(self, port_id: str) -> Port:
-        with self._asking() as neutron:
-            return _port(self._get(neutron, port_id))
+        return _port(self._on_port("GET", port_id))
 
+    @retried
     def ports_of(self, server_uuid: str) -> Sequence[Port]:
-        with self._asking() as neutron:
-            return [_port(each) for each in neutron.ports(device_id=server_uuid)]
+        return [_port(each) for each in self._client.list("ports", device_id=server_uuid)]
 
+    @retried
     def vnic_types(self, host: str) -> Mapping[str, str]:
-        with self._asking() as neutron:
-            found = neutron.ports(**{"binding:host_id": host})
-            return {each.id: each.binding_vnic_type for each in found if each.binding_vnic_type}
+        found = self._client.list("ports", None, **{"binding:host_id": host})
+        return {each["id"]: each["binding:vnic_type"] for each in found if each.get("binding:vnic_type")}
 
+    @retried
     def make(self, new: NewPort, binding: Binding) -> Port:
-        for port in self.ports_of(binding.server_uuid):
-            if (port.network_id, port.mac) == (new.network_id, new.mac):
-                return port
-        wanted: dict[str, Any] = {
-            "network_id": new.network_id,
-            "project_id": new.project_id,
-            "mac_address": new.mac,
-            "admin_state_up": True,
-            **_held(binding),
-        }
+        same = {"network_id": new.network_id, "project_id": new.project_id, "mac_address": new.mac}
+        if found := self._client.list("ports", None, device_id=binding.server_uuid, **same):
+            port = _port(found[0])
+            return port if port.host == binding.host else self.bind(port.id, binding)
+        wanted = {**same, **_held(binding)}
         if new.fixed_ips:
             wanted["fixed_ips"] = [{"ip_address": address} for address in new.fixed_ips]
-        with self._asking(f"a new one on network {new.network_id}", binding.host) as neutron:
-            return _port(neutron.create_port(**wanted))
+        if new.security_groups:
+            wanted["security_groups"] = new.security_groups
+        with _binding(f"a new one on network {new.network_id}", binding.host):
+            return _port(self._client.request("POST", "ports", json={"port": wanted})["port"])
 
+    @retried
     def bind(self, port_id: str, binding: Binding) -> Port:
-        with self._asking(port_id, binding.host) as neutron:
-            found = self._get(neutron, port_id)
-            if found.device_id not in (None, "", binding.server_uuid):
-                raise PortInUse(port=port_id, server=found.device_id)
-            changes = _held(binding)
-            changes["binding_profile"] = {**without_binding(found.binding_profile or {}), **binding.device}
+        with _binding(port_id, binding.host):
+            found = self._on_port("GET", port_id)
+            if found["device_id"] not in (None, "", binding.server_uuid):
+                raise PortInUse(port=port_id, server=found["device_id"])
+            changes = _held(binding) | _profile(found, binding.device)
             if binding.mac is not None:
                 changes["mac_address"] = binding.mac
-            # Of two servers that want the port one finds it changed.
-            return _port(neutron.update_port(port_id, if_revision=found.revision_number, **changes))
+            return _port(self._update(found, changes))
 
+    @retried
     def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
-        with self._asking() as neutron:
-            try:
-                found = self._get(neutron, port_id)
-            except NotFound:
-                return
-            if found.device_id != server_uuid:
+        with suppress(NotFound):
+            found = self._on_port("GET", port_id)
+            if found["device_id"] != server_uuid:
                 return
             if delete:
-                neutron.delete_port(port_id, ignore_missing=True)
+                self._on_port("DELETE", port_id)
                 return
-            neutron.update_port(
-                port_id,
-                device_id=server_uuid if keep else "",
-                device_owner=DEVICE_OWNER if keep else "",
-                binding_host_id=None,
-                binding_profile=without_binding(found.binding_profile or {}),
-            )
+            owner = {} if keep else {"device_id": "", "device_owner": ""}
+            self._update(found, {**owner, "binding:host_id": None, **_profile(found, {})})
 
-    def _get(self, neutron: Any, port_id: str) -> Any:
-        from openstack import exceptions
+    @retried
+    def security_groups(self, context: RequestContext, project: str) -> Mapping[str, str]:
+        """Return the names, by id, of the groups that the project can use."""
+        found = self._client.list("security-groups", context, project_id=project)
+        if context.token:
+            found += self._client.list("security-groups", context, shared=True)
+        return {group["id"]: group["name"] for group in found}
 
+    def groups_of(self, server_uuids: Sequence[str]) -> Mapping[str, Sequence[Resource]]:
+        """Return the security groups of the servers' ports, by server."""
+        used: dict[str, set[str]] = {}
+        for port in self._among("ports", "device_id", server_uuids):
+            used.setdefault(port["device_id"], set()).update(port.get("security_groups") or ())
+        groups = list(self._among("security-groups", "id", sorted({each for ids in used.values() for each in ids})))
+        return {server: [group for group in groups if group["id"] in ids] for server, ids in used.items()}
+
+    @retried
+    def set_security_group(self, server_uuid: str, group: str, *, member: bool) -> bool:
+        """Add the group to the server's ports, or remove it. Return whether there was a port to change."""
+        ports = self._client.list("ports", device_id=server_uuid)
+        ports = [port for port in ports if member or group in port["security_groups"]]
+        if unprotected := [port["id"] for port in ports if port.get("port_security_enabled") is False]:
+            raise Invalid(f"Port {unprotected[0]} has no port security, so it cannot enforce a security group.")
+        for port in ports:
+            others = [each for each in port["security_groups"] if each != group]
+            self._update(port, {"security_groups": [*others, group] if member else others})
+        return bool(ports)
+
+    def _among(self, collection: str, field: str, values: Sequence[str]) -> Iterator[Resource]:
+        for start in range(0, len(values), IDS_PER_REQUEST):
+            yield from self._client.list(collection, None, **{field: values[start : start + IDS_PER_REQUEST]})
+
+    def _update(self, port: Resource, changes: Resource) -> Resource:
+        """Change the port only if it is still as it was read, so that two servers cannot both take it."""
+        unchanged = {"If-Match": f"revision_number={port['revision_number']}"} if "revision_number" in port else {}
+        return self._on_port("PUT", port["id"], json={"port": changes}, headers=unchanged)
+
+    def _on_port(self, method: str, port_id: str, **arguments: Any) -> Resource:
+        if not port_id.replace("-", "").isalnum():
+            raise NotFound(noun="Port", key=port_id)
         try:
-            return neutron.get_port(port_id)
-        except exceptions.NotFoundException as error:
-            raise NotFound(noun="Port", key=port_id) from error
-
-    @contextmanager
-    def _asking(self, port: str | None = None, host: str | None = None) -> Iterator[Any]:
-        """The service's API. With ``port`` and ``host`` a refusal (4xx) means that the port can't be bound there."""
-        from openstack import exceptions
-
-        try:
-            yield self._connected()
-        except exceptions.HttpException as error:
-            status = error.status_code or 500
-            reason = str(error.details or error.message)
-            if port is not None and 400 <= status < 500 and status not in (401, 403):
-                raise PortBindingFailed(port=port, host=host, reason=reason) from error
-            raise NetworkServiceFailed(url=self.url, reason=f"{status}: {reason}") from error
-        except (exceptions.SDKException, auth_errors.ClientException) as error:
-            raise NetworkServiceFailed(url=self.url, reason=str(error)) from error
-
-    def _connected(self) -> Any:
-        """Made when it is first needed: neither openstacksdk nor the service has to be there for a start."""
-        from openstack.connection import Connection
-
-        with self._guard:
-            if self._proxy is None:
-                settings = self._settings
-                made = session.Session(
-                    auth=self._auth, verify=verify(settings, GROUP), timeout=settings.neutron_timeout
-                )
-                connection = Connection(
-                    session=made,
-                    region_name=settings.neutron_region_name,
-                    network_endpoint_override=settings.neutron_endpoint_override,
-                    network_interface=list(settings.neutron_valid_interfaces),
-                )
-                self._proxy = connection.network
-            return self._proxy
+            body = self._client.request(method, f"ports/{quote(port_id)}", **arguments)
+        except NetworkServiceFailed as error:
+            if status_of(error) == 404:
+                raise NotFound(noun="Port", key=port_id) from error
+            raise
+        return dict(body["port"]) if body else {}
 
 
-def _auth(settings: Settings) -> BaseAuthPlugin:
-    if settings.neutron_auth_type == "password":
-        return keystone_password(settings, GROUP)
-    require_options(settings, GROUP, "endpoint_override")
-    if settings.neutron_auth_type == "http_basic":
-        return basic_auth(settings, GROUP)
-    return noauth.NoAuth(endpoint=settings.neutron_endpoint_override)
+@contextmanager
+def _binding(port: str, host: str) -> Iterator[None]:
+    """Report Neutron's refusal of the port, as opposed to a refusal of the service user, as ``PortBindingFailed``."""
+    try:
+        yield
+    except NetworkServiceFailed as error:
+        if status_of(error) in (400, 404, 409):
+            raise PortBindingFailed(port=port, host=host, reason=error.facts["reason"]) from error
+        raise
 
 
 def _held(binding: Binding) -> dict[str, Any]:
-    return {"device_id": binding.server_uuid, "device_owner": DEVICE_OWNER, "binding_host_id": binding.host}
+    return {"device_id": binding.server_uuid, "device_owner": DEVICE_OWNER, "binding:host_id": binding.host}
 
 
-def _network(found: Any) -> Network:
-    """Of a network with several segments the first that has a physical network counts."""
-    kind, physical, number = (
-        found.provider_network_type,
-        found.provider_physical_network,
-        found.provider_segmentation_id,
-    )
-    segments: Sequence[Mapping[str, Any]] = found.segments or ()
-    if segments:
-        chosen = next((each for each in segments if each.get("provider:physical_network")), None)
-        if chosen is None:
-            raise Invalid(
-                f"None of the {len(segments)} segments of network {found.id} has a physical network: give it one."
-            )
-        kind, physical = chosen.get("provider:network_type"), chosen.get("provider:physical_network")
-        number = chosen.get("provider:segmentation_id")
+def _profile(port: Resource, device: Resource) -> dict[str, Any]:
+    current = port.get("binding:profile") or {}
+    wanted = {**without_binding(current), **device}
+    return {} if wanted == current else {"binding:profile": wanted}
+
+
+def _network(found: Resource) -> Network:
+    """Of several segments, the first with a physical network counts."""
+    segments = found.get("segments") or [found]
+    segment = next((each for each in segments if each.get("provider:physical_network")), segments[0])
     return Network(
-        id=found.id,
-        name=found.name or found.id,
-        project_id=found.project_id or "",
-        shared=bool(found.is_shared),
-        network_type=kind,
-        physical_network=physical or None,
-        segmentation_id=number,
-        description=found.description or "",
+        id=found["id"],
+        name=found.get("name") or found["id"],
+        project_id=found.get("project_id") or "",
+        shared=bool(found.get("shared")),
+        network_type=segment.get("provider:network_type"),
+        physical_network=segment.get("provider:physical_network") or None,
+        segmentation_id=segment.get("provider:segmentation_id"),
+        description=found.get("description") or "",
+        mtu=found.get("mtu") or None,
+        port_security=found.get("port_security_enabled", True),
     )
 
 
-def _port(found: Any) -> Port:
-    kind = found.binding_vnic_type or VnicType.NORMAL.value
+def _subnet(found: Resource) -> Subnet:
+    return Subnet(
+        id=found["id"],
+        cidr=found["cidr"],
+        gateway=found["gateway_ip"],
+        dhcp=found["enable_dhcp"],
+        ipv6_mode=found.get("ipv6_address_mode"),
+        dns=tuple(found["dns_nameservers"]),
+        routes=tuple((route["destination"], route["nexthop"]) for route in found["host_routes"]),
+    )
+
+
+def _port(found: Resource) -> Port:
+    kind = found.get("binding:vnic_type") or VnicType.NORMAL.value
     if kind not in {each.value for each in VnicType}:
-        raise NotSupported(reason=f"port {found.id} has the VNIC type {kind}, which no host here serves")
+        raise NotSupported(reason=f"port {found['id']} has the VNIC type {kind}, which no host here serves")
+    subnet_ids = {each["ip_address"]: each.get("subnet_id") for each in found["fixed_ips"] if each.get("ip_address")}
     return Port(
-        id=found.id,
-        network_id=found.network_id,
-        project_id=found.project_id or "",
-        mac=found.mac_address,
-        name=found.name or "",
+        id=found["id"],
+        network_id=found["network_id"],
+        project_id=found.get("project_id") or "",
+        mac=found["mac_address"],
+        name=found.get("name") or "",
         vnic_type=VnicType(kind),
-        profile=found.binding_profile or {},
-        host=found.binding_host_id or None,
-        device_id=found.device_id or "",
-        device_owner=found.device_owner or "",
-        vif_type=found.binding_vif_type or "unbound",
-        vif_details=found.binding_vif_details or {},
-        fixed_ips=tuple(each["ip_address"] for each in found.fixed_ips or () if each.get("ip_address")),
-        numa_policy=NumaPolicy(found.numa_affinity_policy) if found.numa_affinity_policy else None,
-        device_profile=found.device_profile,
-        qos=bool(found.resource_request),
+        profile=found.get("binding:profile") or {},
+        host=found.get("binding:host_id") or None,
+        device_id=found["device_id"] or "",
+        device_owner=found["device_owner"] or "",
+        vif_type=found.get("binding:vif_type") or "unbound",
+        vif_details=found.get("binding:vif_details") or {},
+        fixed_ips=tuple(subnet_ids),
+        numa_policy=NumaPolicy(policy) if (policy := found.get("numa_affinity_policy")) else None,
+        device_profile=found.get("device_profile"),
+        admin_state_up=found.get("admin_state_up", True),
+        qos=bool(found.get("resource_request")),
+        reported_status=found.get("status"),
+        subnet_ids=subnet_ids,
     )

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from jetbridge.errors import Invalid, NotSupported, PortInUse
+from jetbridge.errors import Forbidden, Invalid, NotSupported, PortInUse
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
 from jetbridge.model.server import NetworkRequest
@@ -39,6 +39,7 @@ class Chosen:
     port: Port | None = None
     tag: str | None = None
     fixed_ips: tuple[str, ...] = ()
+    security_groups: tuple[str, ...] = ()
 
     @property
     def vnic_type(self) -> VnicType:
@@ -51,7 +52,7 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "none":
         return ()
     if requested == "auto":
-        return (Chosen(_auto(seen_networks(ports, context))),)
+        return (Chosen(ports.network(_auto(seen_networks(ports, context)).id, context)),)
     assert not isinstance(requested, str)
     named = [wish.port for wish in requested if wish.port]
     for port_id in named:
@@ -86,6 +87,7 @@ def nic_of(chosen: Chosen, mac: str, request: PciRequest | None) -> NetworkReque
         vnic_type=chosen.vnic_type,
         request_id=request.request_id if request else None,
         made=port is None,
+        security_groups=chosen.security_groups,
         fixed_ips=port.fixed_ips if port else chosen.fixed_ips,
     )
 
@@ -98,13 +100,25 @@ def request_of(chosen: Chosen, policy: NumaPolicy | None, new_id: Callable[[], s
 def _choose(ports: Ports, context: RequestContext, wish: Wish) -> Chosen:
     if wish.port is None:
         assert wish.network is not None
-        return Chosen(seen_network(ports, context, wish.network), None, wish.tag, wish.fixed_ips)
+        network = seen_network(ports, context, wish.network)
+        _check_addresses(context, network, wish.fixed_ips)
+        return Chosen(network, None, wish.tag, wish.fixed_ips)
     port = seen_port(ports, context, wish.port)
     if port.device_id:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
         raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: take the policy off the port")
     return Chosen(seen_network(ports, context, port.network_id), port, wish.tag)
+
+
+def _check_addresses(context: RequestContext, network: Network, addresses: Sequence[str]) -> None:
+    """Apply Neutron's rules for fixed IPs. The service user creates the port, so Neutron would not."""
+    for address in addresses if network.subnets else ():
+        if context.token and not context.sees(network.project_id):
+            raise Forbidden(reason=f"only the owner of network {network.name} may choose the fixed IP {address}")
+        if network.subnet_of(address) is None:
+            ranges = ", ".join(subnet.cidr for subnet in network.subnets)
+            raise Invalid(f"Fixed IP {address} is not on network {network.name}. Choose one in {ranges}.")
 
 
 def _auto(known: Sequence[Network]) -> Network:

@@ -14,11 +14,11 @@ class Ports(Protocol):
     """All methods raise ``NetworkServiceFailed`` where the service doesn't answer. Who may see what is for the caller: see
     ``seen_network`` and ``seen_port``."""
 
-    def networks(self) -> Sequence[Network]:
-        """All of them, by name."""
+    def networks(self, context: RequestContext | None = None) -> Sequence[Network]:
+        """List the networks by name, without details. Neutron leaves out those that the caller cannot see."""
         ...
 
-    def network(self, key: str) -> Network:
+    def network(self, key: str, context: RequestContext | None = None) -> Network:
         """By id or name. Raises ``NotFound``."""
         ...
 
@@ -55,12 +55,12 @@ def may_see(context: RequestContext, network: Network) -> bool:
 
 
 def seen_networks(ports: Ports, context: RequestContext) -> Sequence[Network]:
-    return [network for network in ports.networks() if may_see(context, network)]
+    return [network for network in ports.networks(context) if may_see(context, network)]
 
 
 def seen_network(ports: Ports, context: RequestContext, key: str) -> Network:
     """Raises ``NotFound``, also for a network that the caller may not see."""
-    network = ports.network(key)
+    network = ports.network(key, context)
     if not may_see(context, network):
         raise NotFound(noun="Network", key=key)
     return network

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.errors import PortBindingFailed
-from jetbridge.model.network import Port
+from jetbridge.model.network import Network, Plug, Port
 from jetbridge.pci.port import VnicType
 
 SUPPORTED = {
@@ -35,6 +35,19 @@ def _refusal(port: Port) -> str | None:
             f"vif_type {port.vif_type} is not supported for a {port.vnic_type} port."
             f" Use a Neutron mechanism driver that binds it as {' or '.join(supported)}"
         )
-    if port.vnic_type is VnicType.NORMAL and port.vif_details.get("ovs_hybrid_plug"):
-        return "ovs_hybrid_plug is not supported. Set firewall_driver = openvswitch in Neutron's Open vSwitch agent"
     return None
+
+
+def plug_of(port: Port, network: Network) -> Plug | None:
+    """Describe the plug of a port that is bound to Open vSwitch. None: a DPU plugs it."""
+    if port.vnic_type is not VnicType.NORMAL:
+        return None
+    return Plug(
+        port_id=port.id,
+        server_uuid=port.device_id,
+        mac=port.mac,
+        bridge=port.vif_details.get("bridge_name") or "br-int",
+        hybrid=bool(port.vif_details.get("ovs_hybrid_plug")),
+        mtu=network.mtu,
+        datapath=port.vif_details.get("datapath_type") or "system",
+    )

@@ -57,6 +57,7 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-instance-actions", READER, "list", "show"),
     **_nova("os-instance-actions", ADMIN, "events", "events:details"),
     **_nova("os-security-groups", READER, "list"),
+    **_nova("os-security-groups", MEMBER, "add", "remove"),
     **_nova("os-volumes-attachments", READER, "index"),
     **_nova("os-server-external-events", SERVICE, "create"),
     **_nova("os-flavor-manage", ADMIN, "create", "update", "delete"),

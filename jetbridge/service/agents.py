@@ -38,6 +38,7 @@ from jetbridge.steps.runtime import Observer
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.files import closed_folder
 from jetbridge.virt.helper import Helper
+from jetbridge.virt.switch import Switch
 
 logger = logging.getLogger(__name__)
 
@@ -81,12 +82,14 @@ class AgentKit:
         locks: ServerLocks | None = None,
         of_process: Mapping[str, Handler] | None = None,
         helper: Helper | None = None,
+        switch: Switch | None = None,
     ) -> ComputeAgent:
         host = AgentHost(
             name=name,
             connection=connection,
             files=files,
             helper=helper,
+            switch=switch,
             settings=settings,
             database=self.database,
             bus=self.bus,
@@ -254,7 +257,15 @@ def local_agent(kit: AgentKit, settings: Settings, state_dir: Path) -> ComputeAg
             closed,
         )
     disk_gb = shutil.disk_usage(state_dir).total // 1024**3
-    return kit.agent(name, connection, LocalHostFiles("/", name, helper), settings, disk_gb, helper=helper)
+    return kit.agent(
+        name,
+        connection,
+        LocalHostFiles("/", name, helper),
+        settings,
+        disk_gb,
+        helper=helper,
+        switch=Switch.if_privileged(settings.ovsdb_connection, helper),
+    )
 
 
 def _safely(work: Callable[[], None]) -> None:

@@ -8,11 +8,15 @@ from collections.abc import Callable
 from jetbridge.api.app import create_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
+from jetbridge.identity.limits import UnifiedLimits
+from jetbridge.image.client import GROUP as GLANCE
+from jetbridge.image.client import ImageClient
 from jetbridge.pci.request import AliasTable
 from jetbridge.service import operator_files
 from jetbridge.service.http import HttpServer
 from jetbridge.service.process import Process, new_id
 from jetbridge.service.statedir import write_clouds
+from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 
@@ -27,6 +31,9 @@ def open_front(
 ) -> str:
     """Serve from now on; answers the base URL. ``on_stop`` is told what ends it: before everything else of the process, since no request
     should meet a service half gone."""
+    settings = process.settings
+    # [glance] may also name our own Image API, for hosts that do not share the image folder.
+    glance = is_configured(settings, GLANCE) and not process.is_own_url(settings.glance_endpoint_override, server.port)
     app = create_app(
         ApiServices(
             database=process.database,
@@ -40,6 +47,8 @@ def open_front(
             accelerators=process.accelerators,
             accelerator_client=process.bindings.client,
             neutron=process.neutron,
+            glance=ImageClient(settings) if glance else None,
+            device_limits=UnifiedLimits(settings) if settings.oslo_limit_endpoint_id else None,
             placement=getattr(process, "placement", None),  # an API on its own may have none in its options
             settle_spans=process.tracing.flush,
         ),

@@ -34,7 +34,6 @@ from jetbridge.model.events import EventSink, no_events
 from jetbridge.model.span import Span
 from jetbridge.network.neutron import GROUP as NEUTRON
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
@@ -163,7 +162,7 @@ class Process:
         raise NotImplementedError
 
     @cached_property
-    def neutron(self) -> Ports | None:
+    def neutron(self) -> NeutronPorts | None:
         """The Network service of the options; None: networks and ports are our own. Raises ``InvalidConfiguration``."""
         return NeutronPorts(self.settings) if is_configured(self.settings, NEUTRON) else None
 

@@ -12,19 +12,25 @@ from collections.abc import Mapping
 from typing import Any
 
 from jetbridge.errors import Invalid
+from jetbridge.model.network import Network
 from jetbridge.model.server import Server
+from jetbridge.virt.network_data import network_data
 
 _FOLDER = "openstack/latest"
 
 
 def config_drive_files(
-    server: Server, *, public_key: str | None = None, random_seed: bytes | None = None
+    server: Server,
+    *,
+    public_key: str | None = None,
+    random_seed: bytes | None = None,
+    networks: Mapping[str, Network] | None = None,
 ) -> Mapping[str, bytes]:
     """Path on the drive to content. ``public_key`` is the text of the server's key pair (``server.key_name``); ``random_seed``
     feeds the guest's entropy pool at its first boot. Raises ``Invalid`` for user data that is not base64."""
     files = {
         f"{_FOLDER}/meta_data.json": _json(_meta_data(server, public_key, random_seed)),
-        f"{_FOLDER}/network_data.json": _json(_network_data(server)),
+        f"{_FOLDER}/network_data.json": _json(network_data(server.networks, networks or {})),
         f"{_FOLDER}/vendor_data.json": _json({}),
     }
     if server.user_data:
@@ -66,14 +72,3 @@ def _meta_data(server: Server, public_key: str | None, random_seed: bytes | None
     if random_seed is not None:
         content["random_seed"] = base64.b64encode(random_seed).decode()
     return content
-
-
-def _network_data(server: Server) -> dict[str, Any]:
-    """Every NIC asks DHCP: libvirt's networks and the bridges' own networks answer, Jetbridge gives no addresses."""
-    links, networks = [], []
-    for number, nic in enumerate(server.networks):
-        links.append({"id": f"nic{number}", "type": "phy", "ethernet_mac_address": nic.mac, "vif_id": nic.network})
-        networks.append(
-            {"id": f"network{number}", "type": "ipv4_dhcp", "link": f"nic{number}", "network_id": nic.network}
-        )
-    return {"links": links, "networks": networks, "services": []}

@@ -176,7 +176,7 @@ def test_of_two_servers_that_want_a_port_one_gets_it(elsewhere: tuple[Neutron, N
     service, ports = elsewhere
     port = service.port(service.network("n"), **{"binding:vnic_type": "direct"})
     service.taken_after_a_look[port["id"]] = "s2"
-    with pytest.raises(PortBindingFailed, match="another revision"):
+    with pytest.raises(PortInUse, match="s2"):
         ports.bind(port["id"], Binding("s1", "h1", VF))
     assert (port["device_id"], port["binding:profile"]) == ("s2", {})
 
@@ -214,3 +214,14 @@ def test_options_that_lack_something_are_told_at_the_start() -> None:
         NeutronPorts(
             Settings(neutron_auth_type="password", neutron_auth_url="http://k", neutron_project_name="service")
         )
+
+
+def test_a_revision_conflict_or_a_lost_response_is_retried_without_a_second_port(elsewhere):
+    service, ports = elsewhere
+    network = service.network("n")
+    port = service.port(network)
+    service.taken_after_a_look[port["id"]] = ""
+    assert ports.bind(port["id"], Binding("s1", "h1")).device_id == "s1"
+    service.lost_responses.add("POST")
+    made = ports.make(NewPort(network, "p1", "fa:16:3e:00:01:01"), Binding("s2", "h1"))
+    assert (list(service.ports), service.lost_responses) == ([port["id"], made.id], set())

@@ -23,6 +23,7 @@ class Neutron:
         self.networks: dict[str, dict[str, Any]] = {}
         self.ports: dict[str, dict[str, Any]] = {}
         self.dead: set[str] = set()
+        self.lost_responses: set[str] = set()  # methods whose next request takes effect but returns a 502
         self.asked: list[str] = []
         self.taken_after_a_look: dict[str, str] = {}
         self.refusing: int | None = None
@@ -80,7 +81,11 @@ class Neutron:
             self.asked.append(f"{request.method} {request.url.path}")
             if self.refusing is not None:
                 return refusal(self.refusing, "so not")
-            return await go_on(request)
+            response = await go_on(request)
+            if request.method in self.lost_responses:
+                self.lost_responses.remove(request.method)
+                return refusal(502, "bad gateway")
+            return response
 
         @app.get("/")
         def versions(request: Request) -> Any:

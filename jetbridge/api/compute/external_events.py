@@ -14,6 +14,7 @@ from jetbridge.api.fields import Body, Text, Uuid
 from jetbridge.api.policy import needs
 from jetbridge.db import servers
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.network import events as port_events
 
 router = APIRouter(tags=["external events"])
 
@@ -58,6 +59,12 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
         known = servers.get_many(conn, [event.server_uuid for event in body.events])
     if not known:
         raise NotFound("No instances found for any event: name the UUID of a server in server_uuid.")
+    services = call.services
+    for event in body.events:
+        if services.neutron is not None and (server := known.get(event.server_uuid)):
+            port_events.deliver(
+                services.database, services.bus, services.neutron, call.context, server, event.name, event.tag
+            )
     bound = [
         BoundEvent(event.server_uuid, event.tag or "", event.status)
         for event in body.events

@@ -6,10 +6,12 @@ from fastapi import APIRouter
 
 from jetbridge.api.compute import (
     aggregates,
+    extensions,
     external_events,
     flavor_extra_specs,
     flavors,
     hypervisors,
+    images,
     instance_actions,
     keypairs,
     limits,
@@ -46,6 +48,8 @@ _NOUNS = (
     server_groups,
     compute_lists,
     external_events,
+    extensions,
+    images,
 )
 
 

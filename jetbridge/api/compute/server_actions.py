@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Body, Response
@@ -16,6 +17,8 @@ from pydantic import BaseModel, BeforeValidator, Field, StringConstraints, Valid
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.security_groups import change_group
+from jetbridge.api.compute.server_requests import SecurityGroup
 from jetbridge.api.compute.servers import SOURCE, find
 from jetbridge.api.compute.servers import refuse_locked as refuse_locked
 from jetbridge.api.fields import MAX_INT, Description
@@ -188,8 +191,17 @@ def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -
     return Response(status_code=202)
 
 
+def _security_group(call: Call, server_id: str, argument: Any, *, member: bool) -> Response:
+    server = find(call, server_id)
+    refuse_locked(call, server)
+    change_group(call, server, _parse(SecurityGroup, "security group", argument).name, member=member)
+    return Response(status_code=202)
+
+
 ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     # action: policy rule, handler
+    "addSecurityGroup": ("os_compute_api:os-security-groups:add", partial(_security_group, member=True)),
+    "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
     "os-start": ("os_compute_api:servers:start", _start),
     "os-stop": ("os_compute_api:servers:stop", _stop),
     "reboot": ("os_compute_api:servers:reboot", _reboot),

@@ -14,6 +14,7 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavors import visible
+from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_groups import checked_hints, join_group
 from jetbridge.api.compute.server_images import boot_image, sized_for
 from jetbridge.api.compute.server_images import check_size as check_size
@@ -95,7 +96,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
             require_zone(conn, placement.zone, placement.host)
     if flavor.root_gb == 0:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
-    nics = _nics(call, new)
+    nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])
     if nics:
         call.require("os_compute_api:servers:create:attach_network")
     return Plan(
@@ -217,7 +218,9 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         created_at=planned.now,
         key_name=new.key_name,
         user_data=new.user_data,
-        config_drive=new.config_drive or planned.image.properties.get("img_config_drive") == "mandatory",
+        config_drive=new.config_drive
+        or planned.image.properties.get("img_config_drive") == "mandatory"
+        or any(not subnet.dhcp for nic in planned.nics for subnet in nic.network.subnets),
         access_ip_v4=new.accessIPv4,
         access_ip_v6=new.accessIPv6,
         auto_disk_config=new.disk_config == "AUTO",

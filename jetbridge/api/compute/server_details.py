@@ -9,6 +9,7 @@ from pydantic import Field
 
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall, at_version
+from jetbridge.api.compute.security_groups import group_view, groups_of
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.server_requests import MOST_TAGS, Tags
 from jetbridge.api.compute.server_views import addresses
@@ -33,6 +34,12 @@ class MetadataBody(Body):
 
 class MetadataItem(Body):
     meta: dict[MetadataKey, MetadataValue] = Field(min_length=1, max_length=1)
+
+    def of(self, key: str) -> dict[str, str]:
+        """Return the item. Raises ``Invalid`` unless it has the URL's key."""
+        if key not in self.meta:
+            raise Invalid(f"The body has the key {next(iter(self.meta))!r}, the URL {key!r}: send the same one.")
+        return self.meta
 
 
 def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, replace: bool) -> dict[str, str]:
@@ -75,9 +82,7 @@ def metadata_item(server_id: str, key: str, call: ComputeCall) -> dict[str, Any]
 
 @router.put("/servers/{server_id}/metadata/{key}", dependencies=[needs("os_compute_api:server-metadata:update")])
 def set_metadata_item(server_id: str, key: str, body: MetadataItem, call: ComputeCall) -> dict[str, Any]:
-    if key not in body.meta:
-        raise Invalid(f"The body has the key {next(iter(body.meta))!r}, the URL {key!r}: send the same one.")
-    _change_metadata(call, server_id, body.meta, replace=False)
+    _change_metadata(call, server_id, body.of(key), replace=False)
     return {"meta": body.meta}
 
 
@@ -202,5 +207,5 @@ def ips_of_network(server_id: str, network: str, call: ComputeCall) -> dict[str,
 
 @router.get("/servers/{server_id}/os-security-groups", dependencies=[needs("os_compute_api:os-security-groups:list")])
 def security_groups(server_id: str, call: ComputeCall) -> dict[str, Any]:
-    find(call, server_id)
-    return {"security_groups": []}
+    server = find(call, server_id)
+    return {"security_groups": [group_view(group) for group in groups_of(call, [server]).get(server.uuid, ())]}

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from jetbridge.api.call import Call
 from jetbridge.errors import Invalid, NotFound
-from jetbridge.image.access import require_use
+from jetbridge.image.formats import DISK_FORMATS
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image, ImageStatus
 
@@ -30,18 +30,21 @@ def boot_image(call: Call, image_id: str) -> Image:
 
 def _active(call: Call, image_id: str, field: str) -> Image:
     try:
-        image = call.services.images.get(image_id)
-        require_use(call.context, image)
+        image = call.services.image_catalog.get(call.context, image_id)
     except NotFound:
         raise Invalid(f"Image {image_id} could not be found: give the id of an image as {field}.") from None
     if image.status is not ImageStatus.ACTIVE:
         raise Invalid(f"Image {image_id} is not active: its status is {image.status}. Upload its data first.")
+    if image.disk_format not in DISK_FORMATS:
+        raise Invalid(f"Image {image_id} has the unsupported disk_format {image.disk_format}. Convert it to qcow2.")
     return image
 
 
 def sized_for(flavor: Flavor, image: Image) -> Flavor:
     """Return the server's copy of the flavor, with the image's size counted for a disk of 0. Raises ``Invalid``."""
     check_size(flavor, image)
+    if not flavor.root_gb and image.disk_format == "qcow2" and image.virtual_size == 0:
+        raise Invalid(f"Glance does not know the virtual size of image {image.id}. Use a flavor with a disk size.")
     return replace(flavor, image_gb=0 if flavor.root_gb else math.ceil(_size(image) / GIB))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Response
@@ -51,14 +52,19 @@ class AttachInterface(Body):
 
 
 def interface_view(call: Call, nic: NetworkRequest) -> dict[str, Any]:
+    port = None
+    if call.services.neutron is not None and nic.port_id is not None:
+        with suppress(NotFound):
+            port = call.services.neutron.port(nic.port_id)
+    subnets = port.subnet_ids if port else dict.fromkeys(nic.fixed_ips)
     return call.shape(
         "interface",
         {
             "net_id": nic.network_id,
             "port_id": nic.port_id,
             "mac_addr": nic.mac,
-            "port_state": "ACTIVE" if nic.host else "DOWN",
-            "fixed_ips": [{"ip_address": address, "subnet_id": None} for address in nic.fixed_ips],
+            "port_state": port.status if port else "ACTIVE" if nic.host else "DOWN",
+            "fixed_ips": [{"ip_address": address, "subnet_id": subnet} for address, subnet in subnets.items()],
             "tag": nic.tag,
         },
     )

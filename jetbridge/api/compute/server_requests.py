@@ -183,11 +183,6 @@ def check_new_server(new: NewServer, version: Version) -> None:
         )
     if high > 1 and isinstance(new.networks, tuple) and any(network.fixed_ip for network in new.networks):
         raise Invalid(f"Unable to launch {high} servers with one fixed_ip. Omit it, or create one server.")
-    for group in new.security_groups:
-        if group.name != "default":
-            raise Invalid(
-                f"security_groups={group.name!r} is not supported. Boot with a Neutron port that has the group."
-            )
     if new.hostname is not None:
         if high > 1:
             raise Invalid(f"Invalid hostname={new.hostname!r} for {high} servers: a hostname is for one server.")

@@ -10,6 +10,7 @@ from typing import Any
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
+from jetbridge.api.compute.security_groups import names_of
 from jetbridge.api.policy import RULES
 from jetbridge.db import aggregates, faults, images, server_groups, services
 from jetbridge.db.clock import utcnow
@@ -72,6 +73,7 @@ class Surroundings:
     images: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     zones: Mapping[str, str] = field(default_factory=dict)  # by host
     groups: Mapping[str, str] = field(default_factory=dict)  # by server
+    security_groups: Mapping[str, object] = field(default_factory=dict)  # by server
 
 
 def surroundings(call: Call, conn: Connection, servers: Sequence[Server]) -> Surroundings:
@@ -80,6 +82,7 @@ def surroundings(call: Call, conn: Connection, servers: Sequence[Server]) -> Sur
     public = Surroundings(
         faults=faults.latest(conn, failed),
         zones=aggregates.zones(conn, hosts),
+        security_groups=names_of(call, servers),
         groups=server_groups.of_servers(conn, [server.uuid for server in servers]) if call.at_least(71) else {},
     )
     if not call.allowed(ATTRIBUTES):
@@ -166,6 +169,8 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
         "server_groups": [around.groups[server.uuid]] if server.uuid in around.groups else [],
         "pinned_availability_zone": server.availability_zone,
     }
+    if groups := around.security_groups.get(server.uuid):
+        full["security_groups"] = groups
     if word in _WITH_PROGRESS:
         full["progress"] = 0
     if word in _WITH_FAULT and server.uuid in around.faults:

@@ -196,6 +196,7 @@ def _services(request: Request) -> list[tuple[str, str, str]]:
     """Return the type, name and URL of each service, as the caller reaches it."""
     services: ApiServices = request.app.state.services
     outside = {
+        "image": services.settings.glance_endpoint_override if services.glance else None,
         "network": services.settings.neutron_endpoint_override,
         "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
     }

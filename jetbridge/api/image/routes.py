@@ -96,6 +96,13 @@ def router(services: ApiServices) -> APIRouter:
     """Everything under /image."""
     images = services.images
     routes = APIRouter(prefix="/image", include_in_schema=False)
+    if services.glance is not None:
+
+        @routes.api_route("{rest:path}", methods=["GET", "POST"])
+        def elsewhere() -> None:
+            raise NotFound("Images are in the Glance that [glance] names. Use its endpoint.")
+
+        return routes
     _add_documents(routes)
     _add_images(routes, images, services.new_id)
     _add_data(routes, images)

@@ -30,6 +30,8 @@ BODY_LIMIT = limits.BODY_BYTES.maximum
 UPLOAD = re.compile(r"/image/v2/images/[^/]+/(file|stage)")
 SERVER = re.compile(r"/(compute/v2\.1|jetbridge/v1)/servers/(?P<server>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(/|$)")
 COMPUTE = "/compute"
+PROJECT_IN_URL = re.compile(r"(?P<root>/compute/v2\.1)/(?P<project>[0-9a-f-]{32,36})(?P<rest>/.*|)")
+"""Older catalogs put the project's id into the compute endpoint."""
 _SERVICE_HEADER = SERVICE_HEADER.lower().encode()
 _COMPUTE_HEADER = COMPUTE_HEADER.lower().encode()
 _VARY = f"{SERVICE_HEADER}, {COMPUTE_HEADER}".encode()
@@ -68,6 +70,8 @@ class _Exchange:
         if path != "/" and path.endswith("/"):
             path = path.rstrip("/") or "/"
         state = {**scope.get("state", {}), "request_id": self.request_id}
+        if legacy := PROJECT_IN_URL.fullmatch(path):
+            path, state["url_project"] = legacy["root"] + legacy["rest"], legacy["project"]
         self.scope = {**scope, "path": path, "raw_path": path.encode("utf-8", "surrogateescape"), "state": state}
         self.path: str = path
         named = SERVER.match(path)

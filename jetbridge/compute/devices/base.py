@@ -173,6 +173,9 @@ class DeviceDriver:
         """Return causes and fixes for the hypervisor's refusal to start the guest."""
         return ()
 
+    def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        """After a build has started the guest: wait for another service to finish connecting the devices."""
+
     def activate(self, tx: HostTransaction, claim: Claim) -> None:
         """Record that the guest has the devices."""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import stat
@@ -15,10 +16,13 @@ from jetbridge.compute.devices.pci.cleaner import run_cleaner
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
+from jetbridge.model.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
+from jetbridge.sessions import is_configured
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report
+from jetbridge.virt.switch import Switch
 from jetbridge.virt.sysfs_documents import pci_documents
 
 _DEVICE = r"/sys/bus/pci/devices/[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]"
@@ -79,7 +83,16 @@ def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:
         grant(Path(f"/proc/self/fd/{current}"), {caller.uid}, os.R_OK | os.W_OK)
 
 
+def change_port(machine: Machine, caller: Caller, *, operation: str, plug: str) -> None:
+    """Plug or unplug a Neutron port. Only devices named after a port id are created or removed."""
+    settings = machine.settings()
+    if not is_configured(settings, "neutron"):
+        raise Forbidden("its configuration has no [neutron]. Give it the agent's --config-file")
+    Switch(settings.ovsdb_connection).change(operation, Plug(**json.loads(plug)))
+
+
 ACTIONS: Mapping[str, Callable[..., object]] = {
+    "change_port": change_port,
     "write_sysfs": write_sysfs,
     "clean_device": clean_device,
     "share_guest_file": share_guest_file,

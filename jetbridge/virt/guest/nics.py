@@ -34,6 +34,8 @@ class GuestNic:
     path: str | None = None
     network: NetworkInfo | None = None
     ovs_port: str | None = None
+    tap: str | None = None
+    mtu: int | None = None
 
     @property
     def shares_memory(self) -> bool:
@@ -74,6 +76,8 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
                 bridge=nic.network.name if nic.network.kind == "bridge" else None,
                 port_kind="openvswitch" if nic.ovs_port else None,
                 port_id=nic.ovs_port,
+                tap=nic.tap,
+                mtu=nic.mtu,
                 model=model,
             )
         case VnicType.MACVTAP:

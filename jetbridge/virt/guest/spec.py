@@ -198,6 +198,8 @@ class Interface:
     address: HostAddress | None = child("source/address[@type='pci']", HostAddress)
     port_kind: str | None = value("virtualport/@type", default=None)
     port_id: str | None = value("virtualport/parameters/@interfaceid", default=None)
+    tap: str | None = value("target/@dev", default=None)
+    mtu: int | None = value("mtu/@size", INTEGER, default=None)
     vlan: int | None = value("vlan/tag/@id", INTEGER, default=None)
     model: str | None = value("model/@type", default=None)
     queues: int | None = value("driver/@queues", INTEGER, default=None)

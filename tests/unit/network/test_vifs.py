@@ -13,7 +13,6 @@ def bound(vnic, vif, **details):
 @pytest.mark.parametrize(
     ("port", "named"),
     [
-        (bound("normal", "ovs", ovs_hybrid_plug=True), "ovs_hybrid_plug"),
         (bound("normal", "vhostuser"), "vhostuser is not supported"),
         (bound("normal", "tap"), "tap is not supported"),
         (bound("vdpa", "ovs"), "ovs is not supported for a vdpa port"),

@@ -10,7 +10,7 @@ from typing import Any
 
 from jetbridge.accelerator import ports as accelerator_ports
 from jetbridge.accelerator.inventory import address_of
-from jetbridge.compute.devices.port import addresses
+from jetbridge.compute.devices.port import addresses, plugging
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces, pci_devices, server_arqs
 from jetbridge.errors import HypervisorError, NetworkServiceFailed, PciDeviceNotFound, PortBindingFailed
@@ -51,6 +51,8 @@ def nics_of(host: AgentHost, claim: Claim) -> Iterator[tuple[NetworkRequest, Fun
             arq.port_id: arq for arq in server_arqs.of_server(conn, claim.server.uuid) if arq.claim_uuid == claim.uuid
         }
     for nic in nics:
+        if nic.task == "detach":  # its port may no longer exist
+            continue
         device = devices.get(nic.request_id) if nic.request_id else None
         arq = arqs.get(nic.port_id) if nic.port_id else None
         yield nic, function_of(host, nic, device) if device else _accelerated(host, nic, arq) if arq else None
@@ -99,7 +101,9 @@ def bind_port(
         if nic.port_id:
             port = host.ports.bind(nic.port_id, binding)
         else:
-            port = host.ports.make(NewPort(nic.network_id, server.project_id, nic.mac, nic.requested_ips), binding)
+            port = host.ports.make(
+                NewPort(nic.network_id, server.project_id, nic.mac, nic.requested_ips, nic.security_groups), binding
+            )
     host.database.write(lambda conn: interfaces.update(conn, nic.id, port_id=port.id, mac=port.mac, now=host.now()))
     check_binding(port, host.name)
     if port.fixed_ips != nic.fixed_ips:
@@ -114,7 +118,7 @@ def bind_port(
         f" with {function.identity}" if function else "",
         extra=about(context, server.uuid),
     )
-    return guest_nic(host, server, replace(nic, mac=port.mac), port, function)
+    return guest_nic(host, server, replace(nic, mac=port.mac, plug=plugging.plug(host, nic, port)), port, function)
 
 
 def release_ports(
@@ -139,6 +143,7 @@ def unbind_ports(
         return
     for nic in nics:
         addresses.release(host, nic, forget=False)
+        plugging.unplug(host, nic)
         if nic.port_id is not None:
             with host.network(context, "unbind", server.uuid, port=nic.port_id):
                 host.ports.release(nic.port_id, server.uuid, delete=False, keep=True)
@@ -151,6 +156,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
         port_id = nic.port_id or _unnoted(host, server_uuid, nic)
         if port_id is not None:
             host.ports.release(port_id, server_uuid, delete=nic.made)
+    plugging.unplug(host, nic)
     changes: interfaces.Changes = {"host": None, "claim_uuid": None}
     if nic.made:
         changes["port_id"] = None
@@ -208,11 +214,17 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
     if function is not None:
         made = replace(made, address=function.address, managed=function.managed)
     match nic.vnic_type:
-        case VnicType.NORMAL if port.vif_type == "ovs":
+        case VnicType.NORMAL if plug := nic.plug:
+            bridge = NetworkInfo(plug.guest_bridge, "bridge")
+            return replace(made, network=bridge, ovs_port=None if plug.hybrid else port.id, tap=plug.tap, mtu=plug.mtu)
+        case VnicType.NORMAL if port.vif_type == "ovs":  # bound by an earlier release
             bridge = NetworkInfo(str(port.vif_details.get("bridge_name") or "br-int"), "bridge")
             return replace(made, network=bridge, ovs_port=port.id)
         case VnicType.NORMAL if port.vif_details.get("bridge_name"):
             return replace(made, network=NetworkInfo(str(port.vif_details["bridge_name"]), "bridge"))
+        case VnicType.NORMAL if host.neutron is not None:
+            # Projects name their Neutron networks, so the name must not select a bridge of the host.
+            raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
         case VnicType.NORMAL:
             return replace(made, network=_network(host, server, nic))
         case VnicType.MACVTAP:

@@ -9,7 +9,7 @@ from functools import partial
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import DeviceDriver, Finding, GuestDevice, HostView
-from jetbridge.compute.devices.port import addresses, binding
+from jetbridge.compute.devices.port import addresses, binding, plugging
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim
@@ -36,6 +36,14 @@ class PortDriver(DeviceDriver):
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         for nic, function in binding.nics_of(self.host, claim):
             binding.bind_port(self.host, context, claim.server, replace(nic, claim_uuid=claim.uuid), function)
+
+    def verify(self, context: RequestContext, claim: Claim) -> None:
+        for nic in claim.server.networks:
+            if nic.claim_uuid == claim.uuid:
+                plugging.restore(self.host, nic)
+
+    def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        plugging.wait_until_active(self.host, claim.server.uuid, check_cancelled)
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
         return [

@@ -1,0 +1,132 @@
+"""The Compute API's access to image records, as the caller: in the embedded directory or in Glance."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Protocol
+from urllib.parse import quote
+
+from jetbridge.errors import Invalid, NotFound
+from jetbridge.image import fields
+from jetbridge.image.access import may_use, require_change, require_use
+from jetbridge.image.client import ImageClient
+from jetbridge.image.store import ImageDirectory
+from jetbridge.model.context import RequestContext
+from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.policy.engine import require
+
+Patch = Sequence[Mapping[str, str]]
+
+
+class ImageCatalog(Protocol):
+    """Methods raise ``NotFound`` for an image that the caller cannot see."""
+
+    def get(self, context: RequestContext, image_id: str) -> Image: ...
+
+    def list(self, context: RequestContext) -> Sequence[Image]: ...
+
+    def create(self, context: RequestContext, image: Image) -> Image:
+        """Create a queued image."""
+
+    def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image: ...
+
+    def delete(self, context: RequestContext, image_id: str) -> None: ...
+
+
+@dataclass(frozen=True)
+class EmbeddedCatalog:
+    directory: ImageDirectory
+
+    def get(self, context: RequestContext, image_id: str) -> Image:
+        require(context, "get_image")
+        image = self.directory.get(image_id)
+        require_use(context, image)
+        return image
+
+    def list(self, context: RequestContext) -> Sequence[Image]:
+        require(context, "get_images")
+        return [image for image in self.directory.list() if may_use(context, image)]
+
+    def create(self, context: RequestContext, image: Image) -> Image:
+        return self.directory.create(image)
+
+    def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
+        require(context, "modify_image")
+        require_change(context, self.directory.get(image_id))
+        return self.directory.update(image_id, lambda image: fields.patched(context, image, operations))
+
+    def delete(self, context: RequestContext, image_id: str) -> None:
+        require(context, "delete_image")
+        require_change(context, self.directory.get(image_id))
+        self.directory.delete(image_id)
+
+
+@dataclass(frozen=True)
+class GlanceCatalog:
+    """Glance authorises a caller who has a Keystone token. For other callers it sees the service user, so we do."""
+
+    client: ImageClient
+
+    def get(self, context: RequestContext, image_id: str) -> Image:
+        found = self.client.get(context, image_id)
+        if found.get("id") != image_id:
+            raise NotFound(noun="Image", key=image_id)
+        image = _image(found)
+        if not context.token:
+            require_use(context, image)
+        if found["status"] == "deactivated":
+            raise Invalid(f"Image {image_id} is deactivated. Ask an administrator to reactivate it.")
+        return image
+
+    def list(self, context: RequestContext) -> Sequence[Image]:
+        images, path = [], "/images?limit=1000"
+        while path:
+            page = self.client.request(context, "GET", path).json()
+            images += [_image(each) for each in page["images"]]
+            path = page.get("next", "").removeprefix("/v2")
+        return [image for image in images if context.token or may_use(context, image)]
+
+    def create(self, context: RequestContext, image: Image) -> Image:
+        names = ("id", "name", "owner", "visibility", "min_disk", "min_ram", "disk_format", "container_format")
+        body = {**_properties(image.properties), **{name: getattr(image, name) for name in names}}
+        return _image(self.client.request(context, "POST", "/images", json=body).json())
+
+    def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
+        require_change(context, self.get(context, image_id))
+        headers = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+        return _image(
+            self.client.request(context, "PATCH", f"/images/{quote(image_id)}", json=operations, headers=headers).json()
+        )
+
+    def delete(self, context: RequestContext, image_id: str) -> None:
+        require_change(context, self.get(context, image_id))
+        self.client.delete(context, image_id)
+
+
+def is_property(name: str) -> bool:
+    return name not in fields.BASE | fields.READ_ONLY and not name.startswith("os_glance")
+
+
+def _properties(found: Mapping[str, Any]) -> dict[str, str]:
+    return {name: value for name, value in found.items() if is_property(name) and isinstance(value, str)}
+
+
+def _image(found: Mapping[str, Any]) -> Image:
+    return Image(
+        id=found["id"],
+        owner=found.get("owner") or "",
+        status=ImageStatus(found["status"]) if found["status"] in ("queued", "active") else ImageStatus.SAVING,
+        created_at=datetime.fromisoformat(found["created_at"]).replace(tzinfo=None),
+        updated_at=datetime.fromisoformat(found["updated_at"]).replace(tzinfo=None),
+        name=found.get("name"),
+        visibility=Visibility(found["visibility"]),
+        container_format=found.get("container_format"),
+        disk_format=found.get("disk_format"),
+        size=found.get("size"),
+        virtual_size=found.get("virtual_size") or 0,
+        min_disk=found.get("min_disk") or 0,
+        min_ram=found.get("min_ram") or 0,
+        properties=_properties(found),
+    )
