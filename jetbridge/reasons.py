@@ -27,6 +27,9 @@ class Reason:
 OTHER_DEVICES = "pci.properties"
 """The rule that refuses hosts whose devices are of other kinds."""
 
+UNASKED = Reason("placement.unasked", "not checked in Placement, because a better host was chosen first")
+"""The verdict on hosts that passed the filters, for a request that also depends on Placement."""
+
 
 def some(names: Collection[str], most: int = 4) -> str:
     """``a, b, c, d and 3 more``, in order."""

@@ -14,7 +14,7 @@ from jetbridge.api.console import routes as console
 from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
-from jetbridge.api.jetbridge import capacity, hosts, quotas, servers, status, usage, vgpus
+from jetbridge.api.jetbridge import capacity, diagnosis, hosts, quotas, servers, status, usage, vgpus
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
@@ -64,6 +64,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         image,
         network,
         status,
+        diagnosis,
         capacity,
         quotas,
         usage,

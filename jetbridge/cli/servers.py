@@ -9,8 +9,10 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli import completion
+from jetbridge.cli.dry_run import show_dry_run
+from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.reasons import OTHER_DEVICES
+from jetbridge.reasons import OTHER_DEVICES, UNASKED
 
 Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
@@ -91,12 +93,19 @@ def xml(
 
 
 def explain(
-    server: Server,
+    server: Annotated[
+        str | None,
+        typer.Argument(help="Id or name of the server.", metavar="[SERVER]", autocompletion=completion.servers),
+    ] = None,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    flavor: Annotated[str | None, typer.Option("--flavor", help="Dry run: name or id of a flavor.")] = None,
+    image: Annotated[str | None, typer.Option("--image", help="Dry run: name or id of an image.")] = None,
+    count: Annotated[int, typer.Option("--count", min=1, help="Dry run: number of servers.")] = 1,
+    zone: Annotated[str | None, typer.Option("--availability-zone", help="Dry run: only hosts of this zone.")] = None,
 ) -> None:
     r"""Tell why a server is where it is, or why no host took it.
 
@@ -104,14 +113,26 @@ def explain(
     and what would have let it pass. Works for deleted servers too, as long as
     their explanations are kept (\[jetbridge]keep_days).
 
+    With --flavor it is a dry run: it shows where new servers would go, or the
+    smallest change that would help. It exits with 1 if they do not fit.
+
     [bold]Examples[/bold]
 
       jetbridge explain my-server
+
+      jetbridge explain --flavor gpu.large --count 4
     """
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import print_json
 
-    answer = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")
+    if bool(server) == bool(flavor) or (server and (image or zone or count != 1)):
+        raise CliError("give either SERVER, or --flavor and its options. See `jetbridge explain --help`", USAGE)
+    client = connect(url, state_dir, user, password)
+    if not server:
+        query = {"flavor": flavor, "image": image, "count": str(count), "availability_zone": zone}
+        show_dry_run(client.get("/jetbridge/v1/dry-run", **query)["dry_run"], as_json=as_json)
+        return
+    answer = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")
     if as_json:
         print_json(answer)
         return
@@ -153,7 +174,9 @@ def explanation(answer: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
 def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[str, str]]:
     count = verdict["host_count"]
     who = "1 host" if count == 1 else f"{count} hosts"
-    if verdict["passed"]:
+    if verdict["rule"] == UNASKED.rule:
+        lines = [(f"  {who} {verdict['text']}", "dim")]
+    elif verdict["passed"]:
         chosen = f" and was {verdict['text']}" if verdict["text"] else ""
         lines = [(f"  {who} passed every filter{chosen}", "green")]
     else:

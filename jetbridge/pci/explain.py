@@ -19,10 +19,12 @@ from jetbridge.pci.eligible import (
     socket_nodes,
     total,
 )
+from jetbridge.pci.names import PRODUCTS
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, Properties
 from jetbridge.reasons import Reason
 
+_GPU_VENDORS = ("10de", "1002")
 _VNIC_TYPES = {
     DeviceType.PCI: "direct",
     DeviceType.VF: "direct",
@@ -60,7 +62,7 @@ def properties(situation: Situation, before: Candidates, after: Candidates) -> R
 def _too_few(situation: Situation, candidates: Candidates, wanted: str) -> Reason:
     name, count = label(situation.request), situation.request.count
     if not candidates:
-        return _reason("pci.count", situation, candidates, (), "the host has no free device", None)
+        return _reason("pci.count", situation, candidates, (), f"the host has no free device for {name}", None)
     found = total(candidates)
     of_class = _class_alone(situation.request)
     if of_class is not None:  # which class a device has, only Placement knows
@@ -251,7 +253,9 @@ def _nearest_miss(situation: Situation, before: Candidates, after: Candidates) -
 
 
 def _single_misses(request: PciRequest, candidate: Candidate) -> set[tuple[str, str | None, str | None]]:
-    misses = set()
+    misses: set[tuple[str, str | None, str | None]] = set()
+    if request.from_port and not _may_be_nic(candidate.pool):
+        return misses
     for alternative in request.spec:
         if alternative.get("resource_class"):
             continue  # a pool doesn't tell its class: the device may be of another
@@ -264,12 +268,19 @@ def _single_misses(request: PciRequest, candidate: Candidate) -> set[tuple[str, 
     return misses
 
 
+def _may_be_nic(pool: Pool) -> bool:
+    """Pools have no device class, so judge by the product, or else by the vendor."""
+    if pool.parent_ifname or "physical_network" in pool.tags:
+        return True
+    known = PRODUCTS.get((pool.vendor_id, pool.product_id))
+    return known[1].startswith("0x02") if known else pool.vendor_id not in _GPU_VENDORS
+
+
 def _difference(name: str, wanted: str | None, have: str | None, request: PciRequest) -> str:
     difference = f"{name}: {have or 'not set'} instead of {wanted or 'none'}"
     if name in ("vendor_id", "product_id"):
         return f"{difference}; compare it with the alias"
     if name != "dev_type":
-        # A device's class is not among what is known of it: a GPU lacks a physical network too.
         condition = "if they are NICs, " if name == "physical_network" and have is None else ""
         return f"{difference}; {condition}set it in their device_spec line"
     if request.from_port:

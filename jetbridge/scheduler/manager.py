@@ -14,7 +14,7 @@ from functools import cache, partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, consumers, pci_devices, providers, request_specs, servers, verdicts
+from jetbridge.db import aggregates, consumers, device_kinds, pci_devices, providers, request_specs, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -28,10 +28,12 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.names import resource_class_name
 from jetbridge.reasons import Reason
 from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.scheduler.absent import with_absent_devices
 from jetbridge.scheduler.capacity import CapacityCounter
 from jetbridge.scheduler.cards import Card, cards_of
 from jetbridge.scheduler.constraints import resolved
 from jetbridge.scheduler.consume import with_reported
+from jetbridge.scheduler.dry_run import DryRunner
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.load import (
     active_filters,
@@ -124,6 +126,7 @@ class SchedulerManager:
         self._devices_in_placement = placement is not None and settings.pci_in_placement
         self._memo = Memo(self._choosing.filters, packing=self._choosing.packing)
         self._capacity = CapacityCounter(self._choosing, placement)
+        self._dry_runner = DryRunner(self._choosing, placement)
         self._in_flight = InFlight(settings.packing_host_numa_cells_allocation_strategy)
         self._choosing_alone = threading.Condition(threading.Lock())
         """Two at once would choose the same device; let go while Placement is asked."""
@@ -137,7 +140,28 @@ class SchedulerManager:
         return {
             "select_destinations": self.handle_select_destinations,
             "describe_filters": self.handle_describe_filters,
+            "dry_run": self.handle_dry_run,
             "count_capacity": self.handle_count_capacity,
+        }
+
+    def handle_dry_run(self, context: RequestContext, payload: Payload) -> Payload:
+        """Return where ``count`` servers of a request spec would go, or why they do not fit."""
+
+        def refine(outcome: Outcome, specs: Sequence[RequestSpec]) -> Outcome:
+            return with_true_hints(
+                with_absent_devices(outcome, specs, self._device_kinds), specs, cache(self._existing)
+            )
+
+        with self._database.read() as conn:
+            spec = resolved(conn, request_specs.from_json(payload["spec"]), self._settings)
+        with self._choosing_alone:
+            fleet = self._in_flight.applied(self._look(())[1])
+        named = payload["name_hosts"]
+        result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, refine=refine)
+        return {
+            "placeable": result.hosts.total(),
+            "placements": [{"host": host, "servers": number} for host, number in result.hosts.items() if named],
+            "findings": [finding.to_message() for finding in result.findings],
         }
 
     def handle_count_capacity(self, context: RequestContext, payload: Payload) -> Payload:
@@ -168,6 +192,7 @@ class SchedulerManager:
     def select(self, context: RequestContext, server_uuids: Sequence[str], exclude_hosts: Sequence[str] = ()) -> Hosts:
         """Per server the host and its alternates, all of one request. What was decided is kept with the servers."""
         specs, outcome = self._decide(context, server_uuids, frozenset(exclude_hosts))
+        outcome = with_absent_devices(outcome, specs, self._device_kinds)
         existing = cache(self._existing)
         self._keep(context, specs, with_true_hints(outcome, specs, existing))
         if outcome.selections is None:
@@ -345,6 +370,10 @@ class SchedulerManager:
         return lambda spec: self._beside_others(
             spec, Placing(client, context, spec, packing, cards=self._cards), of_several=of_several
         )
+
+    def _device_kinds(self, hosts: Collection[str]) -> Mapping[str, set[str]]:
+        with self._database.read() as conn:
+            return device_kinds.by_host(conn, hosts)
 
     def _existing(self) -> Sequence[Existing]:
         with self._database.read() as conn:

@@ -17,7 +17,7 @@ from jetbridge.pci.existing import Existing, in_all, with_devices
 from jetbridge.pci.explain import label
 from jetbridge.pci.fit import explained
 from jetbridge.placement.groups import groups_of
-from jetbridge.reasons import OTHER_DEVICES, Reason, counted
+from jetbridge.reasons import OTHER_DEVICES, UNASKED, Reason, counted
 from jetbridge.scheduler.consume import consumed, fitted_on
 from jetbridge.scheduler.explain import summary
 from jetbridge.scheduler.filters.base import HostFilter
@@ -135,6 +135,7 @@ def select_destinations(
             verdicts[spec.instance_uuid],
             seen,
             f"{_choice(seen, chosen, spec, choosing.packing)}{_why(score, others, spec)}",
+            UNASKED if spec.groups else None,
         )
         selections.append((chosen, *(_selection(fleet[other]) for _, other in others)))
         if number < len(specs):
@@ -155,7 +156,7 @@ def _in_vain(verdicts: Mapping[str, tuple[VerdictGroup, ...]], number: int) -> d
                     text=f"{group.reason.text}; not built, since server {number} of the request found none",
                 ),
             )
-            if group.passed and group.reason is not None
+            if group.passed and group.reason is not None and group.reason != UNASKED
             else group
             for group in verdicts[uuid]
         )
@@ -268,8 +269,10 @@ def _why(score: Score, others: Sequence[tuple[Score, int]], spec: RequestSpec) -
     return f"; the next best host {advantage(score, its, with_devices=bool(spec.pci_requests))}"
 
 
-def _with_choice(groups: Sequence[VerdictGroup], chosen: HostState, why: str) -> tuple[VerdictGroup, ...]:
-    """The host that was chosen as a group of its own."""
+def _with_choice(
+    groups: Sequence[VerdictGroup], chosen: HostState, why: str, rest: Reason | None
+) -> tuple[VerdictGroup, ...]:
+    """The host that was chosen as a group of its own. ``rest`` is the verdict on the other hosts that passed."""
     told: list[VerdictGroup] = []
     for group in groups:
         if group.passed:
@@ -277,7 +280,7 @@ def _with_choice(groups: Sequence[VerdictGroup], chosen: HostState, why: str) ->
             if group.host_count == 1:
                 continue
             others = tuple(host for host in group.hosts if host != chosen.host)
-            group = replace(group, host_count=group.host_count - 1, hosts=others)
+            group = replace(group, host_count=group.host_count - 1, hosts=others, reason=rest)
         told.append(group)
     return tuple(told)
 

@@ -61,7 +61,7 @@
 - name: empty host
   pools: []
   requests: [{alias: GPU, want: [{vendor_id: 10de, product_id: 1eb8}]}]
-  refused: {rule: pci.count, request: GPU, text: "the host has no free device", hint: null, before: 0, after: 0, earlier: []}
+  refused: {rule: pci.count, request: GPU, text: "the host has no free device for GPU", hint: null, before: 0, after: 0, earlier: []}
 - name: other products
   pools: ["10de:1eb9 type-PCI 0000:17:00.0", "10de:1eb9 type-PCI 0000:18:00.0", "8086:1572 type-PCI 0000:19:00.0"]
   requests: [{alias: GPU, want: [{vendor_id: 10de, product_id: 1eb8, dev_type: type-PCI}]}]
@@ -111,6 +111,10 @@
   fault: the same hint for a port of VNIC type direct-physical made NICs of GPUs
   pools: ["10de:26b9 type-PF 0000:3b:00.0 count=3"]
   requests: [{port: p1, want: [{physical_network: n1, dev_type: type-PF}]}]
+  refused: {rule: pci.properties, hint: null}
+- name: a network card lacks the network alone, port
+  pools: ["15b3:101d type-PF 0000:3b:00.0 count=3"]
+  requests: [{port: p1, want: [{physical_network: n1, dev_type: type-PF}]}]
   refused: {rule: pci.properties, hint: "3 free devices differ only in physical_network: not set instead of n1; if they are NICs, set it in their device_spec line"}
 - name: live migratable not said
   pools: ["10de:26ba type-VF 0000:3b:00.0 count=3"]
@@ -131,7 +135,7 @@
 - name: overlay port and an untagged VF
   pools: ["10de:26ba type-VF 0000:3b:00.0 remote_managed=false"]
   requests: [{port: p1, want: [{physical_network: null, remote_managed: "False"}]}]
-  refused: {rule: pci.properties, text: "no free device matches p1 (physical_network=none remote_managed=False)", hint: "1 free device differs only in physical_network: not set instead of none; if they are NICs, set it in their device_spec line"}
+  refused: {rule: pci.properties, text: "no free device matches p1 (physical_network=none remote_managed=False)", hint: null}
 - name: overlay port and a VF for overlay networks
   pools: ["15b3:101e type-VF 0000:5e:00.0 physical_network=null remote_managed=false"]
   requests: [{port: p1, want: [{physical_network: null, remote_managed: "False"}]}]

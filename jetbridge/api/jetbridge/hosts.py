@@ -27,7 +27,8 @@ from jetbridge.errors import (
 )
 from jetbridge.model.context import RequestContext
 from jetbridge.pci.address import PciAddress
-from jetbridge.pci.device import Condition, Status
+from jetbridge.pci.device import Condition, PciDevice, Status
+from jetbridge.placement.pci_tree import MARK, RESERVED, USED
 from jetbridge.rpc.bus import Payload
 
 SCAN_SECONDS = 60.0
@@ -76,8 +77,18 @@ def _count_by_host(listed: list[pci_devices.ListedDevice]) -> Mapping[str, Mappi
     counts: dict[str, dict[str, int]] = {}
     for each in listed:
         of_host = counts.setdefault(each.host, {})
-        of_host[each.device.status.value] = of_host.get(each.device.status.value, 0) + 1
+        state = _state(each.device)
+        of_host[state] = of_host.get(state, 0) + 1
     return counts
+
+
+def _state(device: PciDevice) -> str:
+    """Return the status, or the reason why an unowned device cannot be assigned."""
+    if device.status is not Status.AVAILABLE:
+        return device.status.value
+    if device.condition is not Condition.OK:
+        return device.condition.value
+    return Condition.CLEANING.value if device.extra_info.get(MARK) in (USED, RESERVED) else device.status.value
 
 
 def _add_devices(routes: APIRouter, services: ApiServices) -> None:
@@ -120,7 +131,13 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
         with services.database.read() as conn:
             nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
             found = pools.by_node(conn, [node.id for node in nodes])
-        return {"pools": [pool_view(node.host, pool) for node in nodes for pool in found.get(node.id, ())]}
+            unowned = pci_devices.listing(conn, host=host, status=Status.AVAILABLE, condition=Condition.OK)
+        # Only Placement holds back a used one-time-use device, so the scheduler's pools include it.
+        reserved = {(each.host, each.device.address) for each in unowned if _state(each.device) == Condition.CLEANING}
+        free = ((node, pool) for node in nodes for pool in found.get(node.id, ()))
+        return {
+            "pools": [pool_view(node.host, pool) for node, pool in free if (node.host, pool.address) not in reserved]
+        }
 
 
 def _address(text: str) -> str:

@@ -1,0 +1,85 @@
+"""Routes that find a problem before a boot. They change nothing."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query
+
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.flavor_request import request_for
+from jetbridge.api.compute.server_images import boot_image, sized_for
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import flavors, request_specs
+from jetbridge.errors import Invalid, JetbridgeError, NotFound
+from jetbridge.findings import ERROR, Finding
+from jetbridge.image.access import may_use
+from jetbridge.limits import SERVERS
+from jetbridge.model.flavor import Flavor
+from jetbridge.pci.words import nearest
+from jetbridge.reasons import counted
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")])
+    def dry_run(
+        call: ComputeCall,
+        flavor: str,
+        image: str | None = None,
+        count: Annotated[int, Query(ge=1, le=SERVERS.maximum)] = 1,
+        availability_zone: str | None = None,
+    ) -> Any:
+        found = _find_flavor(call, flavor)
+        result = _schedule(call, found, _find_image(call, image) if image else None, count, availability_zone or None)
+        error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
+        summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
+        return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
+
+    return routes
+
+
+def _schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:
+    try:
+        image = boot_image(call, image_id) if image_id else None
+        spec = request_for(call, sized_for(flavor, image) if image else flavor, image)
+    except JetbridgeError as error:
+        if error.http_status >= 500:
+            raise
+        cause, _, fix = error.message.rstrip(".").partition(". ")
+        finding = Finding(
+            "request.invalid", ERROR, f"flavor {flavor.name}", cause, fix or "correct the flavor or image"
+        )
+        return {"placeable": 0, "placements": [], "findings": [finding.to_message()]}
+    payload = {
+        "spec": request_specs.to_json(replace(spec, availability_zone=zone)),
+        "count": count,
+        "name_hosts": call.allowed("jetbridge:servers:show:host"),
+    }
+    return dict(call.services.bus.call(call.context, "scheduler", "dry_run", payload, source="api"))
+
+
+def _find_flavor(call: Call, key: str) -> Flavor:
+    with call.services.database.read() as conn:
+        visible = flavors.find(conn, is_public=None, project_id=call.context.project_scope, include_disabled=False)
+    known = {each.name: each for each in visible} | {each.flavorid: each for each in visible}
+    if key not in known:
+        near = nearest(key, (each.name for each in visible))
+        advice = f"Did you mean {near}?" if near else "See `openstack flavor list`."
+        raise NotFound(f"Flavor {key} could not be found. {advice}")
+    return known[key]
+
+
+def _find_image(call: Call, key: str) -> str:
+    ids = [
+        each.id for each in call.services.images.list() if key in (each.id, each.name) and may_use(call.context, each)
+    ]
+    if not ids:
+        raise NotFound(noun="Image", key=key)
+    if len(ids) > 1 and key not in ids:
+        raise Invalid(f"Several images are named {key}. Use an id.")
+    return key if key in ids else ids[0]
