@@ -71,7 +71,7 @@ def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
     page.set_viewport_size({"width": width, "height": 800})
     problems = []
     for path in (
-        *("fleet", "servers", "launch", "journeys", "learn", "learn?chapter=failures", "learn?chapter=quiz"),
+        *("fleet", "servers", "launch", "journeys", "usage", "learn", "learn?chapter=failures", "learn?chapter=quiz"),
         f"hosts/{good['host']}",
         f"hosts/{good['host']}/devices/{good['devices'][0]['address']}",
         f"journeys/{bad['id']}",

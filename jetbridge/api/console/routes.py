@@ -5,13 +5,14 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Annotated, Any, Literal
 
-from fastapi import APIRouter, Query, Request
+from fastapi import APIRouter, Query
 
 from jetbridge import __version__
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.console import fleet, journeys
 from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.jetbridge.servers import SHOW_HOST
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -27,12 +28,11 @@ def router(services: ApiServices) -> APIRouter:
     journey = [needs("jetbridge:servers:journey")]
 
     @routes.get("/session")
-    def session(request: Request, context: ContextOf) -> Any:
-        principal = request.state.principal
+    def session(names: NamesOf, context: ContextOf) -> Any:
         return {
-            "user": principal.user_name,
-            "project": principal.project_name,
-            "project_id": context.project,
+            "user": names.users[context.user],
+            "project": names.projects[context.project],
+            "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
             "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
             "version": __version__,
         }
@@ -46,12 +46,10 @@ def router(services: ApiServices) -> APIRouter:
         return fleet.host_details(services, host)
 
     @routes.get("/hosts/{host}/devices/{address}/history", dependencies=hardware)
-    def history(request: Request, host: str, address: str, offset: Offset = 0) -> Any:
+    def history(names: NamesOf, host: str, address: str, offset: Offset = 0) -> Any:
         with services.database.read() as conn:
             found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
-        people = request.state.authenticator.principals()
-        projects = {each.project_id: each.project_name for each in people}
-        users = {each.user_id: each.user_name for each in people}
+        projects, users = names.projects, names.users
         named = [
             asdict(each)
             | {"project": projects.get(each.project_id, each.project_id), "user": users.get(each.user_id, each.user_id)}

@@ -20,6 +20,7 @@ const PAGES = [
   ["launch", "servers", () => import("./pages/launch.js")],
   ["journeys", "journeys", () => import("./pages/journeys.js")],
   ["journeys/*", "journeys", () => import("./pages/journey.js")],
+  ["usage", "usage", () => import("./pages/usage.js")],
   ["learn", "learn", () => import("./pages/learn.js")],
 ];
 const THEME = "jetbridge.theme";
@@ -37,6 +38,7 @@ function drawNavigation(selected) {
     fleet: can("jetbridge:hosts:list") ? "Fleet" : "Capacity",
     servers: "Servers",
     journeys: can("jetbridge:servers:journey") && "Journeys",
+    usage: can("jetbridge:usage") && "Usage",
     learn: "Learn",
   };
   fill(
@@ -106,7 +108,7 @@ function header(authenticated) {
     h(
       "div",
       "account",
-      h("span", "", session.user, h("small", "", `Project ${session.project}`)),
+      h("span", "", session.user, h("small", "", `Project: ${session.project}`)),
       tool("theme", "Switch between light and dark", switchTheme),
       authenticated && tool("exit", "Sign out", signOut),
     ),

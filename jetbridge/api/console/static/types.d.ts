@@ -4,7 +4,7 @@ type Child = Node | string | number | false | null | undefined | Child[];
 type Tone = "good" | "info" | "warn" | "bad" | "quiet";
 /** `signal` aborts when the user leaves the page. */
 type Visit = { params: string[]; query: URLSearchParams; signal: AbortSignal };
-type Session = { user: string; project: string; project_id: string; rules: string[]; version: string };
+type Session = { projects: Record<string, string>; user: string; project: string; rules: string[]; version: string };
 type Named = { id: string; name: string };
 type Finding = { code: string; severity: string; location: string; cause: string; fix: string };
 
@@ -72,6 +72,7 @@ type Capacity = Named & {
   memory_mb: number;
   devices: Record<string, number>;
   fits: number;
+  limited_by: string;
   reason: string | null;
 };
 
@@ -91,7 +92,13 @@ type Server = Named & {
   "OS-EXT-AZ:availability_zone": string;
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
-type ServerEvent = { action: string; request_id: string; start_time: string; message: string | null };
+type ServerEvent = {
+  events?: { details?: string }[];
+  action: string;
+  request_id: string;
+  start_time: string;
+  message: string | null;
+};
 type Verdict = {
   attempt: number;
   passed: boolean;

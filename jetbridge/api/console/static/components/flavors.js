@@ -27,8 +27,10 @@ export const flavorSummary = (flavor) =>
   [deviceList(flavor.devices), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
 
 /** @param {Capacity} flavor */
-export const fitBadge = ({ fits }) =>
-  fits ? badge(`${fits.toLocaleString("en")} more`, "good") : badge("None fit", "warn");
+export const fitBadge = ({ fits, limited_by }) =>
+  fits
+    ? badge(`${fits.toLocaleString("en")} more${limited_by === "quota" ? " in quota" : ""}`, "good")
+    : badge(limited_by === "quota" ? "Over quota" : "None fit", "warn");
 
 export function noFlavors() {
   return empty(

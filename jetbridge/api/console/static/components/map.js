@@ -62,7 +62,7 @@ const WIRES = edges(
   "client>api api>conductor conductor>scheduler scheduler>placement conductor>compute compute>libvirt compute>placement conductor>accelerator compute>network",
 );
 const [WIDTH, HEIGHT, MARGIN] = [92, 64, 8];
-export const NARROW = matchMedia("(max-width: 720px)");
+const NARROW = matchMedia("(max-width: 720px)");
 
 /** Returns the service of a hop's source or target, such as "compute:gpu1". @param {string} name */
 export const serviceOf = (name) => (name === "neutron" ? "network" : name.split(":")[0]);
@@ -91,7 +91,8 @@ export function serviceMap(panel, upright = NARROW.matches) {
       d: `M${start}Q${bend} ${end}`,
       tip: `translate(${end}) rotate(${angle})`,
       middle: bend.map((value, axis) => (start[axis] + end[axis] + 2 * value) / 4),
-      level: start[1] === end[1],
+      level: !far && start[1] === end[1],
+      far,
     };
   }
 
@@ -103,9 +104,13 @@ export function serviceMap(panel, upright = NARROW.matches) {
 
   /** @param {Highlight} edge */
   function traveller(edge) {
-    const { d, middle, level } = line(edge);
+    const { d, middle, level, far } = line(edge);
     const half = edge.label.length * 3.3 + 9;
-    const [x, y] = level ? [middle[0], middle[1] - 48] : [middle[0] + half + 14, middle[1]];
+    const [x, y] = level
+      ? [middle[0], middle[1] - 48]
+      : far
+        ? [middle[0], middle[1] - 20]
+        : [middle[0] + half + 14, middle[1]];
     return svg(
       "g",
       edge.tone,

@@ -15,7 +15,7 @@ export class ApiError extends Error {
 }
 
 /** @type {Session} */
-export const session = { user: "", project: "", project_id: "", rules: [], version: "" };
+export const session = { user: "", project: "", projects: {}, rules: [], version: "" };
 
 /** Whether the policy grants a rule. This only hides controls: the API checks every request. @param {string} rule */
 export const can = (rule) => session.rules.includes(rule);

@@ -4,6 +4,7 @@ import { gauge, hostBadge, KINDS, legend, meter, total } from "../components/dev
 import { capacityCard, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
+import { quotaCard } from "../components/quota.js";
 import { badge, card, code, empty, heading, hint, link, pager, stat, table, tag } from "../components/ui.js";
 import { CONSOLE, can, get } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -25,6 +26,7 @@ export default function fleetPage({ query, signal }) {
     return [
       heading("Capacity", { text: "How many more servers your project can start.", actions: launchButton() }),
       capacityCard(signal),
+      quotaCard(signal),
     ];
   }
   const [stats, models, key] = [h("div", "stats"), h("div"), h("div")];

@@ -31,7 +31,7 @@ export function failureNotice({ failure, hops }) {
     ? h(
         "div",
         "row tight",
-        h("b", "", "Undone:"),
+        h("b", "", "Rollback:"),
         failure.undone.map((each) => badge(each, "good")),
       )
     : "No undo step was recorded.";
@@ -118,6 +118,7 @@ export function hopDetails(hop) {
     facts({
       transport: SEAMS[hop.seam],
       operation: mono(hop.what),
+      host: mono(hop.to.split(":")[1]),
       ...Object.fromEntries(attributes.map(([name, value]) => [name, mono(value)])),
     }),
     h("h3", "", "Check it yourself"),

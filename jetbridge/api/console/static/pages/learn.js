@@ -61,12 +61,12 @@ const FAILURES = {
     [
       "The service refuses an alias",
       "Two aliases with one name disagree on device_type or numa_policy.",
-      "grep -n alias jetbridge.conf",
+      "jetbridge lint jetbridge.conf",
     ],
     [
       "The agent refuses device_spec",
       "It uses devname with report_in_placement, or VFs of one PF disagree on class or traits.",
-      "grep -n device_spec jetbridge.conf",
+      "jetbridge lint jetbridge.conf",
     ],
     [
       "The agent refuses report_in_placement",

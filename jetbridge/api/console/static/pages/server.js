@@ -17,8 +17,8 @@ import {
   table,
   tabs,
 } from "../components/ui.js";
-import { COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { actionBar } from "./server-actions.js";
@@ -40,8 +40,21 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @param {Server} server */
-  function render(server) {
+  /** @returns {Promise<[Server, ServerEvent | undefined]>} */
+  async function load() {
+    const { server } = await get(url(COMPUTE, "servers", id));
+    if (!can(TABS.events.rule)) return [server, undefined];
+    const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
+    const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
+    return [
+      server,
+      failed
+        ? (await get(url(COMPUTE, "servers", id, "os-instance-actions", latest.request_id))).instanceAction
+        : undefined,
+    ];
+  }
+  /** @param {Awaited<ReturnType<typeof load>>} data */
+  function render([server, latest]) {
     tab.abort();
     tab = new AbortController();
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
@@ -61,16 +74,21 @@ export default function serverPage({ params: [id], query, signal }) {
             ? link("See where its request stopped", ["journeys", id])
             : link("See the scheduler's reasons", ["servers", id], { tab: "scheduling" }),
         ),
+      !server.fault && !isBusy(server) && failedAction(server, latest),
       tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
       TABS[selected].view(server, AbortSignal.any([signal, tab.signal])),
     ];
   }
-  return live(
-    signal,
-    async () => (await get(url(COMPUTE, "servers", id))).server,
-    render,
-    (server) => (isBusy(server) ? 1 : 5),
-  );
+  return live(signal, load, render, ([server]) => (isBusy(server) ? 1 : 5));
+}
+
+/** A failed operation can leave the server as it was, without a fault. @param {Server} server @param {ServerEvent} [action] */
+function failedAction(server, action) {
+  if (!action) return null;
+  const next = can(JOURNEY)
+    ? link("See where it stopped", ["journeys", server.id], { request: action.request_id })
+    : ["Try again, or give an administrator this ID: ", mono(action.request_id)];
+  return notice("warn", `${words(action.action)} failed`, action.events?.find((each) => each.details)?.details, next);
 }
 
 /** @param {Server} server @param {AbortSignal} signal */
@@ -83,10 +101,10 @@ function overview(server, signal) {
       hint(`${counted(flavor.vcpus, "vCPU")} · ${size(flavor.ram)} memory · ${flavor.disk} GiB disk`),
       Object.entries(flavor.extra_specs ?? {}).map((pair) => hint(mono(pair.join("=")))),
     ],
-    Image: mono(server.image.id),
+    Image: imageName(server.image.id),
     Host: hostLink(server),
     Zone: server["OS-EXT-AZ:availability_zone"],
-    Project: mono(server.tenant_id),
+    Project: session.projects[server.tenant_id] ?? mono(server.tenant_id),
     "Key pair": server.key_name,
     Created: time(server.created),
   });
@@ -199,6 +217,13 @@ function events(server, signal) {
       ({ instanceActions }) => table(["Action", "Result", "Started", "Request"], instanceActions.map(row)),
     ),
   );
+}
+
+/** Shows the id until the name is known. The image may have been deleted. @param {string} id */
+function imageName(id) {
+  const element = h("span", { title: id }, mono(id));
+  get(url("/image/v2/images", id)).then(({ name }) => name && fill(element, name), console.warn);
+  return element;
 }
 
 /** @param {Server} server */

@@ -106,13 +106,25 @@ function serverTable({ servers, holdings, marker, filtered }) {
       server.flavor.original_name,
       deviceList(Object.fromEntries([...models].map(([model, held]) => [model, held.length]))),
       ...(withHosts ? [hostLink(server)] : []),
+      ...(can(ALL_PROJECTS) ? [session.projects[server.tenant_id] ?? server.tenant_id] : []),
       time(server.created),
     ];
   });
   /** @param {string} label @param {string} to */
   const turn = (label, to) => h("a", { class: "button", href: withQuery({ marker: to }) }, label);
   return [
-    table(["Name", "Status", "Flavor", "Devices", ...(withHosts ? ["Host"] : []), "Created"], rows),
+    table(
+      [
+        "Name",
+        "Status",
+        "Flavor",
+        "Devices",
+        ...(withHosts ? ["Host"] : []),
+        ...(can(ALL_PROJECTS) ? ["Project"] : []),
+        "Created",
+      ],
+      rows,
+    ),
     h("div", "pager", marker && turn("Newest", ""), servers.length > PAGE && turn("Older", servers[PAGE - 1].id)),
   ];
 }
