@@ -51,8 +51,8 @@ test-peer: setup-test setup-peer
 	$(BIN)/pytest tests/peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
-BENCHMARKS := filter_pass aggregates server_pages pools numa_fit claim boots "boots --mode placement" placement_boot
-bench: setup-servers setup-peer
+BENCHMARKS := filter_pass aggregates server_pages pools numa_fit claim boots "boots --mode placement" placement_boot console
+bench: setup-console setup-servers setup-peer
 	@for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
 
 # The client of accelerator services against the released Cyborg, in an environment of its own (about a minute to make, once).
@@ -108,7 +108,7 @@ lock: setup-test
 	$(BIN)/pip-compile -q --generate-hashes --allow-unsafe --no-strip-extras --no-emit-index-url --no-emit-find-links --no-emit-trusted-host --extra dev -o requirements.lock pyproject.toml
 
 clean:
-	rm -rf $(VENV) .venv-cyborg .peer .lab build *.egg-info
+	rm -rf $(VENV) .venv-cyborg .peer .lab build *.egg-info tests/console/node_modules
 
 .PHONY: docs reference
 
@@ -119,3 +119,18 @@ docs: setup
 # Regenerates the reference pages from the code.
 reference: setup
 	$(BIN)/python -m scripts.reference
+
+.PHONY: test-console setup-console
+NODE_BIN := tests/console/node_modules/.bin
+
+# The web console's linter, type check and browser tests, and the metrics with promtool.
+test-console: setup-console
+	$(NODE_BIN)/biome ci --error-on-warnings jetbridge/api/console/static
+	$(NODE_BIN)/tsc -p tests/console
+	$(BIN)/pytest tests/console
+
+setup-console: $(VENV)/.console
+
+$(VENV)/.console: $(VENV)/.run scripts/setup tests/console/package-lock.json
+	@scripts/setup console
+	@touch $@
