@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import cache
 from typing import Any
 
 from jetbridge.db.providers import ROOT, ProviderRecord
@@ -49,6 +50,9 @@ class ProviderWriter:
         self._live = live
         self._changed = changed
         self._gone = gone
+        # A host's devices mostly share their names, so create each once per pass.
+        self._ensure_class = cache(client.ensure_class)
+        self._ensure_trait = cache(client.ensure_trait)
 
     def look(self, record: ProviderRecord) -> Placed:
         """A provider that is there already, read only where it may differ from what we know."""
@@ -149,14 +153,14 @@ class ProviderWriter:
         if target != placed.traits:
             for trait in sorted(wanted - placed.traits):
                 if trait.startswith("CUSTOM_"):
-                    self._client.ensure_trait(trait)
+                    self._ensure_trait(trait)
             generation = self._client.set_traits(record.uuid, generation, target)
         return replace(placed, record=replace(record, generation=generation, traits=ours), traits=target)
 
     def _ensure_classes(self, inventories: Mapping[str, Mapping[str, Any]]) -> None:
         for name in sorted(inventories):
             if name.startswith("CUSTOM_"):
-                self._client.ensure_class(name)
+                self._ensure_class(name)
 
 
 def _generation(placed: Placed) -> int:
