@@ -15,11 +15,9 @@ _PLACEMENT_OPTIONS = {
         allow_resize_to_same_host enable_new_services instances_path compute_monitors""",
     "compute": "provider_config_location image_type_exclude_list consecutive_build_service_disable_threshold",
     "libvirt": "file_backed_memory pmem_namespaces num_memory_encrypted_guests num_intel_tdx_guests",
-    "scheduler": """limit_tenants_to_placement_aggregate placement_aggregate_required_for_tenants
-        enable_isolated_aggregate_filtering image_metadata_prefilter query_placement_for_image_type_support
+    "scheduler": """image_metadata_prefilter query_placement_for_image_type_support
         query_placement_for_routed_network_aggregates query_placement_for_availability_zone""",
-    "filter_scheduler": """max_io_ops_per_host max_instances_per_host weight_classes ram_weight_multiplier
-        cpu_weight_multiplier disk_weight_multiplier hypervisor_version_weight_multiplier
+    "filter_scheduler": """weight_classes hypervisor_version_weight_multiplier
         num_instances_weight_multiplier io_ops_weight_multiplier image_props_weight_multiplier
         image_props_weight_setting soft_affinity_weight_multiplier soft_anti_affinity_weight_multiplier
         build_failure_weight_multiplier cross_cell_move_weight_multiplier image_properties_default_architecture
@@ -35,6 +33,7 @@ _REPLACEMENTS = {
     "vcpu_pin_set": "[compute]cpu_dedicated_set and cpu_shared_set",
     "reserved_host_cpus": "[compute]cpu_shared_set",
     "instances_path": "--state-dir",
+    **{name: f"`jetbridge quota set --default {name}=N`" for name in ("instances", "cores", "ram")},
     **{f"initial_{kind}_allocation_ratio": f"[DEFAULT]{kind}_allocation_ratio" for kind in ("cpu", "ram", "disk")},
 }
 
