@@ -58,6 +58,7 @@ MOVED = {
     "jetbridge.compute.cleaning": "jetbridge.compute.devices.pci.cleaning",
     "jetbridge.compute.delete": "jetbridge.compute.operations.delete",
     "jetbridge.compute.interfaces": "jetbridge.compute.operations.interface",
+    "jetbridge.compute.locks": "jetbridge.steps.locks",
     "jetbridge.compute.nics": "jetbridge.compute.devices.port.binding",
     "jetbridge.compute.one_time_use": "jetbridge.compute.devices.pci.one_time_use",
     "jetbridge.compute.outdated": "jetbridge.compute.reporting.outdated",

@@ -147,6 +147,8 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
         "forced_down": since(11),
     },
     "keypair": {"type": since(2)},
+    "server-rebuilt": {"key_name": since(54), "user_data": since(57)},
+    "migration": {"migration_type": since(23), "uuid": since(59), "user_id": since(80), "project_id": since(80)},
     "action": {"updated_at": since(58)},
     "event": {
         "traceback": Span(rule=EVENT_HOST),
@@ -190,6 +192,10 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "interface": {"tag": since(49)},
     "keypair": {"type": since(2), "user_id": since(10)},
     "server_group": {"policies": until(63), "policy": since(64), "rules": since(64)},
+    "migrate": {"host": since(56)},
+    "unshelve": {"availability_zone": since(77), "host": since(91)},
+    "evacuate": {"onSharedStorage": until(13), "force": Span(29, 67)},
+    "rebuild": {"description": since(19), "key_name": since(54), "user_data": since(57), "hostname": since(90)},
     "lock": {"locked_reason": since(73)},
 }
 

@@ -6,10 +6,11 @@ import logging
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import consoles, ownership, store
+from jetbridge.compute import consoles, disks, ownership, store
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.pci import cleaning
@@ -19,6 +20,7 @@ from jetbridge.compute.operations import interface as interfaces
 from jetbridge.compute.operations import power
 from jetbridge.compute.operations.build import build_server
 from jetbridge.compute.operations.delete import DeleteContext, begin_delete, finish_delete
+from jetbridge.compute.operations.registry import workflow_runner
 from jetbridge.compute.operations.resume import resume_guests
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.record import action_event
@@ -55,7 +57,7 @@ class ComputeAgent:
         reports: ReportQueue | None = None,
         cleaning: Background | None = None,
     ) -> None:
-        """``of_process`` are extra handlers that the process serves for each host. ``cleaning`` runs the device cleaners."""
+        """``of_process`` are extra handlers that the process serves for each host. ``cleaning`` runs long work: device cleaners and workflow steps."""
         self.host = host
         self._of_process = of_process or {}
         self.providers = ProviderReport(host)
@@ -64,6 +66,7 @@ class ComputeAgent:
         self._cleaning = cleaning or background
         self._reports = reports or ReportQueue(background)
         self._waits = power.StopWaits()
+        self._workflows = workflow_runner(host, self._waits)
         self._guard = threading.Lock()
         self._stopped: set[str] = set()  # domains that stopped while their server was busy
         self._ended: set[str] = set()  # domains whose servers are being deleted
@@ -83,6 +86,7 @@ class ComputeAgent:
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
         self._clean()
+        self._resume_workflows(gone_owners)
         self._ask_report(self.providers.run)
         self._background(self._run_start_checks)
 
@@ -113,6 +117,7 @@ class ComputeAgent:
         try:
             self.inventory()
             gone = gone_owners()
+            self._resume_workflows(gone)
             cleaning.resume(self.host, gone, starting=False)
             reconcile(self.host, gone_owners=gone)
             self._clean()
@@ -151,6 +156,10 @@ class ComputeAgent:
             "stop_server": self._stop_server,
             "start_server": self._start_server,
             "reboot_server": self._reboot_server,
+            "pause_server": partial(self._set_paused, paused=True),
+            "unpause_server": partial(self._set_paused, paused=False),
+            "export_disks": partial(disks.handle_export, self.host),
+            "run_operation": self._run_operation,
             "attach_interface": self._attach_interface,
             "detach_interface": self._detach_interface,
             "console_output": self._console_output,
@@ -227,6 +236,29 @@ class ComputeAgent:
             power.reboot_server(self.host, context, server, self._waits, hard=payload["hard"])
 
         self._operate(context, payload["server_uuid"], {TaskState.REBOOTING, TaskState.REBOOTING_HARD}, reboot)
+
+    def _set_paused(self, context: RequestContext, payload: Payload, *, paused: bool) -> None:
+        task = TaskState.PAUSING if paused else TaskState.UNPAUSING
+        self._operate(
+            context, payload["server_uuid"], {task}, partial(power.set_paused, self.host, context, paused=paused)
+        )
+
+    def _run_operation(self, context: RequestContext, payload: Payload) -> None:
+        self._run_steps(partial(self._workflows.run, context, payload["server_uuid"], payload["operation_id"]))
+
+    def _resume_workflows(self, gone_owners: Collection[str]) -> None:
+        for operation in self._workflows.pending():
+            self._run_steps(partial(self._workflows.resume, operation, gone_owners))
+
+    def _run_steps(self, steps: Callable[[], None]) -> None:
+        """A transfer can take hours, so it must not occupy a worker of the bus."""
+        trace = copy_context()
+
+        def run() -> None:
+            trace.run(steps)
+            self._follow_up()
+
+        self._cleaning(run)
 
     def _operate(
         self,

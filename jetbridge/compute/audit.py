@@ -94,7 +94,11 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
     allocated = client.provider_allocations(node.uuid)
     found = judge(host, node, allocated)
     busy = view.busy | found.moving
-    sizes = {claim.consumer: server_resources(claim.spec.flavor, claim.topology) for claim in view.live.values()}
+    sizes = {
+        claim.consumer: server_resources(claim.spec.flavor, claim.topology)
+        for claim in view.live.values()
+        if not claim.overlaps
+    }
     findings += [
         Finding("allocations", uuid, "has an allocation of the host, where it does not live")
         for uuid in sorted(found.strays)

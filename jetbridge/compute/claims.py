@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from jetbridge.compute import ownership, store
-from jetbridge.compute.devices.base import DeviceDriver, HostTransaction
+from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import claims, request_specs, server_groups, servers
@@ -39,7 +39,7 @@ def reserve(
     context: RequestContext,
     wanted: Claim,
     selection: Selection,
-    in_transaction: InTransaction = _nothing,
+    in_transaction: Callable[[Connection, Fit], None] = lambda conn, fit: None,
 ) -> Claim:
     """Store the claim with its CPUs, memory, disk and devices, all or nothing. A current claim also places its server.
 
@@ -50,7 +50,6 @@ def reserve(
     uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
 
     def write(tx: HostTransaction) -> Claim:
-        in_transaction(tx.conn)
         server = wanted.server
         if places:
             if not servers.settle(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
@@ -58,13 +57,15 @@ def reserve(
             server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
         if (refusal := server_groups.claim_refusal(tx.conn, wanted.spec, host.name)) is not None:
             raise ClaimLost(reason=refusal.text)
-        fit = fit_claim(host, tx.conn, wanted.spec, selection)
+        predecessor = claims.current(tx.conn, server) if wanted.overlaps else None
+        fit = fit_claim(host, tx.conn, wanted.spec, selection, predecessor)
         claim = replace(wanted, server=server, topology=fit.topology)
-        claims.create(tx.conn, claim, now=host.now())
+        claims.create(tx.conn, claim, now=host.now(), beside=predecessor)
         for driver, plan in zip(host.drivers, plans, strict=True):
             driver.reserve(tx, claim, fit, plan)
         if places and fit.topology != wanted.spec.numa_topology:
             servers.set_numa_topology(tx.conn, uuid, fit.topology)
+        in_transaction(tx.conn, fit)
         tx.after_commit.append(lambda: _warn_of_shared_cpus(context, fit.node, claim))
         return claim
 
@@ -130,12 +131,20 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
         ownership.remove_files(host, context, server)
         return
     logger.warning(
-        "Server %s was evacuated from host %s without its disk. The disk stays in %s until the server is deleted",
+        "Server %s left a disk on host %s. It stays in %s until the server is deleted",
         server.uuid,
         host.name,
         host.connection.folders.path(server.folder),
         extra=about(context, server.uuid),
     )
+
+
+def drop(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Remove a released claim with its guest and its devices."""
+    remove_guest(host, context, claim)
+    for driver in reversed(host.drivers_of(claim)):
+        driver.teardown(context, claim)
+    release(host, context, claim)
 
 
 def _not_waiting(conn: Connection, server_uuid: str) -> BuildAborted:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from jetbridge.compute.devices.base import Fit
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import compute_nodes, pci_devices
-from jetbridge.db.compute_nodes import ComputeNode, Usage
+from jetbridge.db import compute_nodes
+from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.db.host_states import host_state
+from jetbridge.db.host_states import holdings_without, host_state
 from jetbridge.errors import ClaimLost, ComputeResourcesUnavailable
 from jetbridge.model.capacity import capacity_refusals, numa_limits
+from jetbridge.model.claim import Claim
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.numa.fit import fit_server
@@ -18,14 +19,14 @@ from jetbridge.pci.pool import pools_of
 from jetbridge.placement.groups import provider_choice
 
 
-def fit_claim(host: AgentHost, conn: Connection, spec: RequestSpec, selection: Selection) -> Fit:
+def fit_claim(
+    host: AgentHost, conn: Connection, spec: RequestSpec, selection: Selection, predecessor: Claim | None = None
+) -> Fit:
     """Raises ``ClaimLost`` if the host changed since it was selected, else ``ComputeResourcesUnavailable``."""
     node = compute_nodes.get(conn, selection.compute_node_id)
     if spec.pci_requests:
         require_discovered(node)
-    usage = compute_nodes.usage(conn, [node.id]).get(node.id, Usage())
-    guests = compute_nodes.guest_topologies(conn, [node.id]).get(node.id, ()) if usage.fitted else ()
-    devices = tuple(pci_devices.of_host(conn, node.id))
+    usage, guests, devices = holdings_without(conn, node.id, predecessor)
     state = host_state(node, usage, guests, frozenset(), pools_of(devices))
     fitted = fit_server(
         state.numa,
@@ -40,7 +41,7 @@ def fit_claim(host: AgentHost, conn: Connection, spec: RequestSpec, selection: S
     if isinstance(fitted, Refusal):
         reasons += fitted.reasons
     elif not reasons:
-        return Fit(node, fitted.guest, devices, fitted.choice)
+        return Fit(node, fitted.guest, devices, fitted.choice, predecessor)
     text = f"on host {node.host}: " + "; ".join(reason.text for reason in reasons)
     if node.generation - 1 != selection.generation:  # taking the lock added one
         raise ClaimLost(reason=text)

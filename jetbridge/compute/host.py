@@ -14,7 +14,6 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.devices.base import DeviceDriver, FollowUp
 from jetbridge.compute.events import ExternalEvents
-from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.specs import SpecReader
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
@@ -32,6 +31,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus
 from jetbridge.sessions import is_configured
+from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer, nobody
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.folders import IMAGE_CACHE

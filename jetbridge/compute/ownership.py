@@ -45,6 +45,16 @@ def reserve_name(host: AgentHost, context: RequestContext | None, server: Server
     return replace(server, instance_name=name)
 
 
+def with_usable_name(host: AgentHost, server: Server) -> Server:
+    """Return a moved server with the name of its domain on this host, or with a name that is free here."""
+    info = host.connection.domain_by_uuid(server.uuid)
+    free = (name for name in _candidate_names(server) if not _names_other_domain(host, name, server.uuid))
+    name = info.name if info else next(free)
+    if name != server.domain_name:
+        host.database.write(lambda conn: servers.update(conn, server.uuid, instance_name=name, folder=server.folder))
+    return replace(server, instance_name=name, folder_name=server.folder)
+
+
 def _candidate_names(server: Server) -> Iterator[str]:
     yield server.domain_name
     # The upper half of the range, which row ids do not reach.

@@ -39,8 +39,13 @@ def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: b
             return
         _recover_operations(host, gone_owners)
         view = store.view(host)
-        repairs: list[Callable[[AgentHost, HostView], bool]] = [_drop_released, _remove_orphaned_domains]
-        for repair in (*repairs, partial(_resume_tasks, starting=starting), *REPAIRS):
+        repairs: list[Callable[[AgentHost, HostView], bool]] = [
+            _drop_released,
+            _remove_orphaned_domains,
+            partial(_resume_tasks, starting=starting),
+            *REPAIRS,
+        ]
+        for repair in repairs:
             if repair(host, view):
                 view = store.view(host)
         _end_lost_actions(host, view, starting)
@@ -88,7 +93,7 @@ def _drop_released(host: AgentHost, view: HostView) -> bool:
     """Remove the guests of released claims. The drivers then free the devices, as orphans."""
     dropped = False
     for claim in view.claims:
-        if claim.live or claim.role is Role.RETAINED:
+        if claim.live or claim.server.uuid in view.busy or (claim.role is Role.RETAINED and not claim.server.deleted):
             continue
         with host.locks.try_hold(claim.server.uuid) as free:
             if free:

@@ -21,6 +21,7 @@ from jetbridge.db.services import Service
 from jetbridge.errors import NotFound
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.model.workflow import WORKFLOWS
 
 logger = logging.getLogger(__name__)
 
@@ -102,6 +103,8 @@ def _end_task(database: Database, known: Server, silent: datetime, now: Callable
             return False
         if task is TaskState.DELETING:
             return servers.soft_delete(conn, uuid, now=now())
+        if any(each.kind in WORKFLOWS for each in operations.unfinished(conn, instance_uuid=uuid)):
+            return False  # its steps say what happens when a host is down
         actions.finish_all(conn, uuid, error=_ask_again(host), now=now())
         return servers.set_task_state(conn, uuid, (task,), None, now=now())
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from dataclasses import dataclass
 
-from jetbridge.db import consumers
+from jetbridge.db import consumers, operations
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
@@ -50,7 +50,14 @@ class Ledger:
     def give_back_abandoned(self) -> int:
         """All of those who have no right to theirs; how many that were. Ends at the first for whom Placement doesn't answer."""
         with self.database.read() as conn:
-            found = consumers.abandoned(conn)
+            # A workflow allocates before its claim exists, and removes its own allocations.
+            in_use = {
+                uuid
+                for each in operations.unfinished(conn)
+                if each.details
+                for uuid in (each.instance_uuid, each.details["source"], each.details["target"])
+            }
+            found = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]
         for number, server_uuid in enumerate(found):
             if not self.give_back(None, server_uuid):
                 return number

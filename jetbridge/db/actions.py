@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -125,6 +126,12 @@ def finish(
     if error is not None:
         values["message"] = "Error"
     conn.execute(_END, {"server": instance_uuid, "request": request_id, **values})
+
+
+def set_message(conn: Connection, instance_uuid: str, request_id: str, message: str) -> None:
+    """Set the text that the server's owner sees in the list of actions."""
+    query = instance_actions.update().where(_a.instance_uuid == instance_uuid, _a.request_id == request_id)
+    conn.execute(query.values(message=textwrap.shorten(message, 255, placeholder="...")))
 
 
 def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None, now: datetime | None = None) -> None:

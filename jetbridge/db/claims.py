@@ -33,17 +33,36 @@ _INSERT = claims.insert()
 _DELETE = claims.delete().where(_t.uuid == sa.bindparam("claim"))
 
 
-def create(conn: Connection, claim: Claim, *, now: datetime) -> None:
-    conn.execute(_INSERT, {"uuid": claim.uuid, "created_at": now, **_columns(claim)})
+def create(conn: Connection, claim: Claim, *, now: datetime, beside: Claim | None = None) -> None:
+    conn.execute(_INSERT, {"uuid": claim.uuid, "created_at": now, **_columns(claim, beside)})
 
 
-def save(conn: Connection, claim: Claim) -> None:
-    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim)))
+def save(conn: Connection, claim: Claim, *, beside: Claim | None = None) -> None:
+    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim, beside)))
 
 
 def delete(conn: Connection, uuid: str) -> bool:
     """Return whether the claim existed."""
     return conn.execute(_DELETE, {"claim": uuid}).rowcount == 1
+
+
+def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> None:
+    """Make ``entering`` the current claim, and copy its host, flavor and folder to the server. None means no host."""
+    if leaving is not None:
+        save(conn, replace(leaving, role=Role.OUTGOING), beside=entering)
+        servers.unplace(conn, leaving.server.uuid)
+    if entering is None:
+        return
+    uuid, spec = entering.server.uuid, entering.spec
+    save(conn, replace(entering, role=Role.CURRENT))
+    servers.place(conn, uuid, entering.host, entering.host, entering.compute_node_id)
+    servers.update(
+        conn, uuid, folder=entering.server.folder, image_ref=spec.image_ref, availability_zone=spec.availability_zone
+    )
+    servers.set_flavor(conn, uuid, spec.flavor)
+    servers.set_pci_requests(conn, uuid, spec.pci_requests)
+    servers.set_numa_topology(conn, uuid, entering.topology)
+    request_specs.save(conn, spec)
 
 
 def of_server(conn: Connection, server: Server) -> tuple[Claim, ...]:
@@ -75,16 +94,22 @@ def forget_node(conn: Connection, compute_node_id: int) -> None:
     conn.execute(claims.delete().where(_t.compute_node_id == compute_node_id))
 
 
-def _columns(claim: Claim) -> dict[str, Any]:
-    flavor, is_current = claim.spec.flavor, claim.role is Role.CURRENT
+def _sizes(claim: Claim) -> dict[str, int]:
+    flavor = claim.spec.flavor
+    return {"vcpus": flavor.vcpus, "memory_mb": flavor.memory_mb, "disk_gb": disk_gb(flavor)}
+
+
+def _columns(claim: Claim, beside: Claim | None) -> dict[str, Any]:
+    """``beside`` is the server's current claim. On the same host, only the surplus over it counts."""
+    sizes, is_current = _sizes(claim), claim.role is Role.CURRENT
+    if beside is not None and beside.compute_node_id == claim.compute_node_id:
+        sizes = {name: max(0, sizes[name] - held) for name, held in _sizes(beside).items()}
     return {
         "instance_uuid": claim.server.uuid,
         "role": claim.role.value,
         "host": claim.host,
         "compute_node_id": claim.compute_node_id,
-        "vcpus": flavor.vcpus,
-        "memory_mb": flavor.memory_mb,
-        "disk_gb": disk_gb(flavor),
+        **sizes,
         "numa_topology": topology_to_text(claim.topology),
         "request_spec": None if is_current else canonical(request_specs.to_json(claim.spec)),
         "folder": None if is_current else claim.server.folder,
@@ -95,6 +120,15 @@ def _columns(claim: Claim) -> dict[str, Any]:
 def _claim(row: sa.Row[Any], server: Server) -> Claim:
     spec = request_specs.from_json(decoded(row.spec))
     if row.request_spec is not None:
-        server = replace(server, flavor=spec.flavor, folder_name=row.folder)
+        server = replace(server, flavor=spec.flavor, image_ref=spec.image_ref, folder_name=row.folder)
     topology = guest_topology_from_text(row.numa_topology)
-    return Claim(row.uuid, server, Role(row.role), row.host, row.compute_node_id, spec, topology, row.keep_disk)
+    return Claim(
+        row.uuid,
+        server,
+        Role(row.role),
+        row.host,
+        row.compute_node_id,
+        spec,
+        topology,
+        row.keep_disk and not server.deleted,
+    )

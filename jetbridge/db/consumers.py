@@ -13,7 +13,7 @@ from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import builds, claims, instances
 from jetbridge.db.tables_providers import placement_consumers
-from jetbridge.model.claim import LIVE_ROLES
+from jetbridge.model.claim import Role
 from jetbridge.model.server import TaskState
 
 _c = placement_consumers.c
@@ -50,7 +50,7 @@ def abandoned(conn: Connection) -> tuple[str, ...]:
     """Servers that may have an allocation and have no right to one, those noted first first."""
     query = (
         sa.select(_c.instance_uuid)
-        .where(_c.instance_uuid.not_in(_living()), _c.instance_uuid.not_in(_LIVE_CLAIMS))
+        .where(_c.instance_uuid.not_in(_living()), _c.instance_uuid.not_in(_MOVING_CLAIMS))
         .order_by(_c.created_at)
     )
     return tuple(conn.execute(query).scalars())
@@ -94,5 +94,5 @@ _LEAVING = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
 _LEFT = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     instances.c.deleted_at >= _SINCE, instances.c.compute_node_id.is_not(None)
 )
-_LIVE_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_(LIVE_ROLES))
+_MOVING_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_((Role.INCOMING, Role.OUTGOING)))
 _ENTITLED = Rows(_living(), instances.c.uuid)

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
 import sqlalchemy as sa
 
+from jetbridge.db import compute_nodes, pci_devices
 from jetbridge.db.compute_nodes import ComputeNode, Usage
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import instances
 from jetbridge.model.aggregate import NO_AGGREGATES, Membership
+from jetbridge.model.capacity import disk_gb
+from jetbridge.model.claim import Claim
 from jetbridge.model.host_state import HostState, Hypervisor
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
+from jetbridge.pci.device import PciDevice, Status
 from jetbridge.pci.pool import Pool
 
 _IO_TASKS = "spawning", "rebuilding", "resize_prep", "resize_migrating", "image_snapshot", "shelving", "unshelving"
@@ -70,3 +75,30 @@ def host_state(
         aggregates=aggregates,
         hypervisor=Hypervisor(node.hypervisor_type, node.hypervisor_version, node.cpu_info),
     )
+
+
+def holdings_without(
+    conn: Connection, node_id: int, claim: Claim | None
+) -> tuple[Usage, list[GuestTopology], tuple[PciDevice, ...]]:
+    """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released."""
+    usage = compute_nodes.usage(conn, [node_id]).get(node_id, Usage())
+    guests = list(compute_nodes.guest_topologies(conn, [node_id]).get(node_id, ()) if usage.fitted else ())
+    devices = tuple(pci_devices.of_host(conn, node_id))
+    if claim is None:
+        return usage, guests, devices
+    flavor = claim.spec.flavor
+    usage = replace(
+        usage,
+        vcpus=usage.vcpus - flavor.vcpus,
+        memory_mb=usage.memory_mb - flavor.memory_mb,
+        disk_gb=usage.disk_gb - disk_gb(flavor),
+        servers=usage.servers - 1,
+    )
+    if claim.topology is not None:
+        guests.remove(claim.topology)
+    # Relatives stay blocked: both claims exist until the resize is confirmed.
+    freed = (
+        replace(each, status=Status.AVAILABLE, instance_uuid=None) if each.claim_uuid == claim.uuid else each
+        for each in devices
+    )
+    return usage, guests, tuple(freed)

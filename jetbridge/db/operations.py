@@ -16,6 +16,7 @@ from jetbridge.errors import NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.server import TaskState, VmState
 from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow import MIGRATION_KINDS
 
 _t = builds.c
 
@@ -126,6 +127,27 @@ def running(conn: Connection, *, instance_uuid: str | None = None, host: str | N
 def busy_servers(conn: Connection) -> frozenset[str]:
     """Return the servers that have an operation in progress. Reconciliation leaves them alone."""
     return frozenset(conn.execute(_BUSY).scalars())
+
+
+def unfinished(conn: Connection, *, instance_uuid: str | None = None) -> tuple[Operation, ...]:
+    query = sa.select(builds).where(_t.state.in_(UNFINISHED)).order_by(_t.id)
+    if instance_uuid is not None:
+        query = query.where(_t.instance_uuid == instance_uuid)
+    return tuple(_operation(row) for row in conn.execute(query))
+
+
+def migrations(conn: Connection) -> tuple[Operation, ...]:
+    """Return the resizes, migrations and evacuations, newest first."""
+    query = sa.select(builds).where(_t.kind.in_(MIGRATION_KINDS)).order_by(_t.id.desc())
+    return tuple(_operation(row) for row in conn.execute(query))
+
+
+def save(conn: Connection, operation: Operation) -> Operation:
+    """Store a workflow's position and details. Lock its server's row first."""
+    values = {name: getattr(operation, name) for name in ("host", "step", "state", "owner", "reason")}
+    query = builds.update().where(_t.id == operation.id)
+    conn.execute(query.values(details=canonical(operation.details), heartbeat=utcnow(), updated_at=utcnow(), **values))
+    return operation
 
 
 def set_step(conn: Connection, operation_id: int, step: str, *, now: datetime | None = None) -> bool:
@@ -239,9 +261,11 @@ def dead(
 
 
 def purge(conn: Connection, older_than: datetime) -> int:
-    """Forget builds that ended before; how many."""
+    """Delete the operations that ended earlier, except the migration history. Return their number."""
     ended = sa.func.coalesce(_t.updated_at, _t.created_at)
-    return conn.execute(builds.delete().where(_t.state.not_in(UNFINISHED), ended < older_than)).rowcount
+    return conn.execute(
+        builds.delete().where(_t.state.not_in(UNFINISHED), _t.kind.not_in(MIGRATION_KINDS), ended < older_than)
+    ).rowcount
 
 
 def _while_running(

@@ -34,6 +34,7 @@ from jetbridge.db.server_filter import ServerFilter as ServerFilter
 from jetbridge.db.tables import claims, instance_extra, instances
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.claim import Role
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.model.states import BUILD
 from jetbridge.numa.topology import GuestTopology
@@ -69,6 +70,9 @@ class Changes(TypedDict, total=False):
     instance_name: str | None
     folder: str | None
     progress: int
+    shelved_image: str | None
+    key_name: str | None
+    user_data: str | None
 
 
 def create(
@@ -96,12 +100,7 @@ def create(
         "host": server.host,
         "node": server.node,
         "compute_node_id": server.compute_node_id,
-        "flavorid": flavor.flavorid,
-        "vcpus": flavor.vcpus,
-        "memory_mb": flavor.memory_mb,
-        "root_gb": flavor.root_disk_gb,
-        "ephemeral_gb": flavor.ephemeral_gb,
-        "swap_mb": flavor.swap_mb,
+        **_flavor_columns(flavor),
         "key_name": server.key_name,
         "user_data": server.user_data,
         "config_drive": server.config_drive,
@@ -318,6 +317,37 @@ def keypair(conn: Connection, uuid: str) -> dict[str, str] | None:
     return value
 
 
+def set_keypair(conn: Connection, uuid: str, key: Mapping[str, str] | None) -> None:
+    conn.execute(_CHANGE_EXTRA, {"of": uuid, "keypair": None if key is None else canonical(dict(key))})
+    update(conn, uuid, key_name=None if key is None else key["name"])
+
+
+def set_flavor(conn: Connection, uuid: str, flavor: Flavor) -> None:
+    conn.execute(_CHANGE_EXTRA, {"of": uuid, "flavor": canonical(flavor_to_json(flavor))})
+    conn.execute(instances.update().where(_t.uuid == uuid).values(_flavor_columns(flavor)))
+
+
+def _flavor_columns(flavor: Flavor) -> dict[str, Any]:
+    return {
+        "flavorid": flavor.flavorid,
+        "vcpus": flavor.vcpus,
+        "memory_mb": flavor.memory_mb,
+        "root_gb": flavor.root_disk_gb,
+        "ephemeral_gb": flavor.ephemeral_gb,
+        "swap_mb": flavor.swap_mb,
+    }
+
+
+def unneeded_shelved_images(conn: Connection) -> list[str]:
+    """Return the images of servers that were deleted or are back on a host."""
+    unneeded = sa.or_(_t.deleted != 0, sa.and_(_t.host.is_not(None), _t.task_state.is_(None)))
+    return list(conn.execute(sa.select(_t.shelved_image).where(_t.shelved_image.is_not(None), unneeded)).scalars())
+
+
+def forget_shelved_image(conn: Connection, image_id: str) -> None:
+    conn.execute(instances.update().where(_t.shelved_image == image_id).values(shelved_image=None))
+
+
 def _extra(conn: Connection, uuid: str) -> Row[Any]:
     row = conn.execute(_EXTRA, {"uuid": uuid}).first()
     if row is None:
@@ -457,5 +487,6 @@ def _server(
         deleted=row.deleted,
         instance_name=row.instance_name,
         folder_name=row.folder,
+        shelved_image=row.shelved_image,
         progress=row.progress or 0,
     )

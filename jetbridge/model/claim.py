@@ -47,3 +47,8 @@ class Claim:
     def consumer(self) -> str:
         """The UUID that holds the claim's allocation in Placement."""
         return self.server.uuid if self.role is Role.CURRENT else self.uuid
+
+    @property
+    def overlaps(self) -> bool:
+        """Whether the server's current claim is another one on the same host. This one then holds only the surplus."""
+        return self.role is not Role.CURRENT and self.server.compute_node_id == self.compute_node_id

@@ -19,6 +19,9 @@ class VmState(enum.StrEnum):
     STOPPED = "stopped"
     ERROR = "error"
     DELETED = "deleted"
+    PAUSED = "paused"
+    RESIZED = "resized"
+    SHELVED_OFFLOADED = "shelved_offloaded"
 
 
 class TaskState(enum.StrEnum):
@@ -29,6 +32,15 @@ class TaskState(enum.StrEnum):
     REBOOTING = "rebooting"
     REBOOTING_HARD = "rebooting_hard"
     DELETING = "deleting"
+    PAUSING = "pausing"
+    UNPAUSING = "unpausing"
+    IMAGE_SNAPSHOT = "image_snapshot"
+    REBUILDING = "rebuilding"
+    SHELVING = "shelving"
+    UNSHELVING = "unshelving"
+    RESIZE_MIGRATING = "resize_migrating"
+    RESIZE_CONFIRMING = "resize_confirming"
+    RESIZE_REVERTING = "resize_reverting"
 
 
 class PowerState(enum.IntEnum):
@@ -115,6 +127,7 @@ class Server:
     access_ip_v6: str | None = None
     auto_disk_config: bool = False
     admin_password: str | None = field(default=None, repr=False)  # kept only until the build ends
+    shelved_image: str | None = None  # holds the disk while the server is shelved
 
     @property
     def folder(self) -> str:

@@ -11,15 +11,14 @@ from jetbridge.model.server import PowerState, Server, TaskState, VmState
 
 @dataclass(frozen=True)
 class Transition:
-    """An action starts from one of ``vm_states`` and ``task_states``, runs as ``task`` and ends in ``result``.
+    """An action starts from one of ``vm_states`` and ``task_states`` and runs as ``task``.
 
-    ``name`` appears in the server's action history. With ``result`` None, the guest's power state decides.
+    ``name`` appears in the server's action history. ``observed`` and ``settled`` give the state afterwards.
     """
 
     name: str
     vm_states: Collection[VmState]
     task: TaskState
-    result: VmState | None = None
     task_states: Collection[TaskState | None] = (None,)
 
     def check(self, server: Server) -> None:
@@ -37,14 +36,27 @@ _SETTLED = (_V.ACTIVE, _V.STOPPED)
 
 NOT_DELETING = (None, *(task for task in TaskState if task is not _T.DELETING))
 
-BUILD = Transition("create", (_V.BUILDING,), _T.SPAWNING, _V.ACTIVE, (None, _T.SCHEDULING, _T.SPAWNING))
+BUILD = Transition("create", (_V.BUILDING,), _T.SPAWNING, (None, _T.SCHEDULING, _T.SPAWNING))
 START = Transition("start", (_V.STOPPED,), _T.POWERING_ON)
 STOP = Transition("stop", (_V.ACTIVE, _V.ERROR), _T.POWERING_OFF)
 SOFT_REBOOT = Transition("reboot", (_V.ACTIVE,), _T.REBOOTING)
 # A hard reboot may interrupt a reboot that hangs.
 HARD_REBOOT = Transition(
-    "reboot", (*_SETTLED, _V.ERROR), _T.REBOOTING_HARD, task_states=(None, _T.REBOOTING, _T.REBOOTING_HARD)
+    "reboot", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.REBOOTING_HARD, task_states=(None, _T.REBOOTING, _T.REBOOTING_HARD)
 )
+PAUSE = Transition("pause", (_V.ACTIVE,), _T.PAUSING)
+UNPAUSE = Transition("unpause", (_V.PAUSED,), _T.UNPAUSING)
+SNAPSHOT = Transition("createImage", (*_SETTLED, _V.PAUSED), _T.IMAGE_SNAPSHOT)
+REBUILD = Transition("rebuild", (*_SETTLED, _V.ERROR), _T.REBUILDING)
+SHELVE = Transition("shelve", (*_SETTLED, _V.PAUSED), _T.SHELVING)
+UNSHELVE = Transition("unshelve", (_V.SHELVED_OFFLOADED,), _T.UNSHELVING)
+RESIZE = Transition("resize", _SETTLED, _T.RESIZE_MIGRATING)
+MIGRATE = Transition("migrate", _SETTLED, _T.RESIZE_MIGRATING)
+CONFIRM = Transition("confirmResize", (_V.RESIZED,), _T.RESIZE_CONFIRMING)
+REVERT = Transition("revertResize", (_V.RESIZED,), _T.RESIZE_REVERTING)
+# A power task on a dead host never ends.
+_POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
+EVACUATE = Transition("evacuate", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.REBUILDING, (None, *_POWER_TASKS))
 
 _BY_DOMAIN_STATE = {
     "running": (_V.ACTIVE, PowerState.RUNNING),
@@ -63,4 +75,17 @@ def observed(server: Server, domain_state: str | None, *, task_ended: bool) -> t
     vm_state, power_state = _BY_DOMAIN_STATE[domain_state]
     if server.vm_state is _V.ERROR and vm_state is not _V.ACTIVE and not task_ended:
         vm_state = _V.ERROR
+    elif server.vm_state is _V.RESIZED:
+        vm_state = _V.RESIZED
+    elif domain_state == "paused" and (server.vm_state is _V.PAUSED or server.task_state is _T.PAUSING):
+        vm_state = _V.PAUSED
     return vm_state, power_state
+
+
+def settled(server: Server, *, failed: bool) -> VmState:
+    """Return the server's state at the end of a workflow."""
+    if server.host is None:
+        return _V.SHELVED_OFFLOADED
+    if failed and server.vm_state is _V.ERROR:
+        return _V.ERROR
+    return {PowerState.RUNNING: _V.ACTIVE, PowerState.PAUSED: _V.PAUSED}.get(server.power_state, _V.STOPPED)

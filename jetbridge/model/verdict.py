@@ -35,6 +35,8 @@ class Selection:
     compute_node_id: int
     generation: int
     providers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    allocation: Mapping[str, Mapping[str, int]] | None = None
+    """Set by the host for a move, whose consumer in Placement may hold only a part of it."""
 
     def to_message(self) -> dict[str, Any]:
         return {

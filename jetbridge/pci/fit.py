@@ -233,13 +233,15 @@ def effect(
     return far, sum(distance(each) for each in several) + alone, *broken(pools, taken)
 
 
-def pick_devices(devices: Iterable[PciDevice], choice: Choice) -> dict[str, tuple[PciDevice, ...]]:
-    """Concrete devices for what ``fit`` chose, per request id; within a pool those with the highest addresses.
+def pick_devices(
+    devices: Iterable[PciDevice], choice: Choice, prefer: Collection[str] = ()
+) -> dict[str, tuple[PciDevice, ...]]:
+    """Concrete devices for what ``fit`` chose, per request id; within a pool the addresses in ``prefer``, then the highest addresses.
 
     ``choice`` must have been made from ``pools_of`` the same devices; ``PciDeviceRequestFailed`` when a pool has too few.
     """
     members: dict[Hashable, list[PciDevice]] = {}
-    for device in sorted(devices, key=lambda device: device.address):
+    for device in sorted(devices, key=lambda device: (device.address in prefer, device.address)):
         if is_free(device):
             members.setdefault(pool_key(device), []).append(device)
     picked: dict[str, tuple[PciDevice, ...]] = {}

@@ -252,6 +252,31 @@ class PlacementClient:
                 return
         raise PlacementConflict(reason=f"others changed the allocations of {consumer} {CONFLICT_TRIES} times")
 
+    def set_allocations(self, wanted: Mapping[str, Mapping[str, Resources]], project: str, user: str) -> None:
+        """Give several consumers exactly these allocations, atomically. Raises ``PlacementConflict``."""
+        for attempt in range(CONFLICT_TRIES):
+            held = {consumer: self.allocations(consumer) for consumer in wanted}
+            changes = {
+                consumer: ConsumerAllocations(held[consumer].generation, project, user, amounts)
+                for consumer, amounts in wanted.items()
+                if not _same(held[consumer].by_provider, amounts)
+            }
+            if not changes:
+                return
+            body = {
+                consumer: _written(self._taken_over(consumer, change) if attempt else change)
+                for consumer, change in changes.items()
+            }
+            answer = self._send("POST", "/allocations", body=body)
+            if answer.status_code not in (400, 409):
+                _checked(answer)
+                return
+            code, detail = error_of(answer)
+            if code != CONCURRENT:
+                break
+            self.transport.pause(random.uniform(0, LONGEST_PAUSE_SECONDS))
+        raise PlacementConflict(reason=detail)
+
     def delete_allocations(self, consumer: str) -> None:
         """The consumer has nothing any more. One that has nothing: nothing happens."""
         for _ in range(CONFLICT_TRIES):

@@ -37,7 +37,6 @@ class DeleteServer(OneServer):
 
 class SelectDestinations(Servers):
     exclude_hosts: NotRequired[list[str]]
-    operation_id: NotRequired[int | None]  # since 1.1
 
 
 class RequestSpecs(TypedDict):
@@ -106,8 +105,16 @@ class OpenConsole(OneServer):
     kind: str
 
 
-class RunOperation(TypedDict):
+class RunOperation(OneServer):
     operation_id: int
+    step: str  # for the journey; the database decides what runs
+
+
+class SelectMove(OneServer):
+    claim_uuid: str
+    spec: dict[str, Any]  # from db.request_specs.to_json
+    held: dict[str, dict[str, int]]  # the server's allocation
+    exclude_hosts: list[str]
 
 
 class ReloadFleet(TypedDict):
@@ -129,7 +136,8 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "retire_hosts": Method(Empty),
     },
     "scheduler": {
-        "select_destinations": Method(SelectDestinations, (1, 1)),
+        "select_destinations": Method(SelectDestinations),
+        "select_move": Method(SelectMove),
         "dry_run": Method(DryRunRequest),
         "count_capacity": Method(RequestSpecs),
         "describe_filters": Method(Empty),
@@ -143,7 +151,6 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "run_operation": Method(RunOperation),
         "pause_server": Method(OneServer),
         "unpause_server": Method(OneServer),
-        "drop_claims": Method(OneServer),
         "replace_devices": Method(OneServer),
         "list_consoles": Method(OneServer),
         "open_console": Method(OpenConsole),

@@ -14,7 +14,17 @@ from functools import cache, partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, consumers, device_kinds, pci_devices, providers, request_specs, servers, verdicts
+from jetbridge.db import (
+    aggregates,
+    claims,
+    consumers,
+    device_kinds,
+    pci_devices,
+    providers,
+    request_specs,
+    servers,
+    verdicts,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -49,6 +59,7 @@ from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.inflight import InFlight
 from jetbridge.scheduler.leaving import emptied
 from jetbridge.scheduler.memo import Memo
+from jetbridge.scheduler.moves import ClaimClient, reworded, without_claim
 from jetbridge.scheduler.offers import Offer, offers_of
 from jetbridge.scheduler.placement import Placing
 from jetbridge.scheduler.placement_reasons import NO_ROOM
@@ -139,6 +150,7 @@ class SchedulerManager:
         """For ``Bus.serve("scheduler", ...)``."""
         return {
             "select_destinations": self.handle_select_destinations,
+            "select_move": self.handle_select_move,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
             "count_capacity": self.handle_count_capacity,
@@ -188,6 +200,40 @@ class SchedulerManager:
         """Payload and answer as in ``rpc/bus.py``. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
         chosen = self.select(context, payload["server_uuids"], payload.get("exclude_hosts", ()))
         return {"selections": [[selection.to_message() for selection in hosts] for hosts in chosen]}
+
+    def handle_select_move(self, context: RequestContext, payload: Payload) -> Payload:
+        """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
+        assert self._placement is not None
+        uuid, excluded = payload["server_uuid"], frozenset(payload["exclude_hosts"])
+        with self._choosing_alone, self._database.read() as conn:
+            spec = resolved(conn, request_specs.from_json(payload["spec"]), self._settings)
+            source, fleet = claims.current(conn, servers.get(conn, uuid)), self._snapshot.hosts_in(conn)
+            exclusions = [excluded]
+            if source is not None and source.host not in excluded:
+                fleet = without_claim(conn, fleet, source)
+                exclusions.insert(0, frozenset(state.host for state in fleet) - {source.host})
+        client = ClaimClient(self._placement.transport, claim=payload["claim_uuid"], held=payload["held"])
+
+        def placer(spec: RequestSpec) -> Place:
+            return Placing(client, context, spec, self._choosing.packing, cards=self._cards).place
+
+        for hosts in exclusions:
+            outcome = reworded(select_destinations(context, fleet, [spec], self._choosing, hosts, None, placer))
+            if outcome.selections is not None:
+                break
+        existing = cache(self._existing)
+        results = with_true_hints(outcome, [spec], existing).verdicts[uuid]
+        self._database.write(
+            lambda conn: verdicts.store(conn, uuid, context.request_id, verdicts.passes(conn, uuid) + 1, results)
+        )
+        if outcome.selections is None:
+            raise NoValidHost(reason=failure(outcome, [spec], existing))
+        selection = outcome.selections[0][0]
+        return {
+            "selection": selection.to_message(),
+            "spec": request_specs.to_json(_served(spec, selection)),
+            "allocation": client.chosen,
+        }
 
     def select(self, context: RequestContext, server_uuids: Sequence[str], exclude_hosts: Sequence[str] = ()) -> Hosts:
         """Per server the host and its alternates, all of one request. What was decided is kept with the servers."""

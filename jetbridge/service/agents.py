@@ -20,7 +20,6 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.disks import prune_image_cache
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.config.settings import Settings
@@ -34,6 +33,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.service.ticker import Ticker
+from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.files import closed_folder

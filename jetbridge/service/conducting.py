@@ -10,12 +10,16 @@ from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
 from jetbridge.conductor.ledger import Ledger
 from jetbridge.conductor.manager import ConductorManager
+from jetbridge.conductor.operations.workflow import Workflows
 from jetbridge.conductor.reconcile import reconcile_unplaced
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
+from jetbridge.network.ports import Ports
 from jetbridge.placement.aggregates import MirrorRepair
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler, Payload
@@ -39,6 +43,8 @@ class Conducting:
         observe: Observer,
         heartbeat: Callable[[], None],
         gone_owners: Callable[[], Collection[str]],
+        images: ImageDirectory,
+        ports: Ports,
     ) -> None:
         self._database = database
         self._settings = settings
@@ -46,6 +52,9 @@ class Conducting:
         self._placement = placement
         self._heartbeat = heartbeat
         self._gone_owners = gone_owners
+        self._workflows = Workflows(
+            database, bus, settings, placement, Snapshots(settings, images), ports, owner, observe
+        )
         self._ledger = Ledger(database, placement)
         self._aggregates = MirrorRepair(database, placement.by("conductor"))
         self._manager = ConductorManager(
@@ -61,7 +70,18 @@ class Conducting:
 
     def handlers(self) -> Mapping[str, Handler]:
         """For ``Bus.serve("conductor", ...)``."""
-        return {**self._manager.handlers(), "retire_hosts": self._retire_hosts}
+        return {
+            **self._manager.handlers(),
+            "retire_hosts": self._retire_hosts,
+            "run_operation": self._workflows.run_operation,
+            "delete_server": self._delete_server,
+        }
+
+    def _delete_server(self, context: RequestContext, payload: Payload) -> None:
+        self._workflows.divert(payload["server_uuid"])
+        self._manager.delete_server(context, payload)
+        if not payload.get("host"):  # it may have been shelved
+            self._workflows.remove_leftovers()
 
     def _retire_hosts(self, context: RequestContext, payload: Payload) -> None:
         """Take the providers of hosts that were removed out of Placement."""
@@ -85,6 +105,7 @@ class Conducting:
             bindings=self._bindings,
         )
         self._manager.send_again()
+        self._workflows.reconcile(self._gone_owners())
         self._ledger.give_back_abandoned()
         self._retire_gone(self._placement.by("conductor"))  # after what servers had of them
         answer_for_gone_hosts(self._database, now=utcnow, service_down_time=self._settings.service_down_time)

@@ -12,7 +12,6 @@ from pathlib import Path
 from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
-from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.operations.build import FIRST
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import OF_AGENTS, SETTINGS
@@ -30,6 +29,7 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.rpc.bus import Payload
 from jetbridge.service.agents import AgentKit, Agents, naming_host
+from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.simulated import SimulatedConnection, check_fleet_host, open_fleet_host

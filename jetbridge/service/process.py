@@ -32,6 +32,7 @@ from jetbridge.journey.seams import Seams
 from jetbridge.journey.tracing import Tracing
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.model.span import Span
+from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import GROUP as NEUTRON
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.placement.client import PlacementClient
@@ -296,6 +297,8 @@ class Process:
             owner=self._owner,
             observe=self._observe,
             heartbeat=self._heartbeat,
+            images=self.images,
+            ports=self.neutron or EmbeddedPorts(self.database),
             gone_owners=self._gone_owners,
         )
 

@@ -27,7 +27,8 @@ _QUERIES = {
     "devices": "SELECT d.*, n.host AS node_host FROM pci_devices d JOIN compute_nodes n ON n.id = d.compute_node_id"
     " WHERE d.deleted = 0 AND n.deleted = 0",
     "servers": "SELECT * FROM instances WHERE deleted = 0",
-    "builds": "SELECT * FROM builds WHERE state = 'running'",
+    "builds": "SELECT * FROM builds WHERE state IN ('running', 'queued')",
+    "claims": "SELECT * FROM claims",
     "extra": "SELECT instance_uuid, pci_requests FROM instance_extra",
     "actions": "SELECT * FROM instance_actions WHERE finish_time IS NULL",
     "handles": "SELECT h.address, r.instance_uuid FROM attach_handles h JOIN accelerator_requests r ON r.uuid = h.arq_uuid"
@@ -47,6 +48,7 @@ class Tables:
     actions: list[Row]
     faults: list[Row]
     handles: list[Row]
+    claims: list[Row]
 
 
 def tables_of(cloud: Cloud) -> Tables:
@@ -74,6 +76,12 @@ def check_always(cloud: Cloud) -> Tables:
     servers = {row["uuid"]: row for row in tables.servers}
     building = {row["instance_uuid"] for row in tables.builds}
     wanted = {row["instance_uuid"]: _wanted(row["pci_requests"]) for row in tables.extra}
+    claims = {row["uuid"]: row for row in tables.claims}
+    current = {
+        uuid: row for uuid, row in claims.items() if row["role"] == "current" and row["instance_uuid"] in servers
+    }
+    placed = [(uuid, row["compute_node_id"]) for uuid, row in servers.items() if row["compute_node_id"] is not None]
+    assert sorted((row["instance_uuid"], row["compute_node_id"]) for row in current.values()) == sorted(placed)
     places = Counter((row["compute_node_id"], row["address"]) for row in tables.devices)
     assert not [place for place, count in places.items() if count > 1], "a function has one row"
     families = {(row["compute_node_id"], row["address"]): row for row in tables.devices}
@@ -83,15 +91,17 @@ def check_always(cloud: Cloud) -> Tables:
         owned = row["status"] in OWNED
         assert owned == (row["instance_uuid"] is not None), about
         if owned:
-            server = servers.get(row["instance_uuid"])
-            assert server is not None, f"its owner doesn't live: {about}"
-            assert server["compute_node_id"] == row["compute_node_id"], f"its owner is elsewhere: {about} {server}"
+            claim = claims.get(row["claim_uuid"])
+            assert claim is not None, f"it has no claim: {about}"
+            assert row["instance_uuid"] in servers.keys() | building, f"its owner doesn't live: {about}"
+            for column in ("compute_node_id", "instance_uuid"):
+                assert claim[column] == row[column], f"its claim is another's: {about} {claim}"
             assert row["status"] == "allocated" or row["instance_uuid"] in building, f"nobody builds on it: {about}"
         parent = families.get((row["compute_node_id"], row["parent_addr"]))
         if parent is not None:
             assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {about}"
             assert not (parent["status"] in OWNED and row["status"] not in BLOCKED), f"its PF is given: {about}"
-    owners = Counter(row["instance_uuid"] for row in tables.devices if row["status"] in OWNED)
+    owners = Counter(row["instance_uuid"] for row in tables.devices if row["claim_uuid"] in current)
     for uuid, server in servers.items():
         expected = 0 if server["compute_node_id"] is None else wanted.get(uuid, 0)
         assert owners[uuid] == expected, f"server {uuid} owns {owners[uuid]} devices, not {expected}: {server}"
@@ -110,9 +120,13 @@ def check_at_rest(cloud: Cloud) -> None:
         assert server["vm_state"] != "building", server
         if server["vm_state"] == "error":
             assert server["uuid"] in faults, f"in ERROR without a reason: {server}"
+    current = {row["uuid"] for row in tables.claims if row["role"] == "current"}
+    outgoing = {(row["instance_uuid"], row["host"]) for row in tables.claims if row["role"] == "outgoing"}
+    assert {uuid for uuid, _ in outgoing} == {row["uuid"] for row in tables.servers if row["vm_state"] == "resized"}
+    assert [row for row in tables.claims if row["role"] in ("incoming", "released")] == []
     addresses: dict[str, list[str]] = {}
     for row in tables.devices:
-        if row["status"] in OWNED:
+        if row["claim_uuid"] in current:
             addresses.setdefault(row["instance_uuid"], []).append(row["address"])
     for row in tables.handles:
         addresses.setdefault(row["instance_uuid"], []).append(row["address"])
@@ -122,6 +136,9 @@ def check_at_rest(cloud: Cloud) -> None:
         for name, domain in cloud.domains(folder.name).items():
             server = servers.get(domain["uuid"])
             assert server is not None, f"domain {name} on {folder.name} has no server"
+            if server["host"] != folder.name and (server["uuid"], folder.name) in outgoing:
+                assert domain["state"] not in HOLDING, f"{name} runs twice"
+                continue
             assert server["host"] == folder.name, f"domain {name} on {folder.name} is of a server on {server['host']}"
             seen.add(domain["uuid"])
             running = domain["state"] in HOLDING
@@ -131,6 +148,10 @@ def check_at_rest(cloud: Cloud) -> None:
                 assert running == (server["vm_state"] == "active"), f"{server} {domain['state']}"
         files = {path.name for path in (folder / "guests").glob("*")}
         files -= set(cloud.foreign.get(folder.name, ()))
+        files -= {
+            ".storage-id",
+            *(row["folder"] for row in tables.servers + tables.claims if row["host"] == folder.name),
+        }
         assert files <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
     cloud.until(
         lambda: not disagreements(cloud), "Placement has what the tables have", lambda: "; ".join(disagreements(cloud))

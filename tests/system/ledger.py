@@ -76,14 +76,15 @@ def over_allocated(cloud: Cloud) -> list[str]:
 
 def disagreements(cloud: Cloud) -> list[str]:
     """What Placement has of our providers, and our tables have not, or the reverse. For a cloud at rest."""
+    consumer = "CASE c.role WHEN 'current' THEN c.instance_uuid ELSE c.uuid END"
     servers = {
         uuid: (node, vcpus, memory_mb)
         for uuid, node, vcpus, memory_mb in cloud.sql(
-            "SELECT uuid, compute_node_id, vcpus, memory_mb FROM instances WHERE deleted = 0 AND compute_node_id IS NOT NULL"
+            f"SELECT {consumer}, compute_node_id, vcpus, memory_mb FROM claims c WHERE role IN ('current', 'outgoing')"
         )
     }
     devices = Counter(
-        cloud.sql("SELECT rp_uuid, instance_uuid FROM pci_devices WHERE deleted = 0 AND instance_uuid IS NOT NULL")
+        cloud.sql(f"SELECT rp_uuid, {consumer} FROM pci_devices d JOIN claims c ON c.uuid = d.claim_uuid")
     )
     client = client_of(cloud)
     found = []
@@ -97,10 +98,10 @@ def disagreements(cloud: Cloud) -> list[str]:
                 found.append(f"{name}: allocated {held}, owned {wanted}")
         elif kind == "root":
             sizes = {
-                consumer: (amounts.get("VCPU", 0) + amounts.get("PCPU", 0), amounts.get("MEMORY_MB"))
+                consumer: (amounts.get("VCPU", 0) + amounts.get("PCPU", 0), amounts.get("MEMORY_MB", 0))
                 for consumer, amounts in allocated.items()
             }
-            expected = {server: servers[server][1:] for server in living}
+            expected = {server: servers[server][1:] for server in living if any(servers[server][1:])}
             if sizes != expected:
                 found.append(f"{name}: allocated {sizes}, servers {expected}")
         elif not allocated.keys() <= living:

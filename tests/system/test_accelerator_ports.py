@@ -267,7 +267,7 @@ def test_what_can_not_be_done_with_such_a_port_is_refused(openstack: OpenStack, 
         told = openstack.refused("server", *words)
         assert "400" in told
         assert "accelerator" in told
-    for action, argument in (("suspend", None), ("migrate", None), ("shelve", None), ("resize", {"flavorRef": "1"})):
+    for action, argument in (("suspend", None), ("os-migrateLive", None)):
         answer = cloud.client.post(f"/servers/{server['id']}/action", json={action: argument})
         assert answer.status_code == 400, action
         assert port["id"] in answer.text

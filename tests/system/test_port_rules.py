@@ -198,11 +198,11 @@ def test_case_103_a_vdpa_guest_is_stopped_and_started_and_what_can_not_be_done_y
     assert server["status"] == "ACTIVE", server["fault"]
     before = openstack.json("port", "show", port)
     assert set(before["binding_profile"]) == {"pci_vendor_info", "pci_slot", "physical_network"}
-    for words in (("suspend",), ("migrate", "--live-migration"), ("shelve",)):
+    for words in (("suspend",), ("migrate", "--live-migration")):
         told = openstack.refused("server", words[0], server["id"], *words[1:])
         assert "400" in told
-        assert "There is no such action" in told
-        assert "Use one of os-start, os-stop, reboot" in told
+        assert "is not supported" in told
+        assert ". Use " in told
     shown = cloud.show(server["id"])
     assert (shown["status"], shown["OS-EXT-STS:task_state"]) == ("ACTIVE", None)
     openstack.ok("server", "stop", server["id"])

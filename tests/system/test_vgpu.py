@@ -362,10 +362,10 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
 def test_114_what_cant_be_done_with_a_vgpu_is_refused_and_the_guest_runs_on(clean: Cloud) -> None:
     [server] = boot(clean, "whole", ONE)
     kept = held(clean, server["id"])
-    for action in ("suspend", "resize", "migrate", "os-migrateLive", "rebuild", "rescue", "shelve", "createImage"):
+    for action in ("suspend", "os-migrateLive", "rescue"):
         answer = clean.client.post(f"/servers/{server['id']}/action", json={action: None})
         assert answer.status_code == 400, action
-        assert "There is no such action" in answer.json()["badRequest"]["message"]
+        assert "is not supported" in answer.json()["badRequest"]["message"]
     [(_, _, uuid)] = kept
     assert mdevs_of(guest(clean, server)) == (uuid,)
     assert (clean.show(server["id"])["status"], held(clean, server["id"])) == ("ACTIVE", kept)

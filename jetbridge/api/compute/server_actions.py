@@ -1,6 +1,6 @@
 """Handles ``POST /servers/{id}/action``.
 
-One statement checks the state and sets the task, so only one of two concurrent callers succeeds.
+The server's row is locked while its state is checked, so only one of two concurrent callers succeeds.
 """
 
 from __future__ import annotations
@@ -8,15 +8,17 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Body, Response
 from fastapi.responses import JSONResponse
-from pydantic import BaseModel, BeforeValidator, Field, StringConstraints, ValidationError
+from pydantic import BeforeValidator, Field, StringConstraints
 
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute import server_moves, server_rebuild, servers
+from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_requests import SecurityGroup
 from jetbridge.api.compute.servers import SOURCE, find
@@ -24,8 +26,7 @@ from jetbridge.api.compute.servers import refuse_locked as refuse_locked
 from jetbridge.api.fields import MAX_INT, Description
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
-from jetbridge.api.validation import describe_validation, shorten
-from jetbridge.db import actions, server_locks
+from jetbridge.db import actions, faults, server_locks
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -34,11 +35,13 @@ from jetbridge.errors import (
     ForbiddenWithAccelerators,
     HypervisorError,
     Invalid,
+    JetbridgeError,
     ServiceUnavailable,
 )
 from jetbridge.model.server import Server, VmState
-from jetbridge.model.states import HARD_REBOOT, SOFT_REBOOT, START, STOP, Transition
+from jetbridge.model.states import HARD_REBOOT, PAUSE, SOFT_REBOOT, START, STOP, UNPAUSE, Transition
 from jetbridge.pci.port import ACCELERATOR_VNICS
+from jetbridge.steps import workflows
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
@@ -70,17 +73,8 @@ class Lock(fields.Body):
     locked_reason: Annotated[Description, StringConstraints(min_length=1)] | None = None
 
 
-def _no_argument(name: str, argument: Any) -> None:
-    if argument not in (None, {}):
-        raise Invalid(f"Invalid input for field/attribute {name}. Value: {shorten(argument)}. Send null.")
-
-
-def _parse(model: type[BaseModel], name: str, argument: Any) -> Any:
-    try:
-        return model.model_validate({} if argument is None else argument)
-    except ValidationError as error:
-        problems = [{**problem, "loc": ("body", name, *problem["loc"])} for problem in error.errors()]
-        raise Invalid(describe_validation(problems, body={name: argument})) from None
+class ResetState(fields.Body):
+    state: Literal["active", "error"]
 
 
 def _begin(call: Call, server_id: str, transition: Transition) -> Server:
@@ -130,22 +124,57 @@ def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> 
 
 
 def _start(call: Call, server_id: str, argument: Any) -> Response:
-    _no_argument("os-start", argument)
+    no_argument("os-start", argument)
     return _run(call, server_id, START)
 
 
 def _stop(call: Call, server_id: str, argument: Any) -> Response:
-    _no_argument("os-stop", argument)
+    no_argument("os-stop", argument)
     return _run(call, server_id, STOP)
 
 
+def _pause(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("pause", argument)
+    return _run(call, server_id, PAUSE)
+
+
+def _unpause(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("unpause", argument)
+    return _run(call, server_id, UNPAUSE)
+
+
+def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
+    """Deletes are never deferred, and work in every state."""
+    no_argument("forceDelete", argument)
+    servers.delete(server_id, call)
+    return Response(status_code=202)
+
+
+def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
+    state = VmState(parse_argument(ResetState, "os-resetState", argument).state)
+
+    def write(conn: Connection) -> None:
+        server = find(call, server_id, conn)
+        workflows.require_idle(conn, server)
+        if server.vm_state is VmState.SHELVED_OFFLOADED or (server.host is None and state is VmState.ACTIVE):
+            raise Conflict(f"Instance {server.uuid} is on no host, so it cannot become {state}. Unshelve or delete it.")
+        db.update(conn, server.uuid, vm_state=state, task_state=None)
+        message = f"An administrator reset the server's state to {state}."
+        actions.finish_all(conn, server.uuid, error=message)
+        if state is VmState.ERROR:
+            faults.add(conn, server.uuid, faults.SERVER_ERROR, message)
+
+    call.services.database.write(write)
+    return Response(status_code=202)
+
+
 def _reboot(call: Call, server_id: str, argument: Any) -> Response:
-    hard = _parse(Reboot, "reboot", argument).type == "HARD"
+    hard = parse_argument(Reboot, "reboot", argument).type == "HARD"
     return _run(call, server_id, HARD_REBOOT if hard else SOFT_REBOOT, hard=hard)
 
 
 def _console_output(call: Call, server_id: str, argument: Any) -> Response:
-    length = _parse(ConsoleOutput, "os-getConsoleOutput", argument).length
+    length = parse_argument(ConsoleOutput, "os-getConsoleOutput", argument).length
     server = find(call, server_id)
     if server.host is None:
         raise Conflict(f"Instance {server.uuid} is not ready: it is on no host yet.")
@@ -164,13 +193,13 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def _lock(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = _parse(Lock, "lock", argument)
+    wanted = parse_argument(Lock, "lock", argument)
     check_request("lock", wanted.model_fields_set, call.version)
     return _set_lock(call, server_id, locked=True, reason=wanted.locked_reason)
 
 
 def _unlock(call: Call, server_id: str, argument: Any) -> Response:
-    _no_argument("unlock", argument)
+    no_argument("unlock", argument)
     return _set_lock(call, server_id, locked=False, reason=None)
 
 
@@ -194,7 +223,7 @@ def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -
 def _security_group(call: Call, server_id: str, argument: Any, *, member: bool) -> Response:
     server = find(call, server_id)
     refuse_locked(call, server)
-    change_group(call, server, _parse(SecurityGroup, "security group", argument).name, member=member)
+    change_group(call, server, parse_argument(SecurityGroup, "security group", argument).name, member=member)
     return Response(status_code=202)
 
 
@@ -208,26 +237,42 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
+    "pause": ("os_compute_api:os-pause-server:pause", _pause),
+    "unpause": ("os_compute_api:os-pause-server:unpause", _unpause),
+    "forceDelete": ("os_compute_api:os-deferred-delete:force", _force_delete),
+    "os-resetState": ("os_compute_api:os-admin-actions:reset_state", _reset_state),
+    "createImage": ("os_compute_api:servers:create_image", server_rebuild.create_image),
+    "rebuild": ("os_compute_api:servers:rebuild", server_rebuild.rebuild),
+    "shelve": ("os_compute_api:os-shelve:shelve", server_moves.shelve),
+    "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),
+    "unshelve": ("os_compute_api:os-shelve:unshelve", server_moves.unshelve),
+    "resize": ("os_compute_api:servers:resize", server_moves.resize),
+    "confirmResize": ("os_compute_api:servers:confirm_resize", server_moves.confirm),
+    "revertResize": ("os_compute_api:servers:revert_resize", server_moves.revert),
+    "migrate": ("os_compute_api:os-migrate-server:migrate", server_moves.migrate),
+    "evacuate": ("os_compute_api:os-evacuate", server_moves.evacuate),
 }
 
 
-NOT_WITH_ACCELERATORS = frozenset({"suspend", "resume", "resize", "migrate", "os-migrateLive"})
-"""What can't be done to a server with accelerators: their guests can't be saved, and their devices can't move."""
+ALTERNATIVES: Mapping[str, str] = {
+    "os-migrateLive": "Use a cold migration, which restarts the guest: openstack server migrate",
+    "suspend": "Use pause to keep the guest's memory, or shelve to free its devices",
+    "resume": "Use unpause or unshelve",
+    "rescue": "Use the serial console, or take a snapshot and rebuild the server",
+    "unrescue": "Use a hard reboot",
+    "createBackup": "Take a snapshot: openstack server image create",
+}
+"""What to use instead of each action that is not supported."""
 
 
-NOT_WITH_ACCELERATOR_PORTS = NOT_WITH_ACCELERATORS | {"shelve", "shelveOffload", "unshelve", "evacuate"}
-
-
-def refuse_accelerators(server: Server, action: str) -> None:
-    """Raises ``ForbiddenWithAccelerators``, ``ForbiddenPortsWithAccelerator``."""
-    profile = server.flavor.extra_specs.get(PROFILE)
-    if profile and action in NOT_WITH_ACCELERATORS:
-        raise ForbiddenWithAccelerators(action=action, server=server.uuid, profile=profile)
+def _unsupported(server: Server, action: str) -> JetbridgeError:
+    subject, fix = f"The action {action} is not supported for server {server.uuid}", ALTERNATIVES[action]
+    if profile := server.flavor.extra_specs.get(PROFILE):
+        return ForbiddenWithAccelerators(f"{subject} (device profile {profile!r}). {fix}.")
     for nic in server.networks:
-        if nic.vnic_type in ACCELERATOR_VNICS and action in NOT_WITH_ACCELERATOR_PORTS:
-            raise ForbiddenPortsWithAccelerator(
-                action=action, server=server.uuid, port=nic.port_id, fix="delete the server and create it anew"
-            )
+        if nic.vnic_type in ACCELERATOR_VNICS:
+            return ForbiddenPortsWithAccelerator(f"{subject} (accelerator port {nic.port_id}). {fix}.")
+    return Invalid(f"{subject}. {fix}.")
 
 
 @router.post(
@@ -241,12 +286,12 @@ def act(
     call: ComputeCall,
     body: Annotated[dict[str, Any], Body(examples=[{"os-stop": None}, {"reboot": {"type": "SOFT"}}])],
 ) -> Response:
-    """One key: os-start, os-stop, reboot, os-getConsoleOutput, lock or unlock."""
+    """The body has one key, which names the action."""
     if len(body) != 1:
         raise Invalid(f"The body names {len(body)} actions: name exactly one of {', '.join(ACTIONS)}.")
     name, argument = next(iter(body.items()))
-    if name in NOT_WITH_ACCELERATOR_PORTS:
-        refuse_accelerators(find(call, server_id), name)
+    if name in ALTERNATIVES:
+        raise _unsupported(find(call, server_id), name)
     if name not in ACTIONS:
         raise Invalid(f"There is no such action: {name!r}. Use one of {', '.join(ACTIONS)}.")
     rule, handler = ACTIONS[name]

@@ -90,7 +90,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
     placement = _placement(call, new)
     image = boot_image(call, image_id(new))
     with call.services.database.read() as conn:
-        flavor = sized_for(_flavor(call, conn, new.flavorRef), image)
+        flavor = sized_for(requested_flavor(call, conn, new.flavorRef), image)
         hints = checked_hints(call, conn, hints)
         if placement.zone is not None:
             require_zone(conn, placement.zone, placement.host)
@@ -105,8 +105,8 @@ def plan(call: Call, body: CreateServer) -> Plan:
         image=image,
         nics=nics,
         placement=placement,
-        keypair=_keypair(call, new.key_name),
-        topology=_near_networks(
+        keypair=requested_keypair(call, new.key_name),
+        topology=near_networks(
             guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, image.properties), nics
         ),
         hints=hints,
@@ -170,7 +170,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         availability_zone=planned.placement.zone,
         force_host=planned.placement.host,
         hints=planned.hints,
-        networks=_of_hosts(call, planned.nics),
+        networks=networks_of_hosts(call, planned.nics),
         groups=(*planned.groups, *devices),
         port_profiles=port_profiles(planned.nics),
     )
@@ -249,7 +249,7 @@ def hostname_of(name: str, uuid: str) -> str:
     return text.strip("-.")[:63].strip("-.") or f"server-{uuid}"
 
 
-def _flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
+def requested_flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
     try:
         return visible(call, flavorid, conn)
     except NotFound:
@@ -277,7 +277,7 @@ def _choose(call: Call, requested: Requested) -> tuple[Chosen, ...]:
         ) from None
 
 
-def _near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> GuestTopology | None:
+def near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> GuestTopology | None:
     """What the guest's cells have to be near, beside its devices."""
     if topology is None:
         return None
@@ -285,7 +285,7 @@ def _near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> Gu
     return replace(topology, physnets=physnets, tunnels=any(nic.network.is_tunnelled for nic in nics))
 
 
-def _of_hosts(call: Call, nics: Sequence[Chosen]) -> tuple[str, ...]:
+def networks_of_hosts(call: Call, nics: Sequence[Chosen]) -> tuple[str, ...]:
     """Networks that a host must have itself. A Network service elsewhere wires all hosts."""
     if call.services.neutron is not None:
         return ()
@@ -303,7 +303,7 @@ def _distinct(items: Sequence[NetworkItem]) -> Sequence[NetworkItem]:
     return items
 
 
-def _keypair(call: Call, name: str | None) -> dict[str, str] | None:
+def requested_keypair(call: Call, name: str | None) -> dict[str, str] | None:
     if name is None:
         return None
     with call.services.database.read() as conn:

@@ -184,12 +184,12 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
                 raise Invalid(f"Invalid value {word!r} for the query parameter 'status': use a status such as ACTIVE.")
             vm_states = vm_states or set()
             continue
-        state, with_tasks = states
-        if state is VmState.DELETED and not filters.unrestricted:
+        matching, with_tasks = states
+        if VmState.DELETED in matching and not filters.unrestricted:
             raise Forbidden("Only administrators may list deleted instances")
         if tasks is not None and tasks != set(with_tasks):
             raise Invalid(f"The statuses {', '.join(words)} can't be asked together: ask one at a time.")
-        vm_states = {*(vm_states or ()), state}
+        vm_states = {*(vm_states or ()), *matching}
         tasks = set(with_tasks)
     vm_state, task_state = filters.text("vm_state"), filters.text("task_state")
     if vm_state is not None:

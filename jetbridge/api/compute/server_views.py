@@ -27,11 +27,19 @@ _STATUS_WORDS: Mapping[VmState, str] = {
     VmState.BUILDING: "BUILD",
     VmState.ACTIVE: "ACTIVE",
     VmState.STOPPED: "SHUTOFF",
+    VmState.PAUSED: "PAUSED",
+    VmState.RESIZED: "VERIFY_RESIZE",
+    VmState.SHELVED_OFFLOADED: "SHELVED_OFFLOADED",
     VmState.ERROR: "ERROR",
     VmState.DELETED: "DELETED",
 }
 _REBOOTS: Mapping[TaskState, str] = {TaskState.REBOOTING: "REBOOT", TaskState.REBOOTING_HARD: "HARD_REBOOT"}
-_WITH_PROGRESS = frozenset({"ACTIVE", "BUILD", "REBOOT", "HARD_REBOOT"})
+_TASK_WORDS: Mapping[TaskState | None, str] = {
+    TaskState.RESIZE_MIGRATING: "RESIZE",
+    TaskState.RESIZE_REVERTING: "REVERT_RESIZE",
+    TaskState.REBUILDING: "REBUILD",
+}
+_WITH_PROGRESS = frozenset({"RESIZE", "VERIFY_RESIZE", "REBUILD", "ACTIVE", "BUILD", "REBOOT", "HARD_REBOOT"})
 _WITH_FAULT = frozenset({"ERROR", "DELETED"})
 
 
@@ -47,19 +55,21 @@ def microseconds(when: datetime | None) -> str | None:
 def status(server: Server) -> str:
     if server.vm_state is VmState.ACTIVE and server.task_state is not None and server.task_state in _REBOOTS:
         return _REBOOTS[server.task_state]
-    return _STATUS_WORDS[server.vm_state]
+    return _TASK_WORDS.get(server.task_state) or _STATUS_WORDS[server.vm_state]
 
 
-def states_of(word: str) -> tuple[VmState, frozenset[TaskState | None]] | None:
+def states_of(word: str) -> tuple[set[VmState], frozenset[TaskState | None]] | None:
     """The inverse of ``status``; None: no such status."""
     word = word.upper()
     for task, name in _REBOOTS.items():
         if word == name:
-            return VmState.ACTIVE, frozenset({task})
+            return {VmState.ACTIVE}, frozenset({task})
+    if tasks := frozenset(task for task, name in _TASK_WORDS.items() if word == name):
+        return set(VmState) - {VmState.DELETED}, tasks
     for state, name in _STATUS_WORDS.items():
         if word == name:
-            others = frozenset({None, *TaskState})
-            return state, (others - set(_REBOOTS) if state is VmState.ACTIVE else others)
+            others = frozenset({None, *TaskState}) - set(_TASK_WORDS)
+            return {state}, (others - set(_REBOOTS) if state is VmState.ACTIVE else others)
     return None
 
 
@@ -172,7 +182,7 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
     if groups := around.security_groups.get(server.uuid):
         full["security_groups"] = groups
     if word in _WITH_PROGRESS:
-        full["progress"] = 0
+        full["progress"] = server.progress
     if word in _WITH_FAULT and server.uuid in around.faults:
         full["fault"] = _fault(call, around.faults[server.uuid])
     return full

@@ -55,6 +55,10 @@ class Fit:
     topology: GuestTopology | None
     devices: tuple[PciDevice, ...]
     choice: Choice
+    predecessor: Claim | None = None
+    """The server's current claim, in a resize on the same host. Its devices count as free."""
+    shared: dict[str, str | None] = field(default_factory=dict)
+    """Drivers list here the predecessor's devices that the new claim reuses, with any note that ``exchange`` needs."""
 
 
 @dataclass(frozen=True)
@@ -89,8 +93,14 @@ class HostView:
         """The servers whose current claim is on the host."""
         return {claim.server.uuid: claim.server for claim in self.live.values() if claim.role is Role.CURRENT}
 
+    def owner(self, claim_uuid: str | None, server_uuid: str | None) -> Claim | None:
+        """Return the live claim that a device's row names, if it belongs to the row's server."""
+        claim = self.live.get(claim_uuid)
+        return claim if claim is not None and claim.server.uuid == server_uuid else None
+
     def consumer(self, claim_uuid: str | None, server_uuid: str) -> str:
-        return self.live[claim_uuid].consumer if claim_uuid in self.live else server_uuid
+        claim = self.owner(claim_uuid, server_uuid)
+        return claim.consumer if claim else server_uuid
 
 
 @dataclass(frozen=True)
@@ -155,6 +165,9 @@ class DeviceDriver:
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Any) -> None:
         """Assign devices to the claim, in the database only. Raise ``ComputeResourcesUnavailable`` to refuse it."""
+
+    def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
+        """Move the shared devices between two claims on this host. Update ``shared`` for the way back."""
 
     def serves(self, claim: Claim) -> bool:
         """Return whether the reserved claim has devices of this kind. If not, only ``release`` is called for it."""

@@ -52,7 +52,7 @@ def stop_server(host: AgentHost, context: RequestContext, server: Server, waits:
     """Ask the guest to power off; pull the plug when it doesn't in time."""
 
     def stop() -> None:
-        _shut_down(host, context, server, waits)
+        shut_down(host, context, server, waits)
 
     _run(host, context, server, "compute_stop_instance", stop)
 
@@ -67,6 +67,17 @@ def start_server(host: AgentHost, context: RequestContext, server: Server) -> No
             domain.start_domain(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_start_instance", start)
+
+
+def set_paused(host: AgentHost, context: RequestContext, server: Server, *, paused: bool) -> None:
+    """Pause or resume the guest's CPUs. It keeps its memory and devices."""
+
+    def change() -> None:
+        name = ownership.own_domain(host, server)
+        with host.library(context, "pause_domain" if paused else "resume_domain", server.uuid, domain=name):
+            (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
+
+    _run(host, context, server, "compute_pause_instance" if paused else "compute_unpause_instance", change)
 
 
 def reboot_server(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits, *, hard: bool) -> None:
@@ -160,7 +171,7 @@ def _settle(host: AgentHost, server: Server) -> None:
         record_state(host, now, info_of(host, server), task_ended=True)
 
 
-def _shut_down(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
+def shut_down(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
     if _state_of(host, server) != "running":
         ownership.destroy_domain(host, context, server.uuid)
         return

@@ -1,15 +1,17 @@
-"""The operations that run on one host with undo: their steps, for the kill tests, and their recovery."""
+"""Lists the host's operations: those that run with undo, their recovery, and the steps of workflows."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import build, delete, interface
+from jetbridge.compute.operations import build, delete, guest, interface, move, power, rebuild, shelve
 from jetbridge.model.operation import Operation
+from jetbridge.steps.runner import Job, Runner
 from jetbridge.steps.runtime import Step
 
 _DEVICE_STEPS = [driver.step for driver in DRIVERS]
@@ -31,3 +33,27 @@ RECOVERY: Mapping[str, Callable[[AgentHost, Operation], None]] = {
 
 REPAIRS: Sequence[Callable[[AgentHost, HostView], bool]] = (interface.finish_interrupted,)
 """Called in every reconciliation pass. Each returns whether it changed anything."""
+
+
+def workflow_runner(host: AgentHost, waits: power.StopWaits) -> Runner:
+    steps: Mapping[str, Callable[[AgentHost, Job], None]] = {
+        "reserve": move.reserve,
+        "shut-down": partial(guest.shut_down, waits=waits),
+        "copy-disks": move.copy_disks,
+        "recover-disks": move.recover_disks,
+        "switch": move.switch,
+        "switch-back": move.switch_back,
+        "upload": shelve.upload,
+        "download": shelve.download,
+        "create-disks": rebuild.create_disks,
+        "swap-disks": partial(rebuild.swap_disks, waits=waits),
+        "swap-back": rebuild.swap_back,
+        "spawn": guest.spawn,
+        "halt": guest.halt,
+        "restore": guest.spawn,
+        "clean": guest.clean,
+    }
+    bound = {name: partial(step, host) for name, step in steps.items()}
+    return Runner(
+        host.database, host.bus, host.name, host.owner, bound, host.locks, host.settings.service_down_time, host.observe
+    )

@@ -38,7 +38,7 @@ def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consume
     """Classify the consumers ``found`` in Placement. Read them first, so that the database is the newer side."""
     with host.database.read() as conn:
         busy = operations.busy_servers(conn)
-        here = {claim.consumer: claim.server for claim in claims.of_node(conn, node.id) if claim.live}
+        here = {claim.consumer: claim for claim in claims.of_node(conn, node.id) if claim.live}
         others = frozenset(found) - here.keys()
         known = (
             {server.uuid: server for server in servers.find(conn, ServerFilter(uuids=others, deleted=None))}
@@ -48,15 +48,18 @@ def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consume
         # Claims that a move is about to create or has released. The conductor removes their allocations.
         of_moves = noted_consumers.among(conn, others - known.keys())
     strays = frozenset(uuid for uuid in known if uuid not in busy and _settled(known[uuid], node.id))
-    changing = {uuid for uuid, server in here.items() if server.uuid in busy and uuid != server.uuid}
+    changing = {uuid for uuid, claim in here.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
     return Consumers(
         strays=strays,
         unknown=others - known.keys() - of_moves,
         moving=(frozenset(known) - strays) | of_moves | changing,
         lacking=frozenset(
             uuid
-            for uuid, server in here.items()
-            if uuid not in found and server.uuid not in busy and server.task_state is None
+            for uuid, claim in here.items()
+            if uuid not in found
+            and claim.server.uuid not in busy
+            and claim.server.task_state is None
+            and not claim.overlaps
         ),
     )
 

@@ -48,9 +48,10 @@ def complete_allocations(
         if claim is None or (claim.server.launched_at and claim.server.uuid in operations.busy_servers(conn)):
             return None
     held = client.allocations(consumer)
+    sizes = {} if claim.overlaps else {node.uuid: server_resources(claim.spec.flavor, claim.topology)}
     return ConsumerAllocations(
         generation=held.generation,
         project=held.project or claim.server.project_id,
         user=held.user or claim.server.user_id,
-        by_provider={node.uuid: server_resources(claim.spec.flavor, claim.topology), **held.by_provider},
+        by_provider={**sizes, **held.by_provider},
     )

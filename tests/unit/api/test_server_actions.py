@@ -106,8 +106,8 @@ def test_an_agent_that_is_gone_leaves_the_server_as_it_was(
     [
         ({}, "0 actions"),
         ({"os-stop": None, "os-start": None}, "2 actions"),
-        ({"resize": {"flavorRef": "1"}}, "'resize'"),
-        ({"pause": None}, "'pause'"),
+        ({"grow": {"flavorRef": "1"}}, "'grow'"),
+        ({"suspend": None}, "Use pause"),
         ({"os-stop": {"force": True}}, "os-stop"),
         ({"reboot": None}, "'type' is a required property"),
         ({"reboot": {"type": "WARM"}}, "'WARM'"),
@@ -238,11 +238,11 @@ def test_lists_that_are_always_empty(cloud: Cloud, running: str, path: str, answ
     assert cloud.get(f"/servers/nope/{path}").status_code == 404
 
 
-@pytest.mark.parametrize("action", ["suspend", "resize", "migrate", "os-migrateLive"])
+@pytest.mark.parametrize("action", ["suspend", "rescue", "os-migrateLive"])
 def test_what_cannot_be_done_with_accelerators_says_so(cloud: Cloud, action: str) -> None:
     cloud.flavor("plain")
     server = cloud.booted("plain")
-    assert "There is no such action" in message(cloud.ask("POST", f"/servers/{server}/action", {action: None}))
+    assert ". Use " in message(cloud.ask("POST", f"/servers/{server}/action", {action: None}))
     flavor = Flavor(0, "f", "f", 1, 512, 1, extra_specs={"accel:device_profile": "infer"})
     with_one = server_row("s", flavor=flavor, project_id=ADMIN_ID)
     cloud.database.write(lambda conn: servers.create(conn, with_one))

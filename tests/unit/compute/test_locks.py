@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from jetbridge.compute.locks import ServerLocks
+from jetbridge.steps.locks import ServerLocks
 
 
 def test_operations_on_one_server_never_overlap() -> None:

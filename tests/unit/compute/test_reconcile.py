@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
-from jetbridge.compute.locks import ServerLocks
 from jetbridge.compute.operations.build import FIRST
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.server import Server, VmState
+from jetbridge.steps.locks import ServerLocks
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 

@@ -25,13 +25,22 @@ logger = logging.getLogger(__name__)
 
 
 def claim_devices(
-    host: AgentHost, tx: HostTransaction, claim: Claim, present: Sequence[PciDevice], choice: Choice
+    host: AgentHost,
+    tx: HostTransaction,
+    claim: Claim,
+    present: Sequence[PciDevice],
+    choice: Choice,
+    shared: dict[str, str | None],
 ) -> list[PciDevice]:
-    """Claim and return the devices that ``choice`` takes from the host's."""
-    before = _by_address(present)
+    """Claim and return the devices that ``choice`` takes from the host's. Those of the server's other claim go into ``shared``."""
+    reusable = {device.address for device in present if device.claim_uuid and not device.owned}
+    before = _by_address(pci_devices.of_host(tx.conn, claim.compute_node_id) if reusable else present)
     devices, taken = dict(before), []
-    for request_id, chosen in pick_devices(present, choice).items():
+    for request_id, chosen in pick_devices(present, choice, prefer=reusable).items():
         for address in (device.address for device in chosen):
+            if before[address].instance_uuid == claim.server.uuid:
+                shared[address] = request_id
+                continue
             devices.update(life.claim(devices, address, claim.server.uuid, request_id))
             devices[address] = replace(after_claim(devices[address]), claim_uuid=claim.uuid)
             taken.append(address)
@@ -52,7 +61,7 @@ def claim_one_more(host: AgentHost, tx: HostTransaction, claim: Claim, request: 
     if isinstance(choice, Refusal):
         text = "; ".join(reason.text for reason in choice.reasons)
         raise ComputeResourcesUnavailable(reason=f"on host {node.host}: {text}")
-    claim_devices(host, tx, claim, present, choice)
+    claim_devices(host, tx, claim, present, choice, {})
 
 
 def allocate(host: AgentHost, tx: HostTransaction, claim: Claim) -> None:

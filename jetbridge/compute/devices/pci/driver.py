@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from jetbridge.compute.devices.base import (
@@ -49,9 +49,16 @@ class PciDriver(DeviceDriver):
         providers.reported(self.host, node, uuids, seen)
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
-        for device in assignment.claim_devices(self.host, tx, claim, fit.devices, fit.choice):
+        for device in assignment.claim_devices(self.host, tx, claim, fit.devices, fit.choice, fit.shared):
             if claim.topology is not None and device.numa_node is None:
                 tx.after_commit.append(partial(_warn_of_unknown_node, tx.context, claim, device))
+
+    def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
+        """``shared`` maps each address to its request ID in the claim that does not have the device."""
+        devices = [device for device in pci_devices.of_claim(tx.conn, leaving) if device.address in shared]
+        moved = [replace(device, claim_uuid=entering.uuid, request_id=shared[device.address]) for device in devices]
+        pci_devices.save(tx.conn, moved, now=self.host.now())
+        shared.update((device.address, device.request_id) for device in devices)
 
     def serves(self, claim: Claim) -> bool:
         return bool(claim.spec.pci_requests)

@@ -70,7 +70,7 @@ def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
         owner, holder = device.instance_uuid, held.get(device.address)
         if owner in view.busy:
             continue
-        if device.owned and device.claim_uuid not in view.live:
+        if device.owned and view.owner(device.claim_uuid, owner) is None:
             yield Finding("devices", device.address, f"is {device.status} by server {owner}, which does not live here")
         elif _is_orphan(device, view.live):
             yield Finding("devices", device.address, f"is claimed by server {owner}, which nobody builds")

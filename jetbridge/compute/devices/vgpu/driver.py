@@ -55,12 +55,24 @@ class VgpuDriver(DeviceDriver):
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Plan) -> None:
         host, node_id, (wanted, seen) = self.host, claim.compute_node_id, plan
         reserved: list[Vgpu] = []
-        for request in wanted:
+        owned = vgpus.of_claim(tx.conn, fit.predecessor) if fit.predecessor else ()
+        for full in wanted:
+            reused = [each for each in owned if (each.card, each.resource_class) == (full.card, full.resource_class)][
+                : full.amount
+            ]
+            fit.shared.update((vgpu.uuid, None) for vgpu in reused)
+            request = replace(full, amount=full.amount - len(reused))
             shares = cards.current_shares(host, tx.conn, node_id, seen)
             chosen = choose(request, shares, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
             reserved += chosen
         tx.after_commit.append(lambda: lifecycle.log_change(host, tx.context, "Reserved", reserved, claim.server.uuid))
+
+    def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
+        moved = [
+            replace(each, claim_uuid=entering.uuid) for each in vgpus.of_claim(tx.conn, leaving) if each.uuid in shared
+        ]
+        vgpus.save(tx.conn, entering.compute_node_id, moved, now=self.host.now())
 
     def serves(self, claim: Claim) -> bool:
         return bool(self._vgpus(claim))
@@ -99,7 +111,7 @@ class VgpuDriver(DeviceDriver):
         findings = []
         for vgpu in idle:
             owner, holder = vgpu.server, held.get(vgpu.held_as)
-            if owner is not None and vgpu.claim_uuid not in view.live:
+            if owner is not None and view.owner(vgpu.claim_uuid, owner) is None:
                 findings.append(Finding("vgpus", vgpu.uuid, f"is held by server {owner}, which does not live here"))
             elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in seen.instances):
                 findings.append(Finding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))

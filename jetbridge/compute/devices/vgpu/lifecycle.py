@@ -45,7 +45,10 @@ def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, sele
     strange = {uuid: classes for uuid, classes in asked.items() if uuid not in cards}
     if not strange and not chosen & cards.keys():
         return ()
-    held = host.placement.by(host.source, context, claim.server.uuid).allocations(claim.consumer).by_provider
+    held = (
+        selection.allocation
+        or host.placement.by(host.source, context, claim.server.uuid).allocations(claim.consumer).by_provider
+    )
     for uuid, classes in strange.items():
         if given := sorted(classes & held.get(uuid, {}).keys()):
             name = next((record.name for record in known if record.uuid == uuid), uuid)

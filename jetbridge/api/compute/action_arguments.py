@@ -1,0 +1,23 @@
+"""Parses the argument of a server action."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from pydantic import BaseModel, ValidationError
+
+from jetbridge.api.validation import describe_validation, shorten
+from jetbridge.errors import Invalid
+
+
+def no_argument(name: str, argument: Any) -> None:
+    if argument not in (None, {}):
+        raise Invalid(f"Invalid input for field/attribute {name}. Value: {shorten(argument)}. Send null.")
+
+
+def parse_argument(model: type[BaseModel], name: str, argument: Any) -> Any:
+    try:
+        return model.model_validate({} if argument is None else argument)
+    except ValidationError as error:
+        problems = [{**problem, "loc": ("body", name, *problem["loc"])} for problem in error.errors()]
+        raise Invalid(describe_validation(problems, body={name: argument})) from None

@@ -1,0 +1,90 @@
+"""``os-migrations``: the resizes, cold migrations and evacuations, newest first."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query, Request
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.server_views import microseconds
+from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.policy import needs
+from jetbridge.api.times import parse_time
+from jetbridge.db import operations
+from jetbridge.errors import Invalid
+from jetbridge.model import states
+from jetbridge.model.operation import Operation
+from jetbridge.model.workflow import Details
+
+router = APIRouter(tags=["servers"])
+
+RULE = "os_compute_api:os-migrations:index"
+_FILTERS = ("instance_uuid", "status", "migration_type", "source_compute", "user_id", "project_id")
+_HOST_FIELDS = ("source_compute", "source_node", "dest_compute", "dest_node", "dest_host")
+
+
+@router.get("/os-migrations", dependencies=[needs(RULE)])
+def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
+    query = request.query_params
+    refuse_unknown(call, query, {*_FILTERS, "host", "limit", "marker", "changes-since", "changes-before"})
+    since, before = (parse_time(name, query.get(name)) for name in ("changes-since", "changes-before"))
+    with call.services.database.read() as conn:
+        found = list(operations.migrations(conn))
+    if not call.allowed(f"{RULE}:all_projects"):
+        found = [each for each in found if each.details["project_id"] == call.context.project]
+    if listing.marker is not None:
+        uuids = [each.details["uuid"] for each in found]
+        if listing.marker not in uuids:
+            raise Invalid(f"marker [{listing.marker}] not found: give the UUID of a migration.")
+        found = found[uuids.index(listing.marker) + 1 :]
+    hidden = {} if call.allowed(f"{RULE}:host") else dict.fromkeys(_HOST_FIELDS)
+    views = [
+        _view(each) | hidden
+        for each in found
+        if (since or datetime.min) <= (each.updated_at or each.created_at) <= (before or datetime.max)
+    ]
+    matching = [
+        view
+        for view in views
+        if all(view[name] == query[name] for name in _FILTERS if name in query)
+        and query.get("host") in (None, view["source_compute"], view["dest_compute"])
+    ]
+    shown, more = cut(matching, page_of(listing, {}))
+    answer: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in shown]}
+    if more:
+        answer["migrations_links"] = next_link(request, call, "/os-migrations", shown[-1]["uuid"])
+    return answer
+
+
+def _view(operation: Operation) -> dict[str, Any]:
+    details = Details(**operation.details)
+    return {
+        "id": operation.id,
+        "uuid": details.uuid,
+        "instance_uuid": operation.instance_uuid,
+        "migration_type": operation.kind,
+        "status": _status(operation, details),
+        **dict.fromkeys(_HOST_FIELDS[:2], details.source_host),
+        **dict.fromkeys(_HOST_FIELDS[2:], details.target_host),
+        "old_instance_type_id": details.old_flavor_id,
+        "new_instance_type_id": details.spec["flavor"]["id"],
+        "user_id": details.context["user"],
+        "project_id": details.project_id,
+        "created_at": microseconds(operation.created_at),
+        "updated_at": microseconds(operation.updated_at),
+    }
+
+
+def _status(operation: Operation, details: Details) -> str:
+    """Return Nova's word for the migration's state."""
+    if operation.state == "failed":
+        return "error"
+    if operation.state == "waiting":
+        return "finished"
+    if verb := {states.CONFIRM.name: "confirm", states.REVERT.name: "revert"}.get(details.action):
+        return f"{verb}ed" if operation.state == "done" else f"{verb}ing"
+    if operation.state == "done":
+        return "done"
+    return "pre-migrating" if operation.step in ("schedule", "reserve") else "migrating"

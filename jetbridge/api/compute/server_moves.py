@@ -1,0 +1,161 @@
+"""The actions that give a server a new claim, or take it away: resize, migrate, evacuate, shelve and unshelve."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any, Literal
+
+from fastapi import Response
+from pydantic import Field
+
+from jetbridge.api import fields
+from jetbridge.api.call import Call
+from jetbridge.api.compute.action_arguments import no_argument, parse_argument
+from jetbridge.api.compute.server_create import requested_flavor
+from jetbridge.api.compute.server_images import check_size
+from jetbridge.api.compute.server_requests import FlavorRef
+from jetbridge.api.compute.server_workflows import next_spec, require_up, start, subject
+from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
+from jetbridge.api.compute.zones import require_zone
+from jetbridge.api.microversions import check_request
+from jetbridge.db import compute_nodes
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound
+from jetbridge.model import states
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server, VmState
+from jetbridge.model.workflow import HALT, RELEASE
+from jetbridge.steps import workflows
+
+STOPPED_AFTER_EVACUATION_SINCE = 95
+
+
+class Resize(fields.Body):
+    flavorRef: FlavorRef
+    disk_config: Literal["MANUAL"] = Field("MANUAL", alias="OS-DCF:diskConfig")
+
+
+class Migrate(fields.Body):
+    host: fields.HostName | None = None
+
+
+class Unshelve(Migrate):
+    availability_zone: fields.Line | None = None
+
+
+class Evacuate(Migrate):
+    """``force`` would skip the scheduler, which chooses the devices."""
+
+    onSharedStorage: bool = False
+    force: Literal[False] = False
+
+
+def resize(call: Call, server_id: str, argument: Any) -> Response:
+    wanted = parse_argument(Resize, "resize", argument)
+    server, spec = subject(call, server_id, "resize")
+    with call.services.database.read() as conn:
+        old, new = server.flavor, requested_flavor(call, conn, wanted.flavorRef)
+    if new.flavorid == old.flavorid:
+        raise Invalid(
+            f"When resizing, instances must change flavor: server {server.uuid} has flavor {new.name} already."
+        )
+    if new.root_gb == 0:
+        call.require("os_compute_api:servers:create:zero_disk_flavor")
+        new = replace(new, image_gb=old.root_disk_gb)
+    for disk, has, gets in (
+        ("root", old.root_disk_gb, new.root_disk_gb),
+        ("ephemeral", old.ephemeral_gb, new.ephemeral_gb),
+    ):
+        if gets < has:
+            raise Invalid(
+                f"Flavor {new.name} would shrink the {disk} disk from {has} to {gets} GiB. Choose one with at least {has} GiB."
+            )
+    with suppress(NotFound):
+        check_size(new, call.services.images.get(str(server.image_ref)))
+    host = server.host if workflows.has_tpm(spec) else None
+    return start(call, server, "resize", next_spec(call, server, spec, flavor=new, host=host))
+
+
+def migrate(call: Call, server_id: str, argument: Any) -> Response:
+    wanted = parse_argument(Migrate, "migrate", argument)
+    check_request("migrate", wanted.model_fields_set, call.version)
+    if wanted.host is not None:
+        call.require("os_compute_api:os-migrate-server:migrate:host")
+    server, spec = subject(call, server_id, "migration")
+    return start(call, server, "migration", next_spec(call, server, spec, host=_destination(call, server, wanted.host)))
+
+
+def evacuate(call: Call, server_id: str, argument: Any) -> Response:
+    wanted = parse_argument(Evacuate, "evacuate", argument)
+    check_request("evacuate", wanted.model_fields_set, call.version)
+    server, spec = subject(call, server_id, "evacuation")
+    spec = next_spec(call, server, spec, host=_destination(call, server, wanted.host))
+    runs = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
+    start(call, server, "evacuation", spec, start_guest=runs, needs_shared_storage=wanted.onSharedStorage)
+    return Response(status_code=200)
+
+
+def confirm(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("confirmResize", argument)
+    _decide(call, server_id, states.CONFIRM, RELEASE)
+    return Response(status_code=204)
+
+
+def revert(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("revertResize", argument)
+    _decide(call, server_id, states.REVERT, HALT)
+    return Response(status_code=202)
+
+
+def _decide(call: Call, server_id: str, transition: states.Transition, step: str) -> None:
+    def write(conn: Connection) -> Operation:
+        server = find(call, server_id, conn)
+        refuse_locked(call, server)
+        operation = workflows.proceed(conn, call.context, server, transition, step)
+        # The other copy is deleted, so the one that stays must be reachable.
+        require_up(
+            call, conn, server, operation.details["source_host" if transition is states.REVERT else "target_host"]
+        )
+        return workflows.divert(conn, operation, call.services.settings.service_down_time)
+
+    workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
+
+
+def shelve(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("shelve", argument)
+    return start(call, find(call, server_id), "shelve")
+
+
+def shelve_offload(call: Call, server_id: str, argument: Any) -> Response:
+    no_argument("shelveOffload", argument)
+    server = find(call, server_id)
+    raise Conflict(
+        f"Cannot 'shelveOffload' instance {server.uuid} in vm_state {server.vm_state}: shelve always offloads at once."
+    )
+
+
+def unshelve(call: Call, server_id: str, argument: Any) -> Response:
+    wanted = parse_argument(Unshelve, "unshelve", argument)
+    check_request("unshelve", wanted.model_fields_set, call.version)
+    if wanted.host is not None:
+        call.require("os_compute_api:os-shelve:unshelve_to_host")
+    server, spec = subject(call, server_id, "unshelve")
+    if "availability_zone" in wanted.model_fields_set:
+        spec = replace(spec, availability_zone=wanted.availability_zone)
+    if spec.availability_zone is not None:
+        with call.services.database.read() as conn:
+            require_zone(conn, spec.availability_zone, wanted.host)
+    return start(call, server, "unshelve", next_spec(call, server, spec, host=_destination(call, server, wanted.host)))
+
+
+def _destination(call: Call, server: Server, host: str | None) -> str | None:
+    if host is None:
+        return None
+    if host == server.host:
+        raise Invalid(f"Instance {server.uuid} is on host {host} already. Name another host, or none.")
+    try:
+        with call.services.database.read() as conn:
+            return compute_nodes.of_host(conn, host).host
+    except HostNotFound as error:
+        raise Invalid(error.message) from None

@@ -1,0 +1,131 @@
+"""The actions that go from a server's disk to an image and back: snapshot and rebuild."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Literal
+
+from fastapi import Response
+from fastapi.responses import JSONResponse
+from pydantic import Field
+
+from jetbridge.api import fields
+from jetbridge.api.call import Call
+from jetbridge.api.compute import server_views
+from jetbridge.api.compute.action_arguments import parse_argument
+from jetbridge.api.compute.server_create import host_traits, requested_keypair
+from jetbridge.api.compute.server_images import boot_image, sized_for
+from jetbridge.api.compute.server_requests import UserData
+from jetbridge.api.compute.server_workflows import start, subject
+from jetbridge.api.compute.servers import SOURCE
+from jetbridge.api.microversions import check_request
+from jetbridge.db import compute_nodes
+from jetbridge.errors import Invalid, JetbridgeError
+from jetbridge.image.fields import BASE, READ_ONLY
+from jetbridge.image.snapshots import Snapshots, describe
+from jetbridge.model import states
+from jetbridge.model.image import Image
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.numa.request import guest_topology
+from jetbridge.pci.flavor import flavor_policy
+from jetbridge.placement.host_traits import with_host_traits
+from jetbridge.quota.images import image_allowance, require_space
+from jetbridge.quota.resources import METADATA_ITEMS
+
+IMAGE_ID_IN_BODY_SINCE = 45
+
+
+class CreateImage(fields.Body):
+    name: fields.Name
+    metadata: fields.Metadata | None = None
+
+
+class Rebuild(fields.Body):
+    imageRef: fields.Uuid
+    name: fields.Name | None = None
+    description: fields.Description | None = None
+    hostname: fields.Hostname | None = None
+    metadata: fields.Metadata | None = None
+    key_name: fields.Text | None = None
+    user_data: UserData | None = None
+    preserve_ephemeral: Literal[False] = False
+    disk_config: Literal["MANUAL"] = Field("MANUAL", alias="OS-DCF:diskConfig")
+
+
+def create_image(call: Call, server_id: str, argument: Any) -> Response:
+    wanted = parse_argument(CreateImage, "createImage", argument)
+    server, spec = subject(call, server_id, "snapshot")
+    metadata = wanted.metadata or {}
+    if reserved := sorted(metadata.keys() & (BASE | READ_ONLY)):
+        raise Invalid(f"Invalid metadata key {reserved[0]!r}: it is a field of the image. Use another key.")
+    with call.services.database.read() as conn:
+        require_space(image_allowance(conn, server.project_id), 1)
+    image = describe(call.services.new_id(), wanted.name, server, spec.image_properties, metadata)
+    snapshots = Snapshots(call.services.settings, call.services.images)
+    snapshots.create(call.context, image)
+    try:
+        start(call, server, "snapshot", image_id=image.id)
+    except JetbridgeError:
+        snapshots.delete(call.context, image.id)
+        raise
+    if call.at_least(IMAGE_ID_IN_BODY_SINCE):
+        return JSONResponse({"image_id": image.id}, 202)
+    return Response(status_code=202, headers={"Location": f"{call.url}/images/{image.id}"})
+
+
+def rebuild(call: Call, server_id: str, argument: Any) -> Response:
+    wanted: Rebuild = parse_argument(Rebuild, "rebuild", argument)
+    given = wanted.model_fields_set
+    check_request("rebuild", given, call.version)
+    server, old = subject(call, server_id, "rebuild")
+    image = boot_image(call, wanted.imageRef)
+    spec = _with_image(call, server, old, image)
+    with call.services.database.read() as conn:
+        call.services.quotas.check(conn, server, METADATA_ITEMS, len(wanted.metadata or ()))
+    values = {"display_name": wanted.name, "hostname": wanted.hostname, "metadata": wanted.metadata}
+    changes: dict[str, Any] = {name: value for name, value in values.items() if value is not None}
+    if "description" in given:
+        changes["display_description"] = wanted.description
+    if "user_data" in given:
+        changes["user_data"] = wanted.user_data
+    rebuilt = replace(server, task_state=states.REBUILD.task, image_ref=image.id, **changes)
+    if "key_name" in given:
+        changes["keypair"] = requested_keypair(call, wanted.key_name)
+        rebuilt = replace(rebuilt, key_name=wanted.key_name)
+    start(call, server, "rebuild", spec, changes=changes)
+    with call.services.database.read() as conn:
+        view = server_views.updated(call, rebuilt, server_views.surroundings(call, conn, [rebuilt]))
+    view.pop("OS-EXT-SRV-ATTR:user_data", None)
+    view |= call.shape("server-rebuilt", {"key_name": rebuilt.key_name, "user_data": rebuilt.user_data})
+    return JSONResponse({"server": view}, 202, headers={"Location": f"{call.url}/servers/{server.uuid}"})
+
+
+def _with_image(call: Call, server: Server, spec: RequestSpec, image: Image) -> RequestSpec:
+    """Return the request spec with the new image. Raises ``Invalid`` if the image needs anything that the claim lacks."""
+    flavor = server.flavor
+
+    def refusal(need: str) -> Invalid:
+        return Invalid(
+            f"Image {image.id} needs {need}. A rebuild keeps the server's host and resources: resize it, or create a new one."
+        )
+
+    def numa(properties: Mapping[str, str]) -> object:
+        return guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties), flavor_policy(
+            flavor.extra_specs, properties
+        )
+
+    if sized_for(flavor, image).root_disk_gb > flavor.root_disk_gb:
+        raise refusal(f"more than {flavor.root_disk_gb} GiB of disk")
+    if numa(image.properties) != numa(spec.image_properties):
+        raise refusal("another NUMA topology")
+    traits = host_traits(flavor, image.properties, ()) - host_traits(flavor, spec.image_properties, ())
+    if traits and server.host is not None and call.services.placement is not None:
+        with call.services.database.read() as conn:
+            root = compute_nodes.of_host(conn, server.host).uuid
+        if missing := traits - call.services.placement.by(SOURCE, call.context, server.uuid).traits(root)[1]:
+            raise refusal(f"a host with {', '.join(sorted(missing))}")
+    return replace(
+        spec, image_ref=image.id, image_properties=image.properties, groups=with_host_traits(spec.groups, traits)
+    )

@@ -1,0 +1,110 @@
+"""Starts workflows for server actions, and builds the request spec of the server's next claim."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from fastapi import Response
+
+from jetbridge.api.call import Call
+from jetbridge.api.compute.server_create import host_traits, near_networks, networks_of_hosts
+from jetbridge.api.compute.server_profiles import port_groups, profile_groups
+from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
+from jetbridge.db import request_specs, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.network.nics import Chosen
+from jetbridge.numa.request import guest_topology
+from jetbridge.pci.flavor import requests_from_flavor
+from jetbridge.placement.groups import flavor_groups, groups_of, pci_groups
+from jetbridge.placement.host_traits import with_host_traits
+from jetbridge.steps import workflows
+
+
+def subject(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]:
+    """Return the server and its request spec, if its state allows the workflow."""
+    with call.services.database.read() as conn:
+        server = find(call, server_id, conn)
+        _check(call, conn, server, kind)
+        spec = request_specs.get(conn, server.uuid)
+    workflows.refuse_data_loss(kind, spec)
+    return server, spec
+
+
+def start(call: Call, seen: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Response:
+    """``spec`` was derived from ``seen``, so the server must not have changed since."""
+
+    def write(conn: Connection) -> Operation:
+        server = find(call, seen.uuid, conn)
+        _check(call, conn, server, kind)
+        if (server.folder, server.networks) != (seen.folder, seen.networks):
+            raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
+        operation = workflows.begin(
+            conn, call.context, server, kind, spec=request_specs.to_json(spec) if spec else {}, **details
+        )
+        if spec is not None and kind in ("resize", "unshelve"):
+            call.services.quotas.reserve(conn, server, spec, call.context.request_id)
+        return operation
+
+    workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
+    return Response(status_code=202)
+
+
+def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
+    if kind != "snapshot":
+        refuse_locked(call, server)
+    WORKFLOWS[kind].transition.check(server)
+    if server.host is None:
+        return
+    if kind != "evacuation":
+        require_up(call, conn, server, server.host)
+    elif not any(agent.forced_down for agent in services.computes(conn, [server.host]).values()):
+        raise Invalid(
+            f"Compute service of {server.host} is still in use. Power the host off, so that the server cannot run twice, and"
+            f" run: openstack compute service set --down {server.host} nova-compute. To leave a working host, use migrate."
+        )
+
+
+def require_up(call: Call, conn: Connection, server: Server, host: str) -> None:
+    agent = services.computes(conn, [host]).get(host)
+    if agent is None or not agent.is_alive(utcnow(), call.services.settings.service_down_time):
+        raise Conflict(f"The host with the disk of instance {server.uuid} is down. Retry when it is back.")
+
+
+def next_spec(
+    call: Call, server: Server, spec: RequestSpec, *, flavor: Flavor | None = None, host: str | None = None
+) -> RequestSpec:
+    """Return the request for a new claim, with the server's present NICs. Without ``flavor``, its devices stay the same kind."""
+    ports, properties = call.services.ports, spec.image_properties
+    nics = [
+        Chosen(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
+        for nic in server.networks
+    ]
+    requests = spec.pci_requests
+    of_aliases = {group.requester_id for request in requests for group in groups_of(request, spec.groups)}
+    groups = tuple(replace(group, providers=()) for group in spec.groups if group.requester_id not in of_aliases)
+    topology = spec.numa_topology
+    if flavor is not None:
+        new = requests_from_flavor(flavor.extra_specs, properties, call.services.aliases, call.services.new_id)
+        requests = (*new, *(request for request in requests if request.from_port))
+        groups = with_host_traits(
+            (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor), *port_groups(call, nics)),
+            host_traits(flavor, properties, nics),
+        )
+        topology = guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties)
+    return replace(
+        spec,
+        flavor=flavor or spec.flavor,
+        pci_requests=requests,
+        groups=(*groups, *(pci_groups(requests) if call.services.settings.pci_in_placement else ())),
+        numa_topology=near_networks(topology, nics),
+        networks=networks_of_hosts(call, nics),
+        force_host=host,
+    )

@@ -1,0 +1,115 @@
+"""The workflow steps that stop and start a guest, and remove it."""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+
+from jetbridge.compute import claims, domain, ownership
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import power
+from jetbridge.db import servers
+from jetbridge.errors import JetbridgeError
+from jetbridge.model import states
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.server import Server
+from jetbridge.steps.runner import Interrupted, Job
+
+logger = logging.getLogger(__name__)
+
+
+PROGRESS_SECONDS = 1.0
+
+
+def progress_of(host: AgentHost, job: Job) -> Callable[[float], None]:
+    """Return a callback that records a transfer's progress, and raises ``Interrupted`` when the step must stop."""
+    last = time.monotonic()
+
+    def report(percent: float) -> None:
+        nonlocal last
+        if host.stopping.is_set():
+            raise Interrupted
+        if time.monotonic() - last >= PROGRESS_SECONDS:
+            last = time.monotonic()
+            job.commit(lambda conn: servers.update(conn, job.server.uuid, progress=int(percent)))
+
+    return report
+
+
+def new_folder(server: Server, claim_uuid: str) -> str:
+    """Name a folder for one claim, so that hosts on shared storage never delete each other's files."""
+    return f"{server.domain_name}_{claim_uuid[:8]}"
+
+
+def create_disks(host: AgentHost, job: Job, server: Server) -> None:
+    """Create the folder of a claim that has not run yet, with new disks from ``server``'s image."""
+    ownership.remove_files(host, job.context, server)  # left by an interrupted attempt
+    host.connection.folders.create(server.folder, server.uuid)
+    ownership.require_folder(host, server)
+    domain.make_root_disk(host, job.context, server)
+
+
+def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Shut the guest down cleanly, so that its disk is consistent."""
+    info = power.info_of(host, job.server)
+    if info is not None and info.state == "paused":
+        host.connection.resume_domain(info.name)
+    power.shut_down(host, job.context, job.server, waits)
+    _record_power_state(host, job)
+
+
+def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    if job.operation.kind != "evacuation":
+        ownership.require_folder(host, job.server)
+    power_off(host, job, waits)
+    _unbind(host, job, job.source)
+
+
+def halt(host: AgentHost, job: Job) -> None:
+    """Power off the target's guest, whose disk is about to be discarded."""
+    ownership.destroy_domain(host, job.context, job.server.uuid)
+    _record_power_state(host, job)
+    try:
+        _unbind(host, job, job.target)
+    except JetbridgeError as error:  # the source binds again in any case
+        logger.warning("Could not unbind the devices of server %s on host %s: %s", job.server.uuid, host.name, error)
+
+
+def _unbind(host: AgentHost, job: Job, claim: Claim) -> None:
+    for driver in reversed(host.drivers_of(claim)):
+        if driver.single_binding:
+            driver.teardown(job.context, claim)
+
+
+def spawn(host: AgentHost, job: Job) -> None:
+    """Define the guest of the current claim, and start it unless the server is to stay stopped."""
+    assert job.current is not None
+    claim = replace(job.current, server=ownership.with_usable_name(host, job.server))
+    drivers, info = host.drivers_of(claim), power.info_of(host, job.server)
+    if info is None or info.state not in RUNNING:
+        ownership.require_folder(host, claim.server)
+        for driver in drivers:
+            driver.prepare(job.context, claim, partial(progress_of(host, job), 100))
+        domain.make_config_drive(host, job.context, claim.server)
+        domain.define_domain(host, job.context, claim, drivers)
+        if job.details.start_guest:
+            job.commit()  # the step may have been given up while this host was unreachable
+            domain.start_domain(host, job.context, claim, tries=power.START_TRIES)
+    claims.activate(host, job.context, claim, drivers)
+    _record_power_state(host, job)
+
+
+def clean(host: AgentHost, job: Job) -> None:
+    for claim in job.claims.values():
+        if claim.role is Role.RELEASED and claim.host == host.name:
+            claims.drop(host, job.context, claim)
+
+
+def _record_power_state(host: AgentHost, job: Job) -> None:
+    info = power.info_of(host, job.server)
+    _, power_state = states.observed(job.server, info.state if info else None, task_ended=False)
+    job.commit(lambda conn: servers.update(conn, job.server.uuid, power_state=power_state))

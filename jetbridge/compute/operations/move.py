@@ -1,0 +1,90 @@
+"""The hosts' steps of resize, cold migration and evacuation."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.compute import claims, disks, ownership, store
+from jetbridge.compute.devices.base import HostTransaction
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import guest
+from jetbridge.db import claims as claim_rows
+from jetbridge.db import request_specs
+from jetbridge.errors import ClaimLost, Conflict, JetbridgeError
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.verdict import Selection
+from jetbridge.steps.runner import Job
+
+
+def reserve(host: AgentHost, job: Job) -> None:
+    details, uuid = job.details, str(job.details.target)
+    if uuid in job.claims:
+        return
+    spec = request_specs.from_json(details.spec)
+    selection = replace(Selection.from_message(details.selection), allocation=details.allocations[uuid])
+    server = replace(job.server, flavor=spec.flavor, folder_name=guest.new_folder(job.server, uuid))
+    wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
+    try:
+        guest.clean(host, job)  # the server may have been here before
+        if job.server.host != host.name:
+            ownership.destroy_domain(host, job.context, server.uuid)
+        claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.save(conn, shared=fit.shared))
+    except ClaimLost:
+        raise  # another server was faster, and the host may be chosen again
+    except JetbridgeError:
+        job.commit(failed_hosts=[*details.failed_hosts, host.name])
+        raise
+
+
+def copy_disks(host: AgentHost, job: Job) -> None:
+    _copy(host, job, job.source.host)
+
+
+def recover_disks(host: AgentHost, job: Job) -> None:
+    """Copy a dead host's disks from shared storage. Without shared storage, start again from the image."""
+    if not job.details.disk_left_behind and disks.is_reachable(host, job.server, job.source.server.folder):
+        _copy(host, job, None)
+        return
+    if job.details.needs_shared_storage:
+        raise Conflict(
+            f"Host {host.name} cannot see the server's disk. Evacuate without onSharedStorage to start from the image"
+        )
+    job.commit(disk_left_behind=True)
+    guest.create_disks(host, job, job.target.server)
+
+
+def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
+    old, new = job.source.server, job.target.server
+    disks.copy(
+        host,
+        job.context,
+        job.server,
+        source_host,
+        old.folder,
+        new.folder,
+        new.flavor.root_gb,
+        guest.progress_of(host, job),
+    )
+
+
+def switch(host: AgentHost, job: Job) -> None:
+    _make_current(host, job, job.target)
+
+
+def switch_back(host: AgentHost, job: Job) -> None:
+    _make_current(host, job, job.source)
+
+
+def _make_current(host: AgentHost, job: Job, entering: Claim) -> None:
+    leaving = job.current
+
+    def write(tx: HostTransaction) -> None:
+        shared = dict(job.details.shared)
+        if leaving is not None and entering.overlaps:
+            for driver in host.drivers:
+                driver.exchange(tx, leaving, entering, shared)
+        job.save(tx.conn, shared=shared)
+        claim_rows.switch(tx.conn, leaving, entering)
+
+    if leaving is not entering:
+        store.locked(host, job.context, entering.compute_node_id, write)

@@ -1,0 +1,61 @@
+"""The steps of a rebuild. The server keeps its claim and its devices.
+
+A second claim without resources owns the spare folder: first the new disks, and after the swap the old ones.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.compute import ownership
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import guest, power
+from jetbridge.db import claims, compute_nodes, request_specs, server_labels, servers
+from jetbridge.db.connection import Connection
+from jetbridge.model.claim import Role
+from jetbridge.steps.runner import Job
+
+
+def create_disks(host: AgentHost, job: Job) -> None:
+    uuid, spec = job.details.uuid, request_specs.from_json(job.details.spec)
+    server = replace(
+        job.server, flavor=spec.flavor, image_ref=spec.image_ref, folder_name=guest.new_folder(job.server, uuid)
+    )
+    if uuid not in job.claims:
+        spare = replace(job.source, uuid=uuid, role=Role.RETAINED, server=server, spec=spec)
+        job.commit(lambda conn: claims.create(conn, spare, now=host.now()), target=uuid)
+    guest.create_disks(host, job, server)
+
+
+def swap_disks(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    if not job.details.swapped:
+        guest.power_off(host, job, waits)
+        _swap(job)
+
+
+def swap_back(host: AgentHost, job: Job) -> None:
+    if job.details.swapped:
+        ownership.destroy_domain(host, job.context, job.server.uuid)
+        _swap(job)
+
+
+def _swap(job: Job) -> None:
+    """Exchange folder, image and the requested fields between the server and the spare claim."""
+    own, spare, server = job.source, job.target, job.server
+
+    def write(conn: Connection) -> None:
+        compute_nodes.lock(conn, own.compute_node_id)
+        changes = dict(job.details.changes)
+        before = {
+            name: servers.keypair(conn, server.uuid) if name == "keypair" else getattr(server, name) for name in changes
+        }
+        job.save(conn, changes=before, swapped=not job.details.swapped)
+        if "keypair" in changes:
+            servers.set_keypair(conn, server.uuid, changes.pop("keypair"))
+        if "metadata" in changes:
+            server_labels.set_metadata(conn, server.uuid, changes.pop("metadata"), replace=True)
+        servers.update(conn, server.uuid, **changes)
+        claims.save(conn, replace(spare, server=own.server, spec=own.spec))
+        claims.switch(conn, None, replace(own, server=spare.server, spec=spare.spec))
+
+    job.database.write(write)

@@ -1,0 +1,206 @@
+"""The conductor's steps of moves, shelving, snapshots and rebuilds."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Collection
+from dataclasses import dataclass, field, replace
+from functools import cached_property, partial
+from uuid import uuid4
+
+from jetbridge.conductor.operations.base import TOPIC
+from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
+from jetbridge.config.settings import Settings
+from jetbridge.db import claims, compute_nodes, consumers, interfaces, operations, servers
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
+from jetbridge.image.snapshots import Snapshots, describe
+from jetbridge.model import states
+from jetbridge.model.claim import Role
+from jetbridge.model.context import RequestContext
+from jetbridge.model.workflow import WORKFLOWS, Allocation, surplus
+from jetbridge.network.ports import Ports
+from jetbridge.placement.client import PlacementClient
+from jetbridge.rpc.bus import Bus, Payload
+from jetbridge.steps import workflows
+from jetbridge.steps.locks import ServerLocks
+from jetbridge.steps.runner import Job, Runner
+from jetbridge.steps.runtime import Observer
+
+logger = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True)
+class Workflows:
+    database: Database
+    bus: Bus
+    settings: Settings
+    placement: PlacementClient
+    snapshots: Snapshots
+    ports: Ports
+    owner: str
+    observe: Observer
+    locks: ServerLocks = field(default_factory=ServerLocks)
+
+    @cached_property
+    def _runner(self) -> Runner:
+        steps = {
+            "schedule": self._schedule,
+            "allocate": self._allocate,
+            "create-image": self._create_image,
+            "offload": self._offload,
+            "switch-back": self._switch_back,
+            "release": self._release,
+            "finish": self._finish,
+        }
+        return Runner(
+            self.database, self.bus, None, self.owner, steps, self.locks, self.settings.service_down_time, self.observe
+        )
+
+    def run_operation(self, context: RequestContext, payload: Payload) -> None:
+        self._runner.run(context, payload["server_uuid"], payload["operation_id"])
+
+    def reconcile(self, gone_owners: Collection[str]) -> None:
+        self.divert()
+        for operation in self._runner.pending():
+            self._runner.resume(operation, gone_owners)
+        self.remove_leftovers()
+
+    def divert(self, server_uuid: str | None = None) -> None:
+        """Move on the workflows whose server is being deleted or whose host is down."""
+        with self.database.read() as conn:
+            found = [each for each in operations.unfinished(conn, instance_uuid=server_uuid) if each.kind in WORKFLOWS]
+        for seen in found:
+            operation = self.database.write(
+                partial(workflows.divert, seen=seen, service_down_time=self.settings.service_down_time)
+            )
+            if operation.step != seen.step:
+                workflows.announce(
+                    self.bus, RequestContext.from_message(operation.details["context"]), operation, TOPIC
+                )
+
+    def remove_leftovers(self) -> None:
+        """Delete the shelve images that no server needs, and release the unbound ports of deleted servers."""
+        with self.database.read() as conn:
+            images = servers.unneeded_shelved_images(conn)
+            unbound = interfaces.of_host(conn, interfaces.UNBOUND)
+            deleted = unbound.keys() - servers.get_many(conn, unbound).keys()
+        for image_id in images:
+            self._delete_image(None, image_id)
+        for uuid in deleted:
+            for nic in unbound[uuid]:
+                try:
+                    if nic.port_id is not None:
+                        self.ports.release(nic.port_id, uuid, delete=nic.made)
+                    self.database.write(partial(interfaces.delete, nic_id=nic.id))
+                except JetbridgeError as error:
+                    logger.warning(
+                        "Could not release port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error
+                    )
+
+    def _delete_image(self, context: RequestContext | None, image_id: str) -> None:
+        try:
+            self.snapshots.delete(context, image_id)
+            self.database.write(lambda conn: servers.forget_shelved_image(conn, image_id))
+        except JetbridgeError as error:
+            logger.warning("Could not delete the unneeded snapshot %s: %s", image_id, error)
+
+    # --- steps ---
+
+    def _schedule(self, job: Job) -> None:
+        """Select a host and allocate for a new claim. Runs again when the host refuses the claim."""
+        details, uuid = job.details, job.server.uuid
+        if len(details.failed_hosts) >= self.settings.max_attempts or details.attempts >= MAX_LOST_CLAIMS:
+            raise NoValidHost(reason=f"Gave up after {details.attempts} attempts")
+        client, target = self.placement.by(TOPIC, job.context, uuid), str(uuid4())
+        if details.target is not None:
+            self._release(job)
+            client.delete_allocations(details.target)
+        held = client.allocations(uuid).by_provider if details.source else {}
+
+        def note_consumers(conn: Connection) -> None:
+            for consumer in filter(None, (uuid, details.source, target)):
+                consumers.note(conn, consumer)
+
+        job.commit(note_consumers, target=target, target_host=None, attempts=details.attempts + 1)
+        leaves = [details.source_host] if details.source_host and job.operation.kind != "resize" else []
+        request = {
+            "server_uuid": uuid,
+            "claim_uuid": target,
+            "spec": details.spec,
+            "held": held,
+            "exclude_hosts": details.failed_hosts + leaves,
+        }
+        chosen = self.bus.call(job.context, "scheduler", "select_move", request, source=TOPIC)
+        job.commit(
+            selection=chosen["selection"],
+            target_host=chosen["selection"]["host"],
+            spec=chosen["spec"],
+            allocations={target: chosen["allocation"], **({details.source: held} if details.source else {})},
+            error=None,
+        )
+
+    def _allocate(self, job: Job) -> None:
+        """Give the server its current claim's allocation, and the other claim the surplus of its own."""
+        server, current, full = job.server, job.current, job.details.allocations
+        wanted: dict[str, Allocation] = {uuid: {} for uuid in (job.details.source, job.details.target) if uuid}
+        if current is None:
+            wanted[server.uuid] = {}
+        elif current.uuid in full and not workflows.is_deleting(server):
+            wanted[server.uuid] = full[current.uuid]
+            for claim in job.claims.values():
+                if claim.role is Role.OUTGOING:
+                    wanted[claim.uuid] = surplus(full[claim.uuid], full[current.uuid])
+        try:
+            self.placement.by(TOPIC, job.context, server.uuid).set_allocations(
+                wanted, server.project_id, server.user_id
+            )
+        except PlacementConflict as error:
+            logger.error(
+                "Placement refused the allocations of server %s; its hosts will repair them: %s", server.uuid, error
+            )
+
+    def _create_image(self, job: Job) -> None:
+        """Create the image for a shelved disk. It is protected, because it will be the only copy."""
+        server, image_id = job.server, job.details.uuid
+        job.commit(lambda conn: servers.update(conn, server.uuid, shelved_image=image_id), image_id=image_id)
+        image = describe(image_id, f"{server.display_name}-shelved", server, job.source.spec.image_properties, {})
+        self.snapshots.create(job.context, replace(image, protected=True))
+
+    def _offload(self, job: Job) -> None:
+        job.commit(lambda conn: claims.switch(conn, job.current, None))
+
+    def _switch_back(self, job: Job) -> None:
+        if job.current is job.target:
+            job.commit(lambda conn: claims.switch(conn, job.target, job.claims.get(job.details.source)))
+
+    def _release(self, job: Job) -> None:
+        """Record the decision to drop the workflow's claim that the server does not run on."""
+        details = job.details
+        spare = [
+            job.claims[uuid]
+            for uuid in (details.target, details.source)
+            if uuid in job.claims and job.claims[uuid] is not job.current
+        ]
+        if not spare:
+            return
+        claim = min(spare, key=lambda each: each.host == job.server.host)  # a delete cleans the server's own host
+        has_old_disk = claim.uuid == details.source or details.swapped
+        replaced = details.error is None and not details.disk_left_behind and details.action != states.REVERT.name
+        keep_disk = has_old_disk and not replaced and not workflows.is_deleting(job.server)
+
+        def write(conn: Connection) -> None:
+            compute_nodes.lock(conn, claim.compute_node_id)
+            claims.save(conn, replace(claim, role=Role.RELEASED, keep_disk=keep_disk))
+
+        job.commit(write, released_host=claim.host)
+
+    def _finish(self, job: Job) -> None:
+        details, server = job.details, job.server
+        if details.attempts or job.current is None:
+            self._allocate(job)
+        if job.operation.kind == "snapshot" and details.error is not None:
+            self._delete_image(job.context, str(details.image_id))
+        elif server.shelved_image is not None and (server.host is not None or server.deleted):
+            self._delete_image(job.context, server.shelved_image)

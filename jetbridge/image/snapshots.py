@@ -1,0 +1,76 @@
+"""Creates and deletes the images that hold snapshots, in the embedded store or in Glance."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from jetbridge.config.settings import Settings
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import Conflict, NotFound
+from jetbridge.image.client import GROUP, ImageClient
+from jetbridge.image.store import ImageDirectory
+from jetbridge.model.context import RequestContext
+from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.model.server import Server
+from jetbridge.sessions import is_configured
+
+# Properties that describe the original image's data, not the guest.
+_NOT_INHERITED = ("img_signature", "os_glance", "owner_specified.", "description", "cinder_encryption")
+
+
+def describe(
+    image_id: str, name: str, server: Server, inherited: Mapping[str, str], metadata: Mapping[str, str]
+) -> Image:
+    """Return the record of a new snapshot. ``inherited`` are the properties of the server's image."""
+    properties = {key: value for key, value in inherited.items() if not key.startswith(_NOT_INHERITED)}
+    origin = {"image_type": "snapshot", "instance_uuid": server.uuid, "base_image_ref": server.image_ref or ""}
+    return Image(
+        id=image_id,
+        owner=server.project_id,
+        status=ImageStatus.QUEUED,
+        created_at=utcnow(),
+        name=name[:255],
+        visibility=Visibility.PRIVATE,
+        min_disk=server.flavor.root_disk_gb,
+        properties={**properties, **metadata, **origin},
+    )
+
+
+@dataclass(frozen=True)
+class Snapshots:
+    settings: Settings
+    directory: ImageDirectory
+
+    @cached_property
+    def _glance(self) -> ImageClient | None:
+        return ImageClient(self.settings) if is_configured(self.settings, GROUP) else None
+
+    def create(self, context: RequestContext, image: Image) -> None:
+        """Create the image without data, unless it exists."""
+        with suppress(Conflict):
+            if self._glance is None:
+                self.directory.create(image)
+                return
+            body = {
+                name: getattr(image, name) for name in ("id", "name", "owner", "visibility", "min_disk", "protected")
+            }
+            self._glance.request(context, "POST", "/images", json={**image.properties, **body})
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None:
+        """Delete the image, even if it is protected."""
+        with suppress(NotFound):
+            if self._glance is None:
+                self.directory.update(image_id, lambda image: replace(image, protected=False))
+                self.directory.delete(image_id)
+                return
+            self._glance.request(
+                context,
+                "PATCH",
+                f"/images/{image_id}",
+                json=[{"op": "replace", "path": "/protected", "value": False}],
+                headers={"Content-Type": "application/openstack-images-v2.1-json-patch"},
+            )
+            self._glance.delete(context, image_id)

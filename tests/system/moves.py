@@ -1,0 +1,191 @@
+"""A fleet with every device kind on two hosts, and a guest with a marker on its disk."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from uuid import uuid4
+
+from jetbridge.virt.guest import hostdevs_of, mdevs_of
+from jetbridge.virt.simulated.disks import read_data, write_data
+from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
+from tests.system.invariants import HOLDING, check_at_rest
+
+HOSTS = ("h1", "h2")
+V100 = {"vendor_id": "10de", "product_id": "1db4"}
+SMART_NIC = {
+    **VF_CARD,
+    "address": "0000:b1:00.0",
+    "interface": "p1",
+    "pf": {**VF_CARD["pf"], "vf_product_id": "101f", "vf_interface": "p1v"},
+}
+KINDS = {
+    "pci": {"pci_passthrough:alias": "GPU:1"},
+    "vgpu": {"resources:VGPU": "1"},
+    "accelerator": {"accel:device_profile": "gpu"},
+    "port": {},
+    "accelerator-port": {},
+}
+"""The extra specs that request one device."""
+EVERYTHING = {name: value for specs in KINDS.values() for name, value in specs.items()}
+STABLE = ("ACTIVE", "SHUTOFF", "PAUSED", "ERROR", "VERIFY_RESIZE", "SHELVED_OFFLOADED")
+
+
+def every_kind(*, in_placement=True, fail=None):
+    """``fail`` gives the failing hypervisor call by host. The hosts' GPUs have different addresses."""
+
+    def machine(name, bus):
+        card = gpu(bus + 6, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 2}})
+        devices = [*(gpu(bus + number) for number in range(4)), gpu(bus + 5, **V100), card, VF_CARD, SMART_NIC]
+        failing = {fail[name]: {"error": "No space left on device", "times": 1}} if name in (fail or {}) else {}
+        return host(name, devices, simulate={"fail": failing})
+
+    nic = {"vendor_id": "15b3", "product_id": "101f", "type": "NIC", "physical_network": "n1"}
+    return fleet(
+        machine("h1", 0x10),
+        machine("h2", 0x20),
+        pci={"device_spec": [T4, *VF_SPEC], "report_in_placement": in_placement},
+        filter_scheduler={"pci_in_placement": in_placement},
+        devices={"enabled_mdev_types": ["nvidia-222"]},
+        accelerator={"device_spec": [{**V100, "type": "GPU"}, nic]},
+    )
+
+
+def post(cloud, path, body):
+    answer = cloud.client.post(f"{cloud.url}{path}", json=body)
+    assert answer.status_code < 300, answer.text
+    return answer.json()
+
+
+def prepare(cloud):
+    """Create the device profiles and the SR-IOV network."""
+    for name, resource in (("gpu", "PGPU"), ("nic", "CUSTOM_NIC")):
+        post(cloud, "/accelerator/v2/device_profiles", [{"name": name, "groups": [{f"resources:{resource}": "1"}]}])
+    post(
+        cloud,
+        "/network/v2.0/networks",
+        {"network": {"name": "data", "provider:network_type": "flat", "provider:physical_network": "n1"}},
+    )
+
+
+def flavor(cloud, specs, **size):
+    return cloud.flavor(uuid4().hex, specs, **size)
+
+
+def new_port(cloud, kind="port"):
+    [(network,)] = cloud.sql("SELECT id FROM networks WHERE name = 'data'")
+    wanted = (
+        {"binding:vnic_type": "direct"}
+        if kind == "port"
+        else {"binding:vnic_type": "accelerator-direct", "device_profile": "nic"}
+    )
+    return post(cloud, "/network/v2.0/ports", {"port": {"network_id": network, **wanted}})["port"]["id"]
+
+
+def force_down(cloud, name, down=True):
+    [(service,)] = cloud.sql("SELECT uuid FROM services WHERE host = :host AND deleted = 0", host=name)
+    assert cloud.client.put(f"/os-services/{service}", json={"forced_down": down}).status_code == 200
+
+
+def check_agreement(cloud):
+    """The database, Placement and the hypervisors agree, by the tests' own checks and by the audit."""
+    check_at_rest(cloud)
+    report = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()
+    assert [
+        each
+        for each in report["findings"]
+        if not each.get("notice") and each["subject"] not in cloud.foreign.get(each["host"], ())
+    ] == []
+
+
+def delete_all(cloud):
+    """Delete every server, and check that nothing of them is left."""
+    for (uuid,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
+        cloud.client.delete(f"/servers/{uuid}")
+    leftovers = (
+        "instances WHERE deleted = 0",
+        "builds WHERE state NOT IN ('done', 'failed')",
+        "claims",
+        "accelerator_requests",
+        "virtual_interfaces",
+        "ports WHERE device_id != ''",
+        "vgpus WHERE instance_uuid IS NOT NULL",
+        "pci_devices WHERE instance_uuid IS NOT NULL",
+        "images WHERE protected",
+    )
+    for rows in leftovers:
+        cloud.until(lambda rows=rows: not cloud.sql(f"SELECT id FROM {rows}"), f"there are no {rows}")
+    check_agreement(cloud)
+
+
+class Guest:
+    """A server whose disk holds its own UUID."""
+
+    def __init__(self, cloud, uuid):
+        self.cloud, self.id = cloud, uuid
+
+    @classmethod
+    def boot(cls, cloud, specs, port=None, on="h1", **size):
+        networks = [{"port": new_port(cloud, port)}] if port else "none"
+        guest = cls(cloud, cloud.boot(flavor(cloud, specs, **size), host=on, networks=networks))
+        assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+        guest.write(guest.id)
+        return guest
+
+    def settle(self):
+        return self.cloud.wait(self.id, *STABLE)["status"]
+
+    def attempt(self, action, argument=None):
+        """Run an action to its end and return the server's status."""
+        self.cloud.act(self.id, action, argument)
+        return self.settle()
+
+    def do(self, action, argument=None):
+        status = self.attempt(action, argument)
+        assert not self.message.startswith("Error"), self.cloud.sql(
+            "SELECT reason FROM builds ORDER BY id DESC LIMIT 1"
+        )
+        return status
+
+    def resize(self, specs, **size):
+        assert self.do("resize", {"flavorRef": flavor(self.cloud, specs, **size)}) == "VERIFY_RESIZE"
+
+    @property
+    def message(self):
+        return (
+            self.cloud.client.get(f"/servers/{self.id}/os-instance-actions").json()["instanceActions"][0]["message"]
+            or ""
+        )
+
+    @property
+    def host(self):
+        return self.cloud.show(self.id)["OS-EXT-SRV-ATTR:host"]
+
+    @property
+    def xml(self):
+        return self.cloud.client.get(f"{self.cloud.url}/jetbridge/v1/servers/{self.id}/xml").json()["xml"]
+
+    @property
+    def devices(self):
+        xml = self.xml
+        return {*hostdevs_of(xml), *mdevs_of(xml)}
+
+    @property
+    def disk(self):
+        """The disk that the domain uses."""
+        return Path(re.search(r"""<source file=["']([^"']+)""", self.xml)[1])
+
+    @property
+    def running_on(self):
+        return [
+            name
+            for name in HOSTS
+            for each in self.cloud.domains(name).values()
+            if each["uuid"] == self.id and each["state"] in HOLDING
+        ]
+
+    def write(self, text):
+        write_data(self.disk, text)
+
+    def read(self):
+        return read_data(self.disk)

@@ -1,0 +1,241 @@
+"""Snapshot, rebuild, shelve, resize, migration and evacuation, with every device kind."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from jetbridge.virt.simulated.disks import read_data
+from tests.system import ledger
+from tests.system.cloud import running
+from tests.system.moves import (
+    EVERYTHING,
+    HOSTS,
+    KINDS,
+    Guest,
+    check_agreement,
+    delete_all,
+    every_kind,
+    flavor,
+    force_down,
+    post,
+    prepare,
+)
+
+pytestmark = pytest.mark.all_in_one
+
+
+def gpus(count):
+    return {"pci_passthrough:alias": f"GPU:{count}"}
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("moves"), every_kind()) as started:
+        prepare(started)
+        yield started
+
+
+@pytest.fixture
+def cloud(shared):
+    yield shared
+    for name in HOSTS:
+        force_down(shared, name, False)
+    delete_all(shared)
+
+
+def tour(guest, specs, count):
+    """Run every operation. After each, the guest runs once, with its devices and its data."""
+    cloud = guest.cloud
+
+    def check(host, data=guest.id):
+        assert (guest.running_on, len(guest.devices), guest.read()) == ([host], count, data)
+        for bound, profile in cloud.sql("SELECT host, profile FROM ports WHERE device_id = :id", id=guest.id):
+            assert bound == host
+            assert json.loads(profile)["pci_slot"] in guest.devices
+        check_agreement(cloud)
+
+    first = guest.devices
+    assert (guest.do("pause"), guest.do("unpause")) == ("PAUSED", "ACTIVE")
+    image = post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "backup"}})["image_id"]
+    guest.settle()
+    guest.write("after the snapshot")
+    guest.do("rebuild", {"imageRef": image})
+    check("h1")
+    guest.resize(specs, ram=1024, disk=2)
+    check("h1")
+    guest.write("to be discarded")
+    guest.do("revertResize")
+    assert guest.do("migrate") == "VERIFY_RESIZE"
+    check("h2")
+    guest.do("revertResize")
+    check("h1")
+    assert (guest.devices, cloud.show(guest.id)["flavor"]["ram"]) == (first, 512)
+    guest.write("moved")
+    guest.do("migrate")
+    assert guest.do("confirmResize") == "ACTIVE"
+    check("h2", "moved")
+    assert guest.do("shelve") == "SHELVED_OFFLOADED"
+    assert (guest.running_on, cloud.owned(guest.id), ledger.consumers(cloud)) == ([], [], set())
+    guest.do("unshelve", {"host": "h2"})
+    check("h2", "moved")
+    old_disk = guest.disk
+    force_down(cloud, "h2")
+    assert guest.do("evacuate", {}) == "SHUTOFF"
+    assert "local disk could not follow" in guest.message
+    force_down(cloud, "h2", False)
+    guest.do("os-start")
+    check("h1")
+    assert read_data(old_disk) == "moved"
+
+
+def test_every_operation_with_all_device_kinds_at_once(cloud):
+    tour(Guest.boot(cloud, EVERYTHING, "port"), EVERYTHING, 4)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", KINDS)
+def test_every_operation_with_one_device_kind(cloud, kind):
+    tour(Guest.boot(cloud, KINDS[kind], kind if "port" in kind else None), KINDS[kind], 1)
+
+
+@pytest.mark.slow
+def test_every_operation_without_pci_in_placement(tmp_path):
+    with running(tmp_path, every_kind(in_placement=False)) as cloud:
+        tour(Guest.boot(cloud, gpus(4)), gpus(4), 4)
+        delete_all(cloud)
+
+
+def test_a_resize_reuses_the_servers_own_gpus_and_memory(cloud):
+    guest = Guest.boot(cloud, gpus(1), ram=200_000)
+    guest.resize(gpus(4), ram=250_000)
+    guest.do("confirmResize")
+    all_four = guest.devices
+    assert (guest.host, len(all_four)) == ("h1", 4)
+    guest.resize(gpus(1))
+    cloud.update_resources("h1")
+    check_agreement(cloud)
+    assert len(guest.devices) == 1
+    assert Guest(cloud, cloud.boot(flavor(cloud, gpus(1)), host="h1")).settle() == "ERROR", "the revert needs them"
+    guest.do("revertResize")
+    assert (guest.devices, guest.read()) == (all_four, guest.id)
+
+
+def test_a_resize_goes_from_one_model_to_another(cloud):
+    guest = Guest.boot(cloud, {})
+    for specs, count in (
+        (gpus(2), 2),
+        (KINDS["vgpu"], 1),
+        ({"resources:VGPU": "2"}, 2),
+        (KINDS["accelerator"], 1),
+        ({}, 0),
+    ):
+        guest.resize(specs)
+        guest.do("confirmResize")
+        allocated = sum(
+            sum(amounts.values()) for name, amounts in ledger.allocation(cloud, guest.id).items() if name != "h1"
+        )
+        assert (len(guest.devices), allocated, guest.read()) == (count, count, guest.id)
+
+
+def test_a_resize_changes_hosts_if_it_must_and_a_stopped_server_stays_stopped(cloud):
+    guest, _ = Guest.boot(cloud, gpus(1)), Guest.boot(cloud, gpus(3))
+    guest.do("os-stop")
+    guest.resize(gpus(2))
+    assert (guest.do("confirmResize"), guest.host, guest.running_on) == ("SHUTOFF", "h2", [])
+    assert (guest.do("os-start"), len(guest.devices), guest.read()) == ("ACTIVE", 2, guest.id)
+    [listed] = cloud.client.get("/os-migrations", params={"instance_uuid": guest.id, "host": "h1"}).json()["migrations"]
+    assert [listed[name] for name in ("migration_type", "status", "dest_compute")] == ["resize", "confirmed", "h2"]
+
+
+def test_when_no_host_fits_the_server_keeps_running_and_the_action_says_why(cloud):
+    guest = Guest.boot(cloud, gpus(1))
+    before = guest.xml
+    assert guest.attempt("resize", {"flavorRef": flavor(cloud, gpus(5))}) == "ACTIVE"
+    assert "No valid host" in guest.message
+    assert (guest.xml, guest.running_on) == (before, ["h1"])
+
+
+@pytest.mark.parametrize(
+    ("action", "host", "call"),
+    [
+        ("migrate", "h2", "fetch_disk"),
+        ("migrate", "h2", "start_domain"),
+        ("resize", "h1", "start_domain"),
+        ("shelve", "h1", "snapshot_disk"),
+        ("createImage", "h1", "snapshot_disk"),
+        ("rebuild", "h1", "create_root_disk"),
+        ("rebuild", "h1", "start_domain"),
+    ],
+)
+@pytest.mark.slow
+def test_after_a_failure_the_server_is_as_it_was(cloud, action, host, call):
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    before, images = (guest.devices, guest.disk), cloud.sql("SELECT id FROM images")
+    arguments = {
+        "resize": {"flavorRef": flavor(cloud, gpus(2))},
+        "rebuild": {"imageRef": cloud.image(), "name": "new"},
+        "createImage": {"name": "x"},
+    }
+    cloud.reload(every_kind(fail={host: call}))
+    status = guest.attempt(action, arguments.get(action))
+    cloud.reload(every_kind())
+    assert "No space left on device" in guest.message
+    assert (status, guest.running_on, guest.read(), cloud.show(guest.id)["name"]) == ("ACTIVE", ["h1"], guest.id, "s")
+    assert ((guest.devices, guest.disk), cloud.sql("SELECT id FROM images")) == (before, images)
+    check_agreement(cloud)
+
+
+def test_a_shelved_disk_survives_a_failed_unshelve_and_an_image_delete(cloud):
+    guest = Guest.boot(cloud, gpus(1), "port")
+    guest.do("shelve")
+    [(image,)] = cloud.sql("SELECT shelved_image FROM instances WHERE uuid = :id", id=guest.id)
+    assert cloud.client.delete(f"{cloud.url}/image/v2/images/{image}").status_code in (403, 409)
+    cloud.reload(every_kind(fail={"h2": "start_domain"}))
+    assert guest.attempt("unshelve", {"host": "h2"}) == "SHELVED_OFFLOADED"
+    cloud.reload(every_kind())
+    assert (guest.do("unshelve"), guest.read()) == ("ACTIVE", guest.id)
+    assert cloud.client.get(f"{cloud.url}/image/v2/images/{image}").status_code == 404
+
+
+@pytest.mark.parametrize("action", ["migrate", "shelve"])
+def test_deleting_an_unconfirmed_or_shelved_server_leaves_nothing(cloud, action):
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    guest.do(action)
+    cloud.act(guest.id, "forceDelete")
+    cloud.wait_gone(guest.id)
+    ledger.check_allocations(cloud, ())
+
+
+def test_a_claim_on_a_second_host_survives_reconciliation_and_a_restart(cloud):
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    first = guest.devices
+    guest.do("migrate")
+    owned = cloud.devices()
+    cloud.stop()
+    cloud.start()
+    for name in HOSTS:
+        cloud.update_resources(name)
+    assert cloud.sql("SELECT host, role FROM claims ORDER BY host") == [("h1", "outgoing"), ("h2", "current")]
+    assert cloud.devices() == owned
+    check_agreement(cloud)
+    assert (guest.do("revertResize"), guest.devices, guest.read()) == ("ACTIVE", first, guest.id)
+
+
+def test_refusals_name_the_fix_and_change_nothing(cloud):
+    guest = Guest.boot(cloud, gpus(1), disk=2)
+    for body, status, words in (
+        ({"resize": {"flavorRef": flavor(cloud, {})}}, 400, "shrink the root disk from 2 to 1 GiB"),
+        ({"resize": {"flavorRef": "unknown"}}, 400, "could not be found"),
+        ({"migrate": {"host": "h1"}}, 400, "Name another host"),
+        ({"evacuate": {}}, 400, "service set --down h1"),
+        ({"confirmResize": None}, 409, "vm_state active"),
+        ({"unshelve": None}, 409, "vm_state active"),
+        ({"createImage": {"name": "x", "metadata": {"owner": "other"}}}, 400, "'owner'"),
+        ({"os-migrateLive": {}}, 400, "cold migration"),
+    ):
+        answer = cloud.client.post(f"/servers/{guest.id}/action", json=body)
+        assert (answer.status_code, words in answer.text) == (status, True), answer.text
+    assert cloud.sql("SELECT action FROM instance_actions WHERE instance_uuid = :id", id=guest.id) == [("create",)]
+    assert [guest.attempt("os-resetState", {"state": state}) for state in ("error", "active")] == ["ERROR", "ACTIVE"]
