@@ -108,7 +108,7 @@ lock: setup-test
 	$(BIN)/pip-compile -q --generate-hashes --allow-unsafe --no-strip-extras --no-emit-index-url --no-emit-find-links --no-emit-trusted-host --extra dev -o requirements.lock pyproject.toml
 
 clean:
-	rm -rf $(VENV) .venv-cyborg .peer .lab build *.egg-info tests/console/node_modules
+	rm -rf $(VENV) .venv-cyborg .venv-openstack .peer .lab build *.egg-info tests/console/node_modules
 
 .PHONY: docs reference
 
@@ -134,3 +134,22 @@ setup-console: $(VENV)/.console
 $(VENV)/.console: $(VENV)/.run scripts/setup tests/console/package-lock.json
 	@scripts/setup console
 	@touch $@
+
+.PHONY: test-openstack test-tempest lock-openstack
+
+# The released Keystone, Glance, Neutron, Placement and Horizon, and real guests on Open vSwitch. Needs root.
+test-openstack: setup-servers setup-lab .venv-openstack/.ready
+	@scripts/setup openstack
+	$(BIN)/pytest --all --timeout 1200 tests/openstack
+
+# Tempest's compute API tests, without those in tests/tempest/excluded.yaml.
+test-tempest: setup .venv-openstack/.ready
+	$(BIN)/pytest -s tests/tempest
+
+.venv-openstack/.ready: tests/openstack/requirements.lock | setup
+	$(BIN)/python -m venv --clear .venv-openstack
+	.venv-openstack/bin/pip install --quiet --disable-pip-version-check --no-deps -r $<
+	@touch $@
+
+lock-openstack: setup
+	$(BIN)/pip-compile -q --allow-unsafe --strip-extras --no-annotate --no-header --no-emit-options -o tests/openstack/requirements.lock tests/openstack/requirements.in

@@ -27,6 +27,7 @@ from jetbridge.compute.record import action_event
 from jetbridge.compute.reporting.allocations import reconcile_allocations
 from jetbridge.compute.reporting.providers import ProviderReport
 from jetbridge.compute.reporting.report_queue import ReportQueue
+from jetbridge.compute.uptime import uptime_message
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, ServerInvalidState, ServerNotFound
@@ -168,6 +169,7 @@ class ComputeAgent:
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
+            "uptime": lambda context, payload: uptime_message(self.host),
             "clean_device": self._clean_device,
             "audit": lambda context, payload: audit_message(self.host),
             **self._of_process,
@@ -337,8 +339,7 @@ class ComputeAgent:
             text = self.host.connection.console_log(server.folder).decode("utf-8", "replace")
         length = payload.get("length")
         if length is not None:
-            lines = text.splitlines(keepends=True)
-            text = "".join(lines[-length:]) if length > 0 else ""
+            text = "\n".join(text.removesuffix("\n").split("\n")[-length:]) if length > 0 else ""
         return {"output": text}
 
     def _domain_xml(self, context: RequestContext, payload: Payload) -> Payload:

@@ -162,6 +162,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "export_disks": Method(ExportDisks),
         "update_resources": Method(Empty),
         "scan": Method(Empty),
+        "uptime": Method(Empty),
         "audit": Method(Empty),
         "set_device_enabled": Method(SetDeviceEnabled),
         "clean_device": Method(CleanDevice),

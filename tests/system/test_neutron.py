@@ -135,3 +135,23 @@ def test_case_99_a_vnic_type_that_is_changed_under_a_server_changes_nothing_of_i
     cloud.wait_gone(server_id)
     assert (port["device_id"], port["binding:host_id"]) == ("", None)
     check_at_rest(cloud)
+
+
+def test_a_build_waits_for_neutron_to_activate_its_port(tmp_path):
+    with (
+        neutron() as (service, url),
+        running(tmp_path, FLEET, Settings(neutron_endpoint_override=url, vif_plugging_timeout=60)) as cloud,
+    ):
+        flavor, network = cloud.flavor("f", {}), service.network("data")
+        for outcome in ("ERROR", "ACTIVE"):
+            port = service.port(network, status="DOWN")
+            server = cloud.boot(flavor, networks=[{"port": port["id"]}])
+            cloud.until(
+                lambda: any(each["live_xml"] for name in ("h1", "h2") for each in cloud.domains(name).values()),
+                "it runs",
+            )
+            assert cloud.show(server)["status"] == "BUILD"
+            port["status"] = outcome
+            event = {"name": "network-vif-plugged", "server_uuid": server, "tag": port["id"]}
+            cloud.client.post("/os-server-external-events", json={"events": [event]}).raise_for_status()
+            assert cloud.wait(server, "ACTIVE", "ERROR")["status"] == outcome

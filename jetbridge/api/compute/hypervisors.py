@@ -17,7 +17,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode, Usage
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import Service
-from jetbridge.errors import Invalid, NotFound
+from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.model.server import Server
 
 router = APIRouter(tags=["hosts"])
@@ -134,7 +134,7 @@ def show(hypervisor_id: str, call: ComputeCall, with_servers: bool = False) -> d
     with call.services.database.read() as conn:
         node = _find(call, conn, hypervisor_id)
         host = _hosts(call, conn, [node], with_servers=with_servers and call.at_least(UUIDS_SINCE))[0]
-    return {"hypervisor": _detailed(call, host)}
+    return {"hypervisor": _detailed(call, host) | (_uptime(call, host) if call.at_least(88) else {})}
 
 
 @router.get(
@@ -169,7 +169,19 @@ def host_servers(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
 def uptime(hypervisor_id: str, call: ComputeCall) -> dict[str, Any]:
     with call.services.database.read() as conn:
         host = _hosts(call, conn, [_find(call, conn, hypervisor_id)], with_servers=False)[0]
-    return {"hypervisor": {**_brief(call, host), "uptime": None}}
+    return {"hypervisor": {**_brief(call, host), **_uptime(call, host)}}
+
+
+def _uptime(call: Call, host: Host) -> dict[str, Any]:
+    """Ask the host's agent. The uptime of an unreachable host is null."""
+    try:
+        return dict(
+            call.services.bus.call(
+                call.context, "compute", "uptime", {}, source="api", server=host.node.host, timeout=5
+            )
+        )
+    except JetbridgeError:
+        return {"uptime": None}
 
 
 def _find(call: Call, conn: Connection, key: str) -> ComputeNode:

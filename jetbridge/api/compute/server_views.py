@@ -113,6 +113,10 @@ def detailed(call: Call, server: Server, around: Surroundings) -> dict[str, Any]
     return call.shape("server", _full(call, server, around))
 
 
+def listed(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
+    return {name: value for name, value in detailed(call, server, around).items() if name != "server_groups"}
+
+
 def updated(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
     return call.shape("server-updated", _full(call, server, around))
 

@@ -105,7 +105,7 @@ def index(request: Request, call: ComputeCall) -> dict[str, Any]:
 def detail(request: Request, call: ComputeCall) -> dict[str, Any]:
     def views(conn: Connection, rows: Sequence[Server]) -> list[dict[str, Any]]:
         around = server_views.surroundings(call, conn, rows)
-        return [server_views.detailed(call, row, around) for row in rows]
+        return [server_views.listed(call, row, around) for row in rows]
 
     return _list(request, call, "/servers/detail", views)
 

@@ -16,7 +16,6 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import flavors, request_specs
 from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.findings import ERROR, Finding
-from jetbridge.image.access import may_use
 from jetbridge.limits import SERVERS
 from jetbridge.model.flavor import Flavor
 from jetbridge.pci.words import nearest
@@ -75,9 +74,7 @@ def _find_flavor(call: Call, key: str) -> Flavor:
 
 
 def _find_image(call: Call, key: str) -> str:
-    ids = [
-        each.id for each in call.services.images.list() if key in (each.id, each.name) and may_use(call.context, each)
-    ]
+    ids = [each.id for each in call.services.image_catalog.list(call.context) if key in (each.id, each.name)]
     if not ids:
         raise NotFound(noun="Image", key=key)
     if len(ids) > 1 and key not in ids:

@@ -69,10 +69,6 @@ _OPEN_GET = frozenset(
 _OPEN_POST = frozenset(["/identity/v3/auth/tokens"])
 
 
-TICKETED: tuple[str, ...] = ()
-"""Path prefixes whose handlers check a ticket themselves."""
-
-
 class AuthenticationMiddleware:
     """Puts the caller's context and principal into the request's state, or refuses the request."""
 
@@ -129,8 +125,6 @@ def client_of(request: HTTPConnection) -> str:
 
 
 def _is_open(scope: Scope) -> bool:
-    if scope["path"].startswith(TICKETED):
-        return True
     if scope["type"] != "http":
         return False
     path = scope["path"].rstrip("/")

@@ -83,6 +83,11 @@ def _same_origin(origin: str, host: str) -> bool:
         return False
 
 
+def _embedded_by_another_site(headers: Headers) -> bool:
+    """Detect an image or script tag, whose request has no Origin. Links and frames are navigations."""
+    return headers.get("sec-fetch-site") in ("cross-site", "same-site") and headers.get("sec-fetch-mode") != "navigate"
+
+
 def refuse(scope: Scope, error: JetbridgeError, headers: Mapping[str, str] | None = None) -> ASGIApp:
     """Return the response that refuses an HTTP request or a WebSocket handshake."""
     if scope["type"] == "websocket":
@@ -108,4 +113,6 @@ class HostGuard:
             loopback = self.loopback and not public
             if complaint := complaint_about(headers.get("host"), headers.getlist("origin"), loopback=loopback):
                 app = refuse(scope, Forbidden(complaint))
+            elif _embedded_by_another_site(headers):
+                app = refuse(scope, Forbidden("requests that another site's page makes are refused"))
         await app(scope, receive, send)

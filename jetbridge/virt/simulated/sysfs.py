@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import struct
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
@@ -99,6 +100,10 @@ class SimulatedHostFiles:
         )
 
     def read_text(self, path: str) -> str | None:
+        if path == "/proc/uptime":
+            return f"{time.monotonic():.2f} 0.00\n"
+        if path == "/proc/loadavg":  # simulated guests use no CPU
+            return "0.00 0.00 0.00 1/1 1\n"
         node = self._find(path)
         if not isinstance(node, str):
             return None
