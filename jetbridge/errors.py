@@ -252,7 +252,7 @@ class NoValidHost(JetbridgeError):
 
 
 class MaxRetriesExceeded(NoValidHost):
-    template = "No valid host was found. Exceeded max scheduling attempts {attempts} for server {server}. Last failure: {reason}"
+    template = "No valid host was found. Exceeded max scheduling attempts {attempts}. Last failure: {reason}"
 
 
 class BuildAborted(JetbridgeError):

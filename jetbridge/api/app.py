@@ -12,6 +12,7 @@ from jetbridge.api.accelerator import routes as accelerator
 from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.console import routes as console
 from jetbridge.api.console.site import ConsoleSite
+from jetbridge.api.console_proxy import ConsoleProxy
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import capacity, diagnosis, hosts, quotas, servers, status, usage, vgpus
@@ -79,6 +80,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))
     # The last added is the outermost.
+    app.add_middleware(ConsoleProxy, services=services)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
     app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)

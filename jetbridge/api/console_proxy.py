@@ -37,7 +37,7 @@ def has_novnc(services: ApiServices) -> bool:
 
 
 class ConsoleProxy:
-    """ASGI middleware that handles everything under ``PREFIX`` before user authentication."""
+    """ASGI middleware that handles everything under ``PREFIX``."""
 
     def __init__(self, app: ASGIApp, services: ApiServices) -> None:
         self.app = app

@@ -206,6 +206,8 @@ ROUTES: Mapping[str, Span] = {
     "hypervisor-uptime": until(87),
     "hypervisor-statistics": until(87),
     "hypervisor-search": until(52),
+    "remote-consoles": since(6),
+    "console-actions": until(5),
     "server-tags": since(26),
     "service-force-down": Span(11, 52),
     "service-by-host": until(52),

@@ -98,6 +98,7 @@ def up(
     from jetbridge.config.fleet import load_fleet
     from jetbridge.config.outside import without_outside_services
     from jetbridge.service.allinone import AllInOne
+    from jetbridge.service.systemd import notify_ready
 
     settings = settings_of(config_file, database)
     if ignore_outside_services:
@@ -128,6 +129,7 @@ def up(
         note(f"the web console is at {base_url}/ui/")
         typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(str(folder / 'clouds.yaml'))} OS_CLOUD=jetbridge")
         typer.echo(f"ready {base_url}")
+        notify_ready()
         stop.wait(service.hangup)
         note(stopping(service.builds_under_way()))
     finally:

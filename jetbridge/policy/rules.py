@@ -61,6 +61,7 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-attach-interfaces", READER, "list", "show"),
     **_nova("os-attach-interfaces", MEMBER, "create", "delete"),
     **_nova("os-console-output", MEMBER),
+    **_nova("os-remote-consoles", MEMBER),
     **_nova("os-extended-server-attributes", ADMIN),
     **_nova("os-lock-server", MEMBER, "lock", "unlock"),
     **_nova("os-lock-server", ADMIN, "unlock:unlock_override"),

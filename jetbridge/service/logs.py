@@ -38,7 +38,8 @@ class LineFormatter(logging.Formatter):
         return super().format(record)
 
     def formatMessage(self, record: logging.LogRecord) -> str:
-        return escaped(super().formatMessage(record))
+        # The HTTP server logs the URLs of WebSockets, which hold console tickets.
+        return escaped(re.sub(r"(?<=[?&]token=)\w+", "***", super().formatMessage(record)))
 
     def formatException(self, ei: Any) -> str:
         return "\n".join(f"  {escaped(line)}" for line in super().formatException(ei).split("\n"))

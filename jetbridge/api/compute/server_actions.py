@@ -17,7 +17,7 @@ from pydantic import BeforeValidator, Field, StringConstraints
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import server_moves, server_rebuild, servers
+from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_requests import SecurityGroup
@@ -235,6 +235,8 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "os-stop": ("os_compute_api:servers:stop", _stop),
     "reboot": ("os_compute_api:servers:reboot", _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
+    "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),
+    "os-getVNCConsole": (remote_consoles.RULE, partial(remote_consoles.action, "vnc")),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
     "pause": ("os_compute_api:os-pause-server:pause", _pause),
