@@ -14,9 +14,10 @@ from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
-from jetbridge.errors import BuildAborted, HypervisorError, NotFound
+from jetbridge.errors import BuildAborted, Forbidden, HypervisorError, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
+from jetbridge.image.files import ImageFile
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -54,8 +55,7 @@ def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> 
     if not wants_root_disk(server):
         return None
     if server.image_ref:
-        base = _image_file(host, server, server.image_ref)
-        base_format = host.images.disk_format(server.image_ref) or "raw"
+        base, base_format = _image_file(host, context, server, server.image_ref)
     request = DiskRequest(server.folder, base, "qcow2" if base_format == "qcow2" else "raw", server.flavor.root_gb)
     if base is not None and base_format == "iso":
         host.connection.disks.insert_iso(server.folder, base)
@@ -142,8 +142,8 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
             swap_disk=_if_present(disks.scratch_disk(server.folder, "swap")),
             iso=_if_present(disks.iso(server.folder)),
             nvram=host.connection.folders.path(server.folder) / "nvram.fd",
-            kernel=_boot_file(host, server, properties, "kernel_id"),
-            ramdisk=_boot_file(host, server, properties, "ramdisk_id"),
+            kernel=_boot_file(host, context, server, properties, "kernel_id"),
+            ramdisk=_boot_file(host, context, server, properties, "ramdisk_id"),
         ),
         settings=stored_settings(server.flavor, properties),
         options=_options(host, node),
@@ -202,14 +202,16 @@ def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
     )
 
 
-def _boot_file(host: AgentHost, server: Server, properties: Mapping[str, str], name: str) -> Path | None:
+def _boot_file(
+    host: AgentHost, context: RequestContext, server: Server, properties: Mapping[str, str], name: str
+) -> Path | None:
     image = properties.get(name)
-    return _image_file(host, server, image) if image else None
+    return _image_file(host, context, server, image).path if image else None
 
 
-def _image_file(host: AgentHost, server: Server, image_id: str) -> Path:
+def _image_file(host: AgentHost, context: RequestContext, server: Server, image_id: str) -> ImageFile:
     try:
-        return host.images.path(image_id)
-    except NotFound as error:
+        return host.image_files.fetch(context, image_id)
+    except (NotFound, Forbidden, Invalid) as error:
         # No host has it: another one would fail as well.
         raise BuildAborted(server=server.uuid, reason=error.message) from error

@@ -27,9 +27,6 @@ class ImageCatalog(Protocol):
 
     def list(self, context: RequestContext) -> Sequence[Image]: ...
 
-    def create(self, context: RequestContext, image: Image) -> Image:
-        """Create a queued image."""
-
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image: ...
 
     def delete(self, context: RequestContext, image_id: str) -> None: ...
@@ -48,9 +45,6 @@ class EmbeddedCatalog:
     def list(self, context: RequestContext) -> Sequence[Image]:
         require(context, "get_images")
         return [image for image in self.directory.list() if may_use(context, image)]
-
-    def create(self, context: RequestContext, image: Image) -> Image:
-        return self.directory.create(image)
 
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
         require(context, "modify_image")
@@ -87,11 +81,6 @@ class GlanceCatalog:
             images += [_image(each) for each in page["images"]]
             path = page.get("next", "").removeprefix("/v2")
         return [image for image in images if context.token or may_use(context, image)]
-
-    def create(self, context: RequestContext, image: Image) -> Image:
-        names = ("id", "name", "owner", "visibility", "min_disk", "min_ram", "disk_format", "container_format")
-        body = {**_properties(image.properties), **{name: getattr(image, name) for name in names}}
-        return _image(self.client.request(context, "POST", "/images", json=body).json())
 
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
         require_change(context, self.get(context, image_id))

@@ -67,6 +67,8 @@ _OPEN_GET = frozenset(
     ]
 )
 _OPEN_POST = frozenset(["/identity/v3/auth/tokens"])
+TICKETED = ("/remote-console/",)
+"""Path prefixes whose handlers check a ticket themselves."""
 
 
 class AuthenticationMiddleware:
@@ -125,6 +127,8 @@ def client_of(request: HTTPConnection) -> str:
 
 
 def _is_open(scope: Scope) -> bool:
+    if scope["path"].startswith(TICKETED):
+        return True
     if scope["type"] != "http":
         return False
     path = scope["path"].rstrip("/")
