@@ -1,0 +1,1 @@
+"""One module per area. Each has ``ROWS``, and may define objects with ``@provides``."""

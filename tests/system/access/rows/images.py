@@ -1,0 +1,62 @@
+from tests.system.access.table import (
+    ADMIN,
+    ANY_MEMBER,
+    ANY_USER,
+    IMAGE,
+    READ,
+    SELF,
+    WRITE,
+    C,
+    Row,
+    gets,
+    provides,
+)
+
+ONE = f"{IMAGE}/images/<image>"
+NEW = {
+    "name": "<unique>",
+    "k": "v",
+    "disk_format": "raw",
+    "container_format": "bare",
+    "visibility": "private",
+    "tags": ["t"],
+}
+BYTES = {"Content-Type": "application/octet-stream"}
+PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+
+
+def upload(world, caller, data=b"disk", **fields):
+    made = world.ok(caller, f"POST {IMAGE}/images", NEW | fields)["id"]
+    world.ok(caller, f"PUT {IMAGE}/images/{made}/file", data, headers=BYTES)
+    return made
+
+
+@provides
+def image(world):
+    return upload(world, "owner")
+
+
+@provides
+def queued_image(world):
+    return world.ok("owner", f"POST {IMAGE}/images", NEW)["id"]
+
+
+ROWS = [
+    *gets(READ, ONE, "", "/file", "/members"),
+    *gets(ANY_USER, IMAGE, "/images", "/images?id=<image>", "/images?visibility=all"),
+    Row(f"POST {IMAGE}/images", ANY_MEMBER, {"name": "new"}),
+    Row(f"POST {IMAGE}/images", ADMIN, {"visibility": "public"}),
+    Row(f"POST {IMAGE}/images", SELF, {"owner": "<project>"}),
+    Row(f"PUT {IMAGE}/images/<queued_image>/file", WRITE, b"disk", headers=BYTES),
+    Row(f"PATCH {ONE}", WRITE, [{"op": "add", "path": "/k", "value": "v"}], headers=PATCH),
+    Row(f"PUT {ONE}/tags/u", WRITE),
+    Row(f"DELETE {ONE}/tags/t", WRITE),
+    Row(f"DELETE {ONE}", WRITE),
+    Row(f"POST {ONE}/members", WRITE, ok=403),
+    Row(f"POST {ONE}/import", WRITE, ok=409),
+    *gets(READ, f"{C}/images/<image>", "", "/metadata", "/metadata/k", version="2.1"),
+    *gets(ANY_USER, C, "/images", "/images/detail", version="2.1"),
+    *(Row(f"{how} {C}/images/<image>/metadata", WRITE, {"metadata": {"a": "b"}}, "2.1") for how in ("POST", "PUT")),
+    Row(f"PUT {C}/images/<image>/metadata/k", WRITE, {"meta": {"k": "w"}}, "2.1"),
+    *(Row(f"DELETE {C}/images/<image>{part}", WRITE, version="2.1") for part in ("", "/metadata/k")),
+]

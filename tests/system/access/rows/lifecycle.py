@@ -1,0 +1,13 @@
+from tests.system.access.table import ADMIN, WRITE, action
+
+ROWS = [
+    *(action(name, WRITE) for name in ("pause", "forceDelete", "shelve")),
+    *(action(name, WRITE, ok=409) for name in ("unpause", "unshelve", "confirmResize", "revertResize")),
+    action("createImage", WRITE, {"name": "<unique>"}),
+    action("rebuild", WRITE, {"imageRef": "<image>"}),
+    action("resize", WRITE, {"flavorRef": "<flavor>"}),
+    action("migrate", ADMIN),
+    action("os-resetState", ADMIN, {"state": "error"}),
+    action("shelveOffload", ADMIN, ok=409),
+    action("evacuate", ADMIN, {}, ok=400),
+]

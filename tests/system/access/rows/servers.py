@@ -1,0 +1,70 @@
+from jetbridge.image.store import TINY_ID
+from tests.system.access.table import (
+    ADMIN,
+    ANY_MEMBER,
+    ANY_USER,
+    HOST,
+    OK,
+    READ,
+    WRITE,
+    C,
+    J,
+    Row,
+    action,
+    gets,
+    provides,
+)
+
+S = f"{C}/servers/<server>"
+NEW = {"name": "web", "flavorRef": "small", "imageRef": TINY_ID, "networks": "auto"}
+
+
+@provides
+def server(world):
+    body = {"server": {**NEW, "name": "<unique>", "metadata": {"k": "v"}, "tags": ["t"]}}
+    return world.cloud.wait(world.ok("owner", f"POST {C}/servers", body)["server"]["id"], "ACTIVE")["id"]
+
+
+@provides
+def nic(world):
+    return world.ok("owner", f"GET {S}/os-interface")["interfaceAttachments"][0]["port_id"]
+
+
+@provides
+def request(world):
+    return world.ok("owner", f"GET {S}/os-instance-actions")["instanceActions"][0]["request_id"]
+
+
+ROWS = [
+    *gets(READ, S, "", "/metadata", "/metadata/k", "/tags", "/tags/t", "/ips", "/ips/default", "/os-security-groups"),
+    *gets(READ, S, "/os-interface", "/os-interface/<nic>", "/os-volume_attachments"),
+    *gets(READ, S, "/os-instance-actions", "/os-instance-actions/<request>"),
+    *gets(ANY_USER, C, "/servers?uuid=<server>", "/servers/detail?uuid=<server>"),
+    *gets(ADMIN, C, "/servers?all_tenants=1", "/servers/detail?all_tenants=1"),
+    *gets(READ, J, "/servers/<server>", "/servers/<server>/verdicts"),
+    *gets(ADMIN, J, "/servers/<server>/xml", "/servers/<server>/journey", f"/servers?host={HOST}"),
+    Row(f"GET {J}/servers", ANY_USER),
+    Row(f"POST {C}/servers", ANY_MEMBER, {"server": NEW}),
+    Row(f"POST {C}/servers", ADMIN, {"server": {**NEW, "host": HOST}}),
+    Row(f"POST {C}/servers", (401, 403, 400, OK, OK), {"server": {**NEW, "imageRef": "<image>"}}),
+    Row(f"POST {C}/servers", (401, 403, 400, OK, OK), {"server": {**NEW, "networks": [{"port": "<port>"}]}}),
+    Row(f"PUT {S}", WRITE, {"server": {"description": "new"}}),
+    Row(f"POST {S}/metadata", WRITE, {"metadata": {"a": "b"}}),
+    Row(f"PUT {S}/metadata", WRITE, {"metadata": {}}),
+    Row(f"PUT {S}/metadata/k", WRITE, {"meta": {"k": "w"}}),
+    Row(f"PUT {S}/tags", WRITE, {"tags": []}),
+    Row(f"PUT {S}/tags/u", WRITE),
+    Row(f"POST {S}/os-interface", WRITE, {"interfaceAttachment": {}}),
+    *(Row(f"DELETE {S}{part}", WRITE) for part in ("", "/metadata/k", "/tags", "/tags/t", "/os-interface/<nic>")),
+    *(action(name, WRITE) for name in ("os-stop", "os-getConsoleOutput", "lock", "unlock")),
+    action("os-start", WRITE, ok=409),
+    action("reboot", WRITE, {"type": "SOFT"}),
+    Row(
+        f"POST {C}/os-server-external-events",
+        ADMIN,
+        {"events": [{"name": "network-changed", "server_uuid": "<server>"}]},
+    ),
+    *(action(name, WRITE, {"name": "web"}, ok=400) for name in ("addSecurityGroup", "removeSecurityGroup")),
+    Row(f"GET {C}/<project>/servers/<server>", (401, OK, 400, OK, 400)),
+    Row(f"POST {S}/remote-consoles", WRITE, {"remote_console": {"protocol": "serial", "type": "serial"}}),
+]

@@ -1,0 +1,48 @@
+from tests.system.access.table import (
+    ADMIN,
+    ANY_MEMBER,
+    ANY_USER,
+    READ,
+    READ_403,
+    WRITE,
+    C,
+    J,
+    Row,
+    gets,
+    provides,
+)
+
+AGGREGATE, GROUPS, QUOTA = f"{C}/os-aggregates/<aggregate>", f"{C}/os-server-groups", f"{C}/os-quota-sets/<project>"
+NEW_AGGREGATE = {"aggregate": {"name": "<unique>"}}
+
+
+@provides
+def aggregate(world):
+    return world.ok("admin", f"POST {C}/os-aggregates", NEW_AGGREGATE)["aggregate"]["id"]
+
+
+@provides
+def group(world):
+    return world.ok("owner", f"POST {GROUPS}", {"server_group": {"name": "<unique>", "policy": "affinity"}})[
+        "server_group"
+    ]["id"]
+
+
+ROWS = [
+    *gets(ADMIN, "", f"{C}/os-aggregates", AGGREGATE, f"{C}/os-quota-class-sets/default"),
+    Row(f"POST {C}/os-aggregates", ADMIN, NEW_AGGREGATE),
+    Row(f"PUT {AGGREGATE}", ADMIN, NEW_AGGREGATE),
+    Row(f"POST {AGGREGATE}/action", ADMIN, {"set_metadata": {"metadata": {"k": "v"}}}),
+    Row(f"DELETE {AGGREGATE}", ADMIN),
+    Row(f"GET {GROUPS}/<group>", READ),
+    Row(f"GET {GROUPS}", ANY_USER),
+    Row(f"POST {GROUPS}", ANY_MEMBER, {"server_group": {"name": "new", "policy": "affinity"}}),
+    Row(f"DELETE {GROUPS}/<group>", WRITE),
+    *gets(ANY_USER, "", f"{C}/limits", f"{QUOTA}/defaults", f"{J}/quotas", f"{J}/default-quotas", f"{J}/usage"),
+    *gets(READ_403, "", QUOTA, f"{QUOTA}/detail", f"{C}/limits?tenant_id=<project>", f"{J}/quotas/<project>"),
+    Row(f"PUT {QUOTA}", ADMIN, {"quota_set": {"cores": -1}}),
+    Row(f"DELETE {QUOTA}", ADMIN),
+    Row(f"PUT {C}/os-quota-class-sets/default", ADMIN, {"quota_class_set": {"cores": -1}}),
+    Row(f"PUT {J}/quotas/<project>", ADMIN, {"limits": {"cores": -1}}),
+    Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
+]
