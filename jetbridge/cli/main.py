@@ -12,6 +12,7 @@ from jetbridge.cli import (
     audit,
     backup,
     database,
+    deadline,
     devices,
     fleet,
     helper,
@@ -76,6 +77,7 @@ app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_SHARE)(quota.capacity)
 app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
+app.command(rich_help_panel=_SHARE)(deadline.deadline)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)

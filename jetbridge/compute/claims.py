@@ -10,7 +10,7 @@ from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import claims, request_specs, server_groups, servers
+from jetbridge.db import claims, request_specs, server_groups, servers, time_limits
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import BuildAborted, ClaimLost, ServerNotFound
@@ -60,6 +60,7 @@ def reserve(
         predecessor = claims.current(tx.conn, server) if wanted.overlaps else None
         fit = fit_claim(host, tx.conn, wanted.spec, selection, predecessor)
         claim = replace(wanted, server=server, topology=fit.topology)
+        time_limits.start(tx.conn, claim, host.now())
         claims.create(tx.conn, claim, now=host.now(), beside=predecessor)
         for driver, plan in zip(host.drivers, plans, strict=True):
             driver.reserve(tx, claim, fit, plan)

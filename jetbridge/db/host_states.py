@@ -20,7 +20,7 @@ from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import PciDevice, Status
 from jetbridge.pci.pool import Pool
 
-_IO_TASKS = "spawning", "rebuilding", "resize_prep", "resize_migrating", "image_snapshot", "shelving", "unshelving"
+_IO_TASKS = "spawning", "rebuilding", "resize_migrating", "image_snapshot", "shelving", "unshelving"
 _IO_OPS = (
     sa.select(instances.c.compute_node_id, sa.func.count())
     .where(instances.c.compute_node_id.is_not(None), instances.c.deleted == 0, instances.c.task_state.in_(_IO_TASKS))

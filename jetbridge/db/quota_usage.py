@@ -105,6 +105,11 @@ def image_bytes(conn: Connection, project_id: str) -> int:
     return int(conn.execute(sa.select(sa.func.sum(images.c.size)).where(images.c.owner == project_id)).scalar() or 0)
 
 
+def is_shelved_image(conn: Connection, project_id: str, image_id: str) -> bool:
+    query = sa.select(_i.id).where(_OF_PROJECT, _i.shelved_image == image_id)
+    return conn.execute(query, {"project": project_id}).first() is not None
+
+
 def group_count(conn: Connection, project_id: str, user_id: str | None = None) -> int:
     query = sa.select(sa.func.count()).where(server_groups.c.project_id == project_id)
     return conn.execute(query.where(server_groups.c.user_id == user_id) if user_id else query).scalar_one()

@@ -9,6 +9,7 @@ from jetbridge.extra_specs.settings import Entry, GuestSettings
 from jetbridge.extra_specs.table import NIC_DIRECTIONS
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, limit_seconds, parse_duration
 
 MAX_SERIAL_PORTS = 4
 
@@ -19,6 +20,8 @@ Problems = Iterator[tuple[str, str]]
 def check_combination(settings: GuestSettings, flavor: Flavor, image_properties: Mapping[str, str]) -> None:
     """Raise ``NotSupported`` for the first setting that cannot take effect."""
     _check_size_overrides(flavor)
+    for key, reason in _time_limit(settings, flavor):
+        raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
     cpu_topology(settings, flavor.vcpus)
     for name, reason in (
         *_machine(settings),
@@ -38,6 +41,16 @@ def _check_size_overrides(flavor: Flavor) -> None:
         if text != str(size):
             entry = Entry(key, text, None, from_image=False)
             raise entry.refusal(f"the flavor's own size ({size}) is always counted. Remove the key")
+
+
+def _time_limit(settings: GuestSettings, flavor: Flavor) -> Problems:
+    limit, total = limit_seconds(flavor), parse_duration(flavor.extra_specs.get(MAX_KEY, ""))
+    if total and (limit is None or total < limit):
+        yield MAX_KEY, f"it needs a {LIMIT_KEY} of at most that length"
+    if limit and flavor.ephemeral_gb:
+        yield LIMIT_KEY, "shelving would delete the ephemeral disk. Use a flavor without one"
+    if limit and settings.text("hw:tpm_version"):
+        yield LIMIT_KEY, "a server with a virtual TPM cannot be shelved. Use a flavor and image without one"
 
 
 def _machine(settings: GuestSettings) -> Problems:

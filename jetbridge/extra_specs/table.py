@@ -7,6 +7,7 @@ from collections.abc import Callable
 from functools import partial
 
 from jetbridge.extra_specs.key import BOOLEAN, TEXT, Conflict, Effect, Key, Syntax, Value, integer, matching, one_of
+from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration
 
 
 def _key(
@@ -51,6 +52,7 @@ _PAGE_SIZE = matching(r"large|small|any|\d+([KMGT]i?(b|bit|B)?)?", "large, small
 _MACHINE = matching(r"(?-i:pc|q35|virt|pseries|s390)(-[\w.-]+)?", "a machine type such as q35, pc, pc-q35-7.2 or virt")
 _BUS = one_of("virtio scsi sata ide usb fdc xen lxc uml")
 _VMWARE_RESOURCES = ("cpu", "memory", "disk_io", "vif")
+_DURATION = Syntax(parse_duration, DURATION_SYNTAX)
 _OFF = (False,)
 
 # fmt: off
@@ -128,6 +130,8 @@ KEYS: tuple[Key, ...] = (
     _scheduling(*_hw("numa_cpus.#"), _CPUS, "vCPUs of one NUMA node."),
     _scheduling(*_hw("numa_mem.#"), _POSITIVE, "Memory of one NUMA node, in MiB."),
     _scheduling("aggregate_instance_extra_specs:*", "", TEXT, "Required metadata of the host's aggregates."),
+    _scheduling(LIMIT_KEY, "", _DURATION, "Shelve the server after this time, such as `8h`."),
+    _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
     _scheduling("capabilities:*", "", TEXT, "Required host capability."),
     _scheduling("", "hw_architecture architecture", TEXT, "Required host architecture."),
     _scheduling("", "img_hv_type hypervisor_type", TEXT, "Required hypervisor."),

@@ -109,7 +109,7 @@ class ImageDirectory:
         def write(conn: Any) -> Image:
             before = rows.get(conn, image_id, lock=True)
             if added_bytes:
-                require_space(image_allowance(conn, before.owner), added_bytes)
+                require_space(image_allowance(conn, before.owner, image_id), added_bytes)
             after = change(before)
             if after.disk_format != before.disk_format and before.status is not ImageStatus.QUEUED:
                 raise Invalid(reason="disk_format can't change once an image has data: upload it as a new image")
@@ -146,7 +146,7 @@ class ImageDirectory:
         if expected_bytes is not None:
             self._check_size(expected_bytes)
         with self.database.read() as conn:
-            allowance = image_allowance(conn, rows.get(conn, image_id).owner)
+            allowance = image_allowance(conn, rows.get(conn, image_id).owner, image_id)
         require_space(allowance, expected_bytes or 0)
 
         def reserve(image: Image) -> Image:

@@ -129,6 +129,8 @@ IDENTITY: Mapping[str, str] = {
 JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
+    "jetbridge:servers:extend": MEMBER,
+    "jetbridge:servers:extend:beyond_max": ADMIN,
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),
     "jetbridge:metrics": f"{ADMIN} or role:monitor",

@@ -14,10 +14,13 @@ def used_mib(conn: Connection, project_id: str) -> int:
     return _mib(quota_usage.image_bytes(conn, project_id))
 
 
-def image_allowance(conn: Connection, project_id: str) -> Allowance | None:
-    """Return the limit with its use, or None if there is no limit. A writer takes the project's lock."""
+def image_allowance(conn: Connection, project_id: str, image_id: str | None = None) -> Allowance | None:
+    """Return the limit with its use, or None if there is no limit. A writer takes the project's lock.
+
+    The image of a shelved server has no limit, so that a full quota cannot keep devices from being released.
+    """
     limit = Quotas().limits_for(conn, project_id).get(IMAGE_SIZE, UNLIMITED)
-    if limit == UNLIMITED:
+    if limit == UNLIMITED or (image_id and quota_usage.is_shelved_image(conn, project_id, image_id)):
         return None
     if is_writer(conn):
         quotas.lock(conn, project_id)

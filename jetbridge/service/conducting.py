@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.compute.reporting.providers import retire_hosts
+from jetbridge.conductor.deadlines import shelve_expired
 from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
 from jetbridge.conductor.ledger import Ledger
 from jetbridge.conductor.manager import ConductorManager
@@ -47,6 +48,7 @@ class Conducting:
         ports: Ports,
     ) -> None:
         self._database = database
+        self._bus = bus
         self._settings = settings
         self._bindings = bindings
         self._placement = placement
@@ -110,4 +112,5 @@ class Conducting:
         self._retire_gone(self._placement.by("conductor"))  # after what servers had of them
         answer_for_gone_hosts(self._database, now=utcnow, service_down_time=self._settings.service_down_time)
         if not starting:
+            shelve_expired(self._database, self._bus, utcnow(), self._settings.service_down_time)
             self._aggregates.run()

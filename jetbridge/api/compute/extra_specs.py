@@ -1,6 +1,6 @@
 """Validates flavor extra specs.
 
-The PCI alias and NUMA policy are checked at every microversion, so that mistakes show before a boot. Other keys are
+The PCI alias, NUMA policy and time limits are checked at every microversion, so that mistakes show before a boot. Other keys are
 checked from 2.86.
 """
 
@@ -36,7 +36,7 @@ SpecValue = Annotated[str, BeforeValidator(_text), StringConstraints(max_length=
 
 
 _NAMES = tuple(spelling for key in KEYS for spelling in key.flavor if not {"*", "#"} & set(spelling))
-CLOSED_NAMESPACES = ("hw:", "os:", "pci_passthrough:")
+CLOSED_NAMESPACES = ("hw:", "os:", "pci_passthrough:", "jetbridge:")
 """Namespaces of which every name is known: another one is surely a typo. Others are the operator's own."""
 
 
@@ -44,8 +44,9 @@ def check_extra_specs(specs: Mapping[str, str], version: Version) -> None:
     """Raises ``PciInvalidRequest`` or ``Invalid``."""
     if ALIAS in specs:
         parse_alias_term(specs[ALIAS])
-    if POLICY_KEY in specs:
-        _check(POLICY_KEY, specs[POLICY_KEY])
+    for key, value in specs.items():
+        if key == POLICY_KEY or key.startswith("jetbridge:"):
+            _check(key, value)
     if version.minor < CHECKED_SINCE:
         return
     for key, value in specs.items():

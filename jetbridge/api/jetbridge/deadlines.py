@@ -1,0 +1,96 @@
+"""/jetbridge/v1/deadlines: when servers with a time limit will be shelved, and extensions of that time."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.compute.servers import find
+from jetbridge.api.fields import Body, Line
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import actions, time_limits
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Forbidden, Invalid
+from jetbridge.model.server import Server, TaskState
+from jetbridge.model.time_limit import (
+    DURATION_SYNTAX,
+    MAX_KEY,
+    MAX_SECONDS,
+    Timer,
+    format_duration,
+    limit_seconds,
+    parse_duration,
+)
+
+EXTEND = "jetbridge:servers:extend"
+
+
+class Extension(Body):
+    extend: Line
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
+    def index(call: ComputeCall) -> Any:
+        with services.database.read() as conn:
+            views = [_view(*pair) for pair in time_limits.running(conn, call.context.project_scope)]
+        return {"deadlines": sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])}
+
+    @routes.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")])
+    def show(key: str, call: ComputeCall) -> Any:
+        server = find_server(services, call.context, key)
+        call.require_owner(server.project_id, server.user_id)
+        with services.database.read() as conn:
+            return _view(server, time_limits.of_server(conn, server))
+
+    @routes.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)])
+    def extend(key: str, body: Extension, call: ComputeCall) -> Any:
+        uuid, seconds = find_server(services, call.context, key).uuid, parse_duration(body.extend)
+        if seconds is None:
+            raise Invalid(f"Invalid extension {body.extend!r}: write {DURATION_SYNTAX}.")
+        return services.database.write(lambda conn: _extend(call, conn, uuid, seconds))
+
+    return routes
+
+
+def _extend(call: Call, conn: Connection, uuid: str, seconds: int) -> dict[str, Any]:
+    server, context = find(call, uuid, conn), call.context  # the row lock excludes a shelve at the deadline
+    timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
+    if limit_seconds(server.flavor) is None:
+        raise Conflict(f"{refused}: it has no time limit.")
+    if timer is None or server.task_state is TaskState.SHELVING:
+        raise Conflict(f"{refused}: its time limit is not running. A new one starts when it is built or unshelved.")
+    allowed = timer.extendable_seconds(server.flavor)
+    if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
+        rest = f"only {format_duration(allowed)} more" if allowed else "no extension"
+        raise Forbidden(f"{refused} by {format_duration(seconds)}: its flavor allows {rest} ({MAX_KEY}). Ask an admin.")
+    timer = replace(timer, extended_seconds=timer.extended_seconds + seconds)
+    if timer.extended_seconds > MAX_SECONDS:
+        raise Invalid(f"{refused}: extensions can total at most {format_duration(MAX_SECONDS)}.")
+    time_limits.save(conn, uuid, timer)
+    actions.start(conn, uuid, "extend_deadline", context.request_id, user_id=context.user, project_id=context.project)
+    actions.finish(conn, uuid, context.request_id)
+    return _view(server, timer)
+
+
+def _view(server: Server, timer: Timer | None) -> dict[str, Any]:
+    """``latest`` is the deadline that the owner can reach by extending."""
+    view = {"id": server.uuid, "name": server.display_name, "project_id": server.project_id}
+    if timer is None or (deadline := timer.deadline(server.flavor)) is None:
+        return {**view, "deadline": None, "latest": None, "seconds_left": None}
+    return {
+        **view,
+        "deadline": timestamp(deadline),
+        "latest": timestamp(deadline + timedelta(seconds=timer.extendable_seconds(server.flavor))),
+        "seconds_left": max(int((deadline - utcnow()).total_seconds()), 0),
+    }

@@ -1,0 +1,56 @@
+"""jetbridge deadline."""
+
+from __future__ import annotations
+
+from typing import Annotated
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+
+def deadline(
+    server: Annotated[str | None, typer.Argument(help="Name or id. Default: all servers with a time limit.")] = None,
+    extend: Annotated[str | None, typer.Option(help="Time to add, such as 90m, 8h or 2d.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show or extend the time until a server is shelved.
+
+    The flavor property jetbridge:time_limit sets the time. At the deadline
+    the server releases its devices and keeps its disk. Resume it with
+    `openstack server unshelve`.
+
+    [bold]Examples[/bold]
+
+      jetbridge deadline
+
+      jetbridge deadline train --extend 2h
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import print_json, print_table
+    from jetbridge.model.time_limit import format_duration
+
+    if extend is not None and not server:
+        raise CliError("--extend needs a server, as in `jetbridge deadline train --extend 2h`", USAGE)
+    client = connect(url, state_dir, user, password)
+    if server:
+        path = f"/jetbridge/v1/servers/{quote(server, safe='')}/deadline"
+        found = [client.get(path) if extend is None else client.post(path, {"extend": extend})]
+    else:
+        found = client.get("/jetbridge/v1/deadlines")["deadlines"]
+    if as_json:
+        print_json(found[0] if server else found)
+        return
+    rows = [
+        (one["name"], one["deadline"], format_duration(one["seconds_left"]), one["latest"], one["id"])
+        for one in found
+        if one["deadline"]
+    ]
+    empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
+    print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)

@@ -1,0 +1,180 @@
+"""A server is shelved at its deadline, and quotas apply to resize and unshelve."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.conductor.deadlines import shelve_expired
+from jetbridge.db.clock import utcnow
+from tests.system.cloud import fleet, host, running
+from tests.system.teams import Teams, with_users
+from tests.system.test_quotas import T4_CLASS, T4S, refusal
+
+SHELVED = "SHELVED_OFFLOADED"
+ONE, TWO = ({"pci_passthrough:alias": f"GPU:{count}"} for count in (1, 2))
+LIMITED = {"jetbridge:time_limit": "8h", "jetbridge:time_limit_max": "10h"}
+FLAVORS = {"one": ONE, "two": TWO, "one-8h": ONE | LIMITED, "two-8h": TWO | LIMITED}
+
+
+@pytest.fixture(scope="module")
+def started(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("time-limits")
+    with running(folder, fleet(host("h1", T4S), host("h2", T4S)), with_users(folder)) as cloud:
+        teams = Teams(cloud)
+        for name, specs in FLAVORS.items():
+            cloud.flavor(name, specs, id=name)
+        yield teams
+
+
+@pytest.fixture
+def teams(started):
+    yield started
+    started.delete_all()
+    started.cloud.change("DELETE FROM quotas")
+
+
+def after(teams, server, hours):
+    """Run the conductor's check as if this much time had passed, and return the server's status."""
+    service = teams.cloud.service
+    shelve_expired(service.database, service.bus, utcnow() + timedelta(hours=hours), service_down_time=10**7)
+    return teams.cloud.wait(server, "ACTIVE", "SHUTOFF", "ERROR", "VERIFY_RESIZE", SHELVED)["status"]
+
+
+def act(teams, server, action, argument=None):
+    return teams.send("POST", f"/servers/{server}/action", {action: argument}, "ana")
+
+
+def resize(teams, server, flavor):
+    act(teams, server, "resize", {"flavorRef": flavor}).raise_for_status()
+    teams.cloud.wait(server, "VERIFY_RESIZE")
+
+
+def extend(teams, server, duration, user="ana"):
+    return teams.send("POST", f"/jetbridge/v1/servers/{server}/deadline", {"extend": duration}, user)
+
+
+def hours_left(teams, server):
+    seconds = teams.ok("GET", f"/jetbridge/v1/servers/{server}/deadline", user="ana")["seconds_left"]
+    return seconds and round(seconds / 3600)
+
+
+def test_the_periodic_pass_shelves_an_expired_server(launch):
+    cloud = launch(fleet(host("h1", T4S), DEFAULT={"update_resources_interval": 1}))
+    cloud.reported()
+    server = cloud.boot(cloud.flavor("brief", {**ONE, "jetbridge:time_limit": "1s"}))
+    cloud.wait(server, SHELVED)
+    assert cloud.owned(server) == []
+
+
+def test_neither_a_lock_nor_a_full_image_quota_prevents_the_shelve(teams):
+    server, unlimited = (teams.boot(flavor)["id"] for flavor in ("one-8h", "one"))
+    teams.limit(image_size_total=0)
+    act(teams, server, "lock")
+    assert [after(teams, server, hours) for hours in (7.9, 8.1)] == ["ACTIVE", SHELVED]
+    assert after(teams, unlimited, 100) == "ACTIVE"
+    latest = teams.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
+    assert (latest["action"], latest["user_id"]) == ("shelve", "time-limit")
+
+
+def test_the_owner_extends_up_to_the_flavors_maximum_and_unshelve_starts_again(teams, capsys):
+    server = teams.boot("one-8h")["id"]
+    assert (
+        run(["deadline", "s", "--extend", "90m", "--url", teams.cloud.url, "--user", "ana", "--password", "secret"])
+        == 0
+    )
+    assert " 9h2" in capsys.readouterr().out
+    assert "only 30m more" in refusal(extend(teams, server, "1h"))
+    assert [extend(teams, server, *rest).status_code for rest in (["-1h"], ["1m", "bo"], ["2h", "admin"])] == [
+        400,
+        404,
+        200,
+    ]
+    assert teams.ok("GET", "/jetbridge/v1/deadlines", user="bo") == {"deadlines": []}
+    assert [after(teams, server, hours) for hours in (11.4, 11.6)] == ["ACTIVE", SHELVED]
+    assert (hours_left(teams, server), extend(teams, server, "1m").status_code) == (None, 409)
+    act(teams, server, "unshelve")
+    teams.cloud.wait(server, "ACTIVE")
+    assert hours_left(teams, server) == 8
+
+
+def test_a_resize_keeps_the_timer_and_is_confirmed_at_the_deadline(teams):
+    server = teams.boot("one-8h")["id"]
+    extend(teams, server, "1h")
+    resize(teams, server, "two-8h")
+    assert hours_left(teams, server) == 9
+    assert [after(teams, server, 9.1) for _ in range(2)] == ["ACTIVE", SHELVED]
+
+
+def test_an_unconfirmed_resize_to_an_unlimited_flavor_frees_the_old_devices_at_the_deadline(teams):
+    server = teams.boot("two-8h")["id"]
+    resize(teams, server, "one")
+    assert [after(teams, server, hours) for hours in (7, 9, 9)] == ["VERIFY_RESIZE", "ACTIVE", "ACTIVE"]
+    assert len(teams.cloud.owned(server)) == 1
+
+
+@pytest.mark.parametrize(("action", "argument"), [("os-stop", None), ("os-resetState", {"state": "error"})])
+def test_a_stopped_or_failed_server_is_shelved_too(teams, action, argument):
+    server = teams.boot("one-8h")["id"]
+    teams.cloud.act(server, action, argument)
+    teams.cloud.wait(server, "SHUTOFF", "ERROR")
+    assert after(teams, server, 9) == SHELVED
+
+
+def test_a_time_limit_that_cannot_be_kept_is_refused(teams):
+    old = {"OpenStack-API-Version": "compute 2.1"}
+    for specs in ({"jetbridge:time_limit": "8"}, {"jetbridge:timelimit": "8h"}):
+        assert teams.send("POST", "/flavors/one/os-extra_specs", {"extra_specs": specs}, headers=old).status_code == 400
+    for flavor in (
+        teams.cloud.flavor("scratch", LIMITED, **{"OS-FLV-EXT-DATA:ephemeral": 1}),
+        teams.cloud.flavor("tpm", {**LIMITED, "hw:tpm_version": "2.0"}),
+        teams.cloud.flavor("only-max", {"jetbridge:time_limit_max": "1h"}),
+    ):
+        assert "jetbridge:time_limit" in teams.create(flavor).json()["badRequest"]["message"]
+
+
+def test_concurrent_resizes_share_the_remaining_quota(teams):
+    teams.limit(GPU=3)
+    servers = [teams.boot("one")["id"] for _ in range(2)]
+    with ThreadPoolExecutor(2) as pool:
+        codes = list(pool.map(lambda server: act(teams, server, "resize", {"flavorRef": "two"}).status_code, servers))
+    assert sorted(codes) == [202, 403]
+    resized = servers[codes.index(202)]
+    teams.cloud.wait(resized, "VERIFY_RESIZE")
+    assert teams.used()[T4_CLASS] == 3
+    act(teams, resized, "revertResize")
+    teams.cloud.wait(resized, "ACTIVE")
+    assert teams.used()[T4_CLASS] == 2
+
+
+def test_a_smaller_flavor_frees_quota_only_when_it_is_confirmed(teams):
+    server = teams.boot("two")["id"]
+    teams.limit(GPU=0)
+    resize(teams, server, "one")
+    assert teams.used()[T4_CLASS] == 2
+    act(teams, server, "confirmResize")
+    teams.cloud.wait(server, "ACTIVE")
+    assert teams.used()[T4_CLASS] == 1
+
+
+def test_unshelve_needs_device_quota_but_not_a_deleted_neighbour(teams):
+    neighbour = teams.boot("one")
+    server = teams.boot("one", hints={"same_host": neighbour["id"]})["id"]
+    act(teams, server, "shelve")
+    teams.cloud.wait(server, SHELVED)
+    teams.limit(GPU=1, instances=1)
+    assert T4_CLASS in refusal(act(teams, server, "unshelve"))
+    teams.delete(neighbour)
+    act(teams, server, "unshelve").raise_for_status()
+    assert teams.cloud.wait(server, "ACTIVE", SHELVED)["status"] == "ACTIVE"
+
+
+def test_a_migration_keeps_anti_affinity(teams):
+    body = {"server_group": {"name": "g", "policy": "anti-affinity"}}
+    hints = {"group": teams.ok("POST", "/os-server-groups", body, "ana")["server_group"]["id"]}
+    server, _ = (teams.boot("one", hints=hints)["id"] for _ in range(2))
+    teams.cloud.act(server, "migrate")
+    assert teams.cloud.wait(server, "ACTIVE", "VERIFY_RESIZE")["status"] == "ACTIVE"
+    latest = teams.ok("GET", f"/servers/{server}/os-instance-actions")["instanceActions"][0]
+    assert "ServerGroupAntiAffinityFilter" in latest["message"]
