@@ -67,7 +67,7 @@ class ComputeAgent:
         self._cleaning = cleaning or background
         self._reports = reports or ReportQueue(background)
         self._waits = power.StopWaits()
-        self._workflows = workflow_runner(host, self._waits)
+        self._workflows = replace(workflow_runner(host, self._waits), stopping=lambda: self._retired)
         self._guard = threading.Lock()
         self._stopped: set[str] = set()  # domains that stopped while their server was busy
         self._ended: set[str] = set()  # domains whose servers are being deleted
@@ -87,7 +87,6 @@ class ComputeAgent:
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
         self._clean()
-        self._resume_workflows(gone_owners)
         self._ask_report(self.providers.run)
         self._background(self._run_start_checks)
 
@@ -118,7 +117,7 @@ class ComputeAgent:
         try:
             self.inventory()
             gone = gone_owners()
-            self._resume_workflows(gone)
+            self.resume_workflows(gone)
             cleaning.resume(self.host, gone, starting=False)
             reconcile(self.host, gone_owners=gone)
             self._clean()
@@ -248,7 +247,7 @@ class ComputeAgent:
     def _run_operation(self, context: RequestContext, payload: Payload) -> None:
         self._run_steps(partial(self._workflows.run, context, payload["server_uuid"], payload["operation_id"]))
 
-    def _resume_workflows(self, gone_owners: Collection[str]) -> None:
+    def resume_workflows(self, gone_owners: Collection[str]) -> None:
         for operation in self._workflows.pending():
             self._run_steps(partial(self._workflows.resume, operation, gone_owners))
 

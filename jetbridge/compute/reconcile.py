@@ -11,7 +11,7 @@ from datetime import timedelta
 from functools import partial
 
 from jetbridge.compute import claims, ownership, store
-from jetbridge.compute.devices.base import HostTransaction, HostView
+from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import stray_domains
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.operations import build, delete
@@ -39,8 +39,9 @@ def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: b
             return
         _recover_operations(host, gone_owners)
         view = store.view(host)
+        if released := _remove_released_guests(host, view):
+            view = store.view(host)
         repairs: list[Callable[[AgentHost, HostView], bool]] = [
-            _drop_released,
             _remove_orphaned_domains,
             partial(_resume_tasks, starting=starting),
             *REPAIRS,
@@ -58,6 +59,8 @@ def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: b
             driver.reconcile(view, starting=starting)
         except JetbridgeError as error:
             logger.warning("Host %s is not reconciled: %s", host.name, error)
+    for claim in released:
+        host.database.write(partial(claims.forget, claim=claim))
 
 
 def _is_idle(host: AgentHost, node: ComputeNode) -> bool:
@@ -89,9 +92,9 @@ def _recover_operations(host: AgentHost, gone_owners: Collection[str]) -> None:
                 RECOVERY[operation.kind](host, operation)
 
 
-def _drop_released(host: AgentHost, view: HostView) -> bool:
+def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
     """Remove the guests of released claims. The drivers then free the devices, as orphans."""
-    dropped = False
+    removed = []
     for claim in view.claims:
         if claim.live or claim.server.uuid in view.busy or (claim.role is Role.RETAINED and not claim.server.deleted):
             continue
@@ -104,13 +107,8 @@ def _drop_released(host: AgentHost, view: HostView) -> bool:
                     extra=about(None, claim.server.uuid),
                 )
                 claims.remove_guest(host, None, claim)
-                store.locked(host, None, view.node.id, partial(_forget, claim))
-                dropped = True
-    return dropped
-
-
-def _forget(claim: Claim, tx: HostTransaction) -> None:
-    claims.forget(tx.conn, claim)
+                removed.append(claim)
+    return removed
 
 
 def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:

@@ -57,7 +57,12 @@ def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> N
     save(conn, replace(entering, role=Role.CURRENT))
     servers.place(conn, uuid, entering.host, entering.host, entering.compute_node_id)
     servers.update(
-        conn, uuid, folder=entering.server.folder, image_ref=spec.image_ref, availability_zone=spec.availability_zone
+        conn,
+        uuid,
+        folder=entering.server.folder,
+        stale_definition=True,
+        image_ref=spec.image_ref,
+        availability_zone=spec.availability_zone,
     )
     servers.set_flavor(conn, uuid, spec.flavor)
     servers.set_pci_requests(conn, uuid, spec.pci_requests)

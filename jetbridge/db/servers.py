@@ -73,6 +73,7 @@ class Changes(TypedDict, total=False):
     shelved_image: str | None
     key_name: str | None
     user_data: str | None
+    stale_definition: bool
 
 
 def create(
@@ -487,6 +488,7 @@ def _server(
         deleted=row.deleted,
         instance_name=row.instance_name,
         folder_name=row.folder,
+        stale_definition=bool(row.stale_definition),
         shelved_image=row.shelved_image,
         progress=row.progress or 0,
     )

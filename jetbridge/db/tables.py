@@ -203,6 +203,7 @@ instances = Table(
     Column("deleted_at", moment()),
     Column("folder", short_text(255)),
     Column("progress", Integer),
+    Column("stale_definition", Boolean),
     Column("shelved_image", short_text(36), index=True),
     *_times(),
     Index("ix_instances_project", "project_id", "deleted"),

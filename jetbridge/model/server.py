@@ -128,6 +128,7 @@ class Server:
     auto_disk_config: bool = False
     admin_password: str | None = field(default=None, repr=False)  # kept only until the build ends
     shelved_image: str | None = None  # holds the disk while the server is shelved
+    stale_definition: bool = False  # after an unfinished move, its domain may name devices that it no longer has
 
     @property
     def folder(self) -> str:

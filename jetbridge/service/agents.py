@@ -177,6 +177,7 @@ class Agents:
         self._served.update(fresh)
         interval = max(settings.update_resources_interval, 1, len(self._agents) / MAX_PASSES_PER_SECOND)
         for number, agent in enumerate(fresh.values()):
+            agent.resume_workflows(gone)  # only now: a step may call another host of this process
             # Spread over the interval, so that a thousand hosts don't all look at once.
             self._watch(agent, interval, after=interval * (number + 1) / len(fresh))
         kit.retire_gone_hosts()

@@ -87,6 +87,7 @@ class Runner:
     locks: ServerLocks
     service_down_time: int
     observe: Observer
+    stopping: Callable[[], bool] = lambda: False
 
     def run(self, context: RequestContext, server_uuid: str, operation_id: int) -> None:
         """Run the operation's steps until one belongs to another service. A duplicate message does nothing."""
@@ -152,7 +153,8 @@ class Runner:
         except Interrupted:
             following = name
         except Exception as cause:
-            following = step.on_error or name
+            # A process that is stopping closes its connections. Its successor repeats the step.
+            following = name if self.stopping() else step.on_error or name
             logger.warning(
                 "%s failed; next is %s: %s",
                 subject,
@@ -161,7 +163,7 @@ class Runner:
                 extra=about,
                 exc_info=not isinstance(cause, JetbridgeError),
             )
-            if step.on_error is not None and name not in CLEANUP:
+            if following != name and name not in CLEANUP:
                 error = f"{in_words(cause)} (step {name})"
 
         def advance(conn: Connection) -> Operation:

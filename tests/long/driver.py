@@ -11,11 +11,14 @@ from pathlib import Path
 import httpx
 
 from jetbridge.config.settings import Settings
+from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.long.operations import BLIND, FLAVORS, HOSTS, Act, Boot, Change, Kill, Operation, Restart, Settle, content
 from tests.system.child import MortalCloud
-from tests.system.invariants import Journals, check_always, check_at_rest
+from tests.system.invariants import HOLDING, Journals, check_always, check_at_rest
+from tests.system.moves import force_down
 
 QUICK = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
+ROOT_DISK = "disk"
 REST_SECONDS = 90.0
 
 
@@ -29,6 +32,7 @@ class Driver:
         self._journals = Journals(self.cloud)
         self._flavors: dict[str, str] = {}
         self._image = ""
+        self._marked: set[str] = set()  # servers whose disk holds their UUID
 
     def start(self) -> None:
         self.cloud.write_fleet(content(self.hardware))
@@ -63,8 +67,8 @@ class Driver:
                 }
                 answer = self.cloud.client.post("/servers", json={"server": body})
                 assert answer.status_code == 202, answer.text
-            case Act(name, what):
-                self._act(name, what)
+            case Act(name, what, flavor):
+                self._act(name, what, flavor)
             case Change(host, hardware):
                 self.hardware[host] = hardware
                 self._reload()
@@ -91,18 +95,50 @@ class Driver:
             case Settle():
                 self._settle()
 
-    def _act(self, name: str, what: str) -> None:
-        found = self.cloud.client.get("/servers", params={"name": f"^{name}$"}).json()["servers"]
+    def _act(self, name: str, what: str, flavor: str) -> None:
+        found = self.cloud.client.get("/servers/detail", params={"name": f"^{name}$"}).json()["servers"]
         if not found:
             return  # its boot died before it was accepted
         path = f"/servers/{found[0]['id']}"
         if what == "delete":
             answer = self.cloud.client.delete(path)
         else:
-            argument = {"type": "HARD"} if what == "reboot" else None
-            answer = self.cloud.client.post(f"{path}/action", json={what: argument})
-        # Refused in this state, or gone already: both are answers.
-        assert answer.status_code in (202, 204, 404, 409), answer.text
+            arguments = {
+                "reboot": {"type": "HARD"},
+                "resize": {"flavorRef": self._flavors[flavor]},
+                "rebuild": {"imageRef": self._image},
+                "createImage": {"name": name},
+            }
+            if what in ("rebuild", "evacuate"):
+                self._marked.discard(found[0]["id"])
+            host = found[0]["OS-EXT-SRV-ATTR:host"] if what == "evacuate" else None
+            if host:
+                force_down(self.cloud, host)
+            answer = self.cloud.client.post(f"{path}/action", json={what: arguments.get(what)})
+            if host:
+                force_down(self.cloud, host, False)
+        self.counts[f"accepted {what}"] += answer.is_success
+        pointless = "must change flavor" in answer.text or "is still in use" in answer.text
+        assert answer.status_code in (200, 202, 204, 404, 409) or pointless, answer.text
+
+    def _check_disks(self) -> None:
+        """At rest, every disk still has its marker. Disks without one get it."""
+        for server in check_always(self.cloud).servers:
+            uuid = server["uuid"]
+            if server["vm_state"] == "shelved_offloaded":
+                assert self.cloud.sql("SELECT status FROM images WHERE id = :id", id=server["shelved_image"]) == [
+                    ("active",)
+                ]
+            if server["host"] is None or server["launched_at"] is None:
+                continue
+            folder = server["folder"] or server["instance_name"] or f"instance-{server['id']:08x}"
+            disk = self.cloud.state / "sim" / server["host"] / "guests" / folder / ROOT_DISK
+            if uuid in self._marked:
+                assert read_data(disk) == uuid, f"server {uuid} lost its data"
+                self.counts["markers read"] += 1
+            elif server["vm_state"] != "resized":
+                write_data(disk, uuid)
+                self._marked.add(uuid)
 
     def _reload(self) -> None:
         self.cloud.write_fleet(content(self.hardware))
@@ -114,6 +150,7 @@ class Driver:
             self.hardware = {name: "whole" if kind in BLIND else kind for name, kind in self.hardware.items()}
             self._reload()
         self._eventually(lambda: check_at_rest(self.cloud))
+        self._check_disks()
         for row in self.cloud.client.get("/servers/detail").json()["servers"]:
             self.counts[row["status"]] += 1
 
@@ -122,6 +159,11 @@ class Driver:
         self.cloud.await_death()
         self.counts["died"] += 1
         self._journals.killed()
+        running = [
+            each["uuid"] for host in HOSTS for each in self.cloud.domains(host).values() if each["state"] in HOLDING
+        ]
+        assert len(running) == len(set(running)), "a server runs twice"
+        self.cloud.change("UPDATE services SET forced_down = false")
         check_always(self.cloud)
         self.cloud.start()
         if not any(hardware in BLIND for hardware in self.hardware.values()):

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from jetbridge.compute.operations.registry import FLOWS
+from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.runtime import Moment
 from tests.system.child import SENT, Death
 from tests.system.cloud import gpu, host
@@ -21,6 +22,9 @@ ALIASES = [
 ]
 LINES = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
 MESSAGES = ("build_servers", "select_destinations", "build_server", "delete_server", "define_domain", "destroy_domain")
+MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "evacuate", "pause")
+_DECISIONS = ("confirmResize", "revertResize")
+SEQUELS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
 CROWD = 12
 """About so many servers live at once; the hosts have room for most of them."""
 
@@ -60,10 +64,11 @@ class Boot:
 
 @dataclass(frozen=True)
 class Act:
-    """``what``: delete, os-stop, os-start, reboot."""
+    """``what`` is delete or a server action. ``flavor`` is for a resize."""
 
     name: str
     what: str
+    flavor: str = "none"
 
 
 @dataclass(frozen=True)
@@ -98,6 +103,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
     """``count`` of them, and a ``Settle`` at the end. The one in the middle is a ``Kill`` whatever the seed: a few could well be without."""
     chance = random.Random(seed)
     living: list[str] = []
+    sequels: list[Act] = []
     for number in range(count):
         match "kill" if number == count // 2 else _kind(chance, len(living)):
             case "boot":
@@ -108,6 +114,13 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
                 yield Act(living.pop(chance.randrange(len(living))), "delete")
             case "power":
                 yield Act(chance.choice(living), chance.choice(("os-stop", "os-start", "reboot")))
+            case "move":
+                name, what = chance.choice(living), chance.choice(MOVES)
+                if what in SEQUELS:
+                    sequels.append(Act(name, chance.choice(SEQUELS[what])))
+                yield Act(name, what, chance.choice(sorted(FLAVORS)))
+            case "sequel":
+                yield sequels.pop(0) if sequels else Settle()
             case "change":
                 yield Change(chance.choice(HOSTS), chance.choice(sorted(HARDWARE)))
             case "kill":
@@ -130,7 +143,7 @@ def content(hardware: dict[str, str]) -> dict[str, Any]:
 def _kind(chance: random.Random, living: int) -> str:
     weights = {"boot": 30, "change": 6, "kill": 0.7, "arm": 0.7, "restart": 0.3, "settle": 3}
     if living:
-        weights |= {"delete": 30 if living > CROWD else 15, "power": 25}
+        weights |= {"delete": 30 if living > CROWD else 15, "power": 25, "move": 40, "sequel": 22}
     return chance.choices(list(weights), list(weights.values()))[0]
 
 
@@ -139,4 +152,5 @@ def _death(chance: random.Random) -> Death:
     if chance.random() < 0.3:
         return Death(chance.choice(MESSAGES), SENT, spared)
     steps = [step.name for flow in FLOWS.values() for step in flow]
+    steps += sorted({name for workflow in WORKFLOWS.values() for name in workflow.steps})
     return Death(chance.choice(steps), chance.choice(list(Moment)), spared)

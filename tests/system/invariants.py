@@ -93,10 +93,11 @@ def check_always(cloud: Cloud) -> Tables:
         if owned:
             claim = claims.get(row["claim_uuid"])
             assert claim is not None, f"it has no claim: {about}"
-            assert row["instance_uuid"] in servers.keys() | building, f"its owner doesn't live: {about}"
+            pending = row["instance_uuid"] in building or claim["role"] == "released"
+            assert row["instance_uuid"] in servers or pending, f"its owner doesn't live: {about}"
             for column in ("compute_node_id", "instance_uuid"):
                 assert claim[column] == row[column], f"its claim is another's: {about} {claim}"
-            assert row["status"] == "allocated" or row["instance_uuid"] in building, f"nobody builds on it: {about}"
+            assert row["status"] == "allocated" or pending, f"nobody builds on it: {about}"
         parent = families.get((row["compute_node_id"], row["parent_addr"]))
         if parent is not None:
             assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {about}"

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import ledger
-from tests.system.cloud import running
+from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.moves import (
     EVERYTHING,
     HOSTS,
@@ -158,7 +159,7 @@ def test_when_no_host_fits_the_server_keeps_running_and_the_action_says_why(clou
 
 
 @pytest.mark.parametrize(
-    ("action", "host", "call"),
+    ("action", "on", "call"),
     [
         ("migrate", "h2", "fetch_disk"),
         ("migrate", "h2", "start_domain"),
@@ -170,7 +171,7 @@ def test_when_no_host_fits_the_server_keeps_running_and_the_action_says_why(clou
     ],
 )
 @pytest.mark.slow
-def test_after_a_failure_the_server_is_as_it_was(cloud, action, host, call):
+def test_after_a_failure_the_server_is_as_it_was(cloud, action, on, call):
     guest = Guest.boot(cloud, EVERYTHING, "port")
     before, images = (guest.devices, guest.disk), cloud.sql("SELECT id FROM images")
     arguments = {
@@ -178,7 +179,7 @@ def test_after_a_failure_the_server_is_as_it_was(cloud, action, host, call):
         "rebuild": {"imageRef": cloud.image(), "name": "new"},
         "createImage": {"name": "x"},
     }
-    cloud.reload(every_kind(fail={host: call}))
+    cloud.reload(every_kind(fail={on: call}))
     status = guest.attempt(action, arguments.get(action))
     cloud.reload(every_kind())
     assert "No space left on device" in guest.message
@@ -239,3 +240,81 @@ def test_refusals_name_the_fix_and_change_nothing(cloud):
         assert (answer.status_code, words in answer.text) == (status, True), answer.text
     assert cloud.sql("SELECT action FROM instance_actions WHERE instance_uuid = :id", id=guest.id) == [("create",)]
     assert [guest.attempt("os-resetState", {"state": state}) for state in ("error", "active")] == ["ERROR", "ACTIVE"]
+
+
+@pytest.mark.slow
+def test_a_start_after_a_failed_rollback_uses_the_servers_own_devices(cloud):
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    first = guest.devices
+    guest.resize(gpus(4))
+    cloud.reload(every_kind(fail={"h1": "define_domain"}))
+    assert guest.attempt("revertResize") == "SHUTOFF"
+    cloud.reload(every_kind())
+    assert (guest.do("os-start"), guest.devices, guest.read()) == ("ACTIVE", first, guest.id)
+
+
+@pytest.mark.slow
+def test_on_shared_storage_the_disk_follows_an_evacuation_and_no_host_deletes_it(tmp_path):
+    with running(tmp_path, every_kind()) as cloud:
+        guest = Guest.boot(cloud, gpus(1))
+        (cloud.state / "sim/h2/guests").symlink_to(cloud.state / "sim/h1/guests")
+        force_down(cloud, "h1")
+        guest.do("evacuate", {})
+        force_down(cloud, "h1", False)
+        cloud.update_resources("h1")
+        assert (guest.host, guest.read(), guest.message) == ("h2", guest.id, "")
+        for decision in ("revertResize", "confirmResize"):
+            guest.do("migrate")
+            guest.do(decision)
+            assert guest.read() == guest.id
+        assert len(list(cloud.state.glob("sim/h1/guests/instance-*"))) == 1
+
+
+@pytest.mark.slow
+def test_a_move_claims_the_device_that_placement_chose_and_cleans_the_old_one(tmp_path):
+    """Only a trait tells the GPUs apart. Nova loses Placement's choice in moves, and leaks a device in a shelve after one."""
+    lines = [{"address": "0000:01:00.0", "traits": "fast", "one_time_use": "true"}, T4]
+    pci = {
+        "device_spec": lines,
+        "alias": [{**T4_ALIAS, "traits": "fast"}],
+        "report_in_placement": True,
+        "cleaner": "true",
+    }
+    with running(
+        tmp_path,
+        fleet(*(host(name, [gpu(1), gpu(2)]) for name in HOSTS), pci=pci, filter_scheduler={"pci_in_placement": True}),
+    ) as cloud:
+        guest = Guest.boot(cloud, gpus(1))
+        guest.resize(gpus(1), ram=1024)
+        for action, on in (("confirmResize", "h1"), ("migrate", "h2"), ("confirmResize", "h2")):
+            guest.do(action)
+            assert (guest.devices, set(ledger.allocation(cloud, guest.id))) == (
+                {"0000:01:00.0"},
+                {on, f"{on}_0000:01:00.0"},
+            )
+        guest.do("shelve")
+        assert cloud.owned(guest.id) == []
+        cloud.until(lambda: cloud.sql("SELECT state FROM device_cleanings") == [("done",)] * 2, "both GPUs are cleaned")
+        cloud.until(lambda: guest.attempt("unshelve") == "ACTIVE", "Placement offers a cleaned GPU")
+        assert (guest.devices, cloud.owned(guest.id)) == ({"0000:01:00.0"}, ["0000:01:00.0"])
+        check_agreement(cloud)
+
+
+@pytest.mark.slow
+def test_the_flavors_numa_policy_and_pinned_cpus_hold_in_moves(tmp_path):
+    numa = {"vcpus": None, "memory_mb": None, "numa": {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 4096}}
+    specs = {**gpus(1), "hw:cpu_policy": "dedicated", "hw:pci_numa_affinity_policy": "required"}
+    with running(tmp_path, fleet(host("h1", [gpu(1, 1)], **numa), host("h2", [gpu(1)], **numa))) as cloud:
+        guest = Guest.boot(cloud, specs, vcpus=2)
+        assert guest.attempt("migrate") == "ACTIVE", "the other GPU has no NUMA node"
+        guest.resize(specs, vcpus=4)
+        assert sorted(re.findall(r'<vcpupin [^>]*cpuset="(\d)"', guest.xml)) == list("4567")
+        check_agreement(cloud)
+
+
+def test_a_move_has_one_journey_across_both_hosts(cloud):
+    guest = Guest.boot(cloud, gpus(1))
+    guest.do("migrate")
+    requests = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/journey").json()["requests"]
+    [move] = [text for each in requests if "select_move" in (text := json.dumps(each))]
+    assert all(word in move for word in ("compute:h1", "compute:h2", "copy-disks", "fetch_disk", "start_domain"))

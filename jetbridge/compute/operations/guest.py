@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import claims, domain, ownership
@@ -66,6 +65,7 @@ def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     if job.operation.kind != "evacuation":
         ownership.require_folder(host, job.server)
     power_off(host, job, waits)
+    job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True))
     _unbind(host, job, job.source)
 
 
@@ -88,18 +88,12 @@ def _unbind(host: AgentHost, job: Job, claim: Claim) -> None:
 def spawn(host: AgentHost, job: Job) -> None:
     """Define the guest of the current claim, and start it unless the server is to stay stopped."""
     assert job.current is not None
-    claim = replace(job.current, server=ownership.with_usable_name(host, job.server))
-    drivers, info = host.drivers_of(claim), power.info_of(host, job.server)
+    info = power.info_of(host, job.server)
     if info is None or info.state not in RUNNING:
-        ownership.require_folder(host, claim.server)
-        for driver in drivers:
-            driver.prepare(job.context, claim, partial(progress_of(host, job), 100))
-        domain.make_config_drive(host, job.context, claim.server)
-        domain.define_domain(host, job.context, claim, drivers)
+        power.define_from_claim(host, job.context, job.current, partial(progress_of(host, job), 100))
         if job.details.start_guest:
             job.commit()  # the step may have been given up while this host was unreachable
-            domain.start_domain(host, job.context, claim, tries=power.START_TRIES)
-    claims.activate(host, job.context, claim, drivers)
+            domain.start_domain(host, job.context, job.current, tries=power.START_TRIES)
     _record_power_state(host, job)
 
 

@@ -6,8 +6,9 @@ import logging
 import threading
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 
-from jetbridge.compute import domain, ownership, store
+from jetbridge.compute import claims, domain, ownership, store
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.operations.regenerate import regenerate_and_start
 from jetbridge.compute.record import action_event, operation_failed
@@ -63,7 +64,7 @@ def start_server(host: AgentHost, context: RequestContext, server: Server) -> No
     def start() -> None:
         if _state_of(host, server) != "running":
             claim = store.current_claim(host, server.uuid)
-            domain.verify_devices(context, claim, host.drivers_of(claim))
+            _check_definition(host, context, claim)
             domain.start_domain(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_start_instance", start)
@@ -88,7 +89,7 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
         if info_of(host, server) is None:
             _define_again(host, context, claim)
         else:
-            domain.verify_devices(context, claim, host.drivers_of(claim))
+            _check_definition(host, context, claim)
         if not hard and _state_of(host, server) == "running":
             with host.library(context, "reboot_domain", server.uuid, domain=server.domain_name):
                 host.connection.reboot_domain(ownership.own_domain(host, server))
@@ -99,13 +100,39 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
     _run(host, context, server, "compute_reboot_instance", reboot)
 
 
-def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Define a missing domain from its claim."""
-    server, drivers = claim.server, host.drivers_of(claim)
+def define_from_claim(
+    host: AgentHost, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None] = lambda: None
+) -> None:
+    """Prepare the claim's devices and define its stopped or missing domain with them."""
+    server = ownership.with_usable_name(host, claim.server)
+    claim, drivers = replace(claim, server=server), host.drivers_of(claim)
     ownership.require_folder(host, server)
     for driver in drivers:
-        driver.prepare(context, claim, lambda: None)
-    domain.define_domain(host, context, claim, drivers)
+        driver.prepare(context, claim, check_cancelled)
+    if host.connection.disk_paths(server.folder)[1] is None:
+        domain.make_config_drive(host, context, server)
+    previous = host.connection.domain_xml(server.domain_name, defined=True) if info_of(host, server) else ""
+    domain.define_domain(
+        host, context, claim, drivers, layout_of=previous if f"/{server.folder}/" in previous else None
+    )
+
+    def mark(conn: Connection) -> None:
+        servers.update(conn, server.uuid, stale_definition=False)
+
+    claims.activate(host, context, claim, drivers, mark)
+
+
+def _check_definition(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    if claim.server.stale_definition:
+        ownership.destroy_domain(host, context, claim.server.uuid)
+        define_from_claim(host, context, claim)
+    else:
+        domain.verify_devices(context, claim, host.drivers_of(claim))
+
+
+def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    server = claim.server
+    define_from_claim(host, context, claim)
     logger.warning(
         "The domain of server %s was gone from host %s: it is defined again",
         server.uuid,

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.schema import metadata
 
-HEAD = "0021"
+HEAD = "0022"
 """The last of ``versions/``."""
 
 VERSION_TABLE = "alembic_version"

@@ -70,7 +70,7 @@ class AcceleratorDriver(DeviceDriver):
         if not arqs:
             raise AcceleratorRequestOpFailed(
                 op="use",
-                reason=f"server {claim.server.uuid} has none on host {host.name}. Reboot it hard to bind them again",
+                reason=f"server {claim.server.uuid} has none on host {host.name}. Shelve and unshelve it to bind them again",
             )
         recorded = {str(address_of(arq.attach_info)): arq.identity for arq in arqs if arq.identity is not None}
         reports = device_reports(host, context, claim.server.uuid, only=recorded) if recorded else {}

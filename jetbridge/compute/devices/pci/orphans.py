@@ -33,7 +33,9 @@ def free_orphans(host: AgentHost, view: HostView) -> None:
 def _is_orphan(device: PciDevice, live: Mapping[str | None, Claim]) -> bool:
     """For a server without an operation in progress. Nothing will allocate a device that its current claim only claimed."""
     claim = live.get(device.claim_uuid)
-    return device.owned and (claim is None or (claim.role is Role.CURRENT and device.status is Status.CLAIMED))
+    if claim is None:
+        return device.owned
+    return claim.role is Role.CURRENT and device.status is Status.CLAIMED and not claim.server.stale_definition
 
 
 def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:

@@ -1,0 +1,79 @@
+"""One service dies during a move while the others keep running."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.steps.runtime import Moment
+from jetbridge.virt.simulated.disks import read_data
+from tests.kill.test_services import QUICK, MortalServices
+from tests.system.child import Death
+from tests.system.cloud import DEADLINE, fleet, gpu, host
+from tests.system.invariants import Journals
+from tests.system.moves import HOSTS, KINDS, Guest, delete_all, force_down
+
+pytestmark = pytest.mark.xdist_group("services")
+
+SOURCE, TARGET = "compute", "compute-2"
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory, rabbit, database_server):
+    settings = replace(QUICK, database_connection=database_server("postgresql").new_database())
+    made = MortalServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
+    made.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
+    made.make_schema()
+    try:
+        made.start()
+        for role in ("conductor-2", "scheduler-2"):
+            made.kill(role)
+        yield made
+    finally:
+        made.stop()
+
+
+@pytest.fixture
+def guest(cloud):
+    yield Guest.boot(cloud, KINDS["pci"])
+    for role, arguments in list(cloud.doomed.items()):
+        cloud.replace_doomed(role, arguments)
+    for name in HOSTS:
+        force_down(cloud, name, False)
+    cloud.rests()
+    delete_all(cloud)
+
+
+@pytest.mark.parametrize(("role", "step"), [(SOURCE, "shut-down"), (TARGET, "spawn"), ("conductor", "allocate")])
+def test_a_move_continues_when_the_service_is_back(cloud, guest, role, step):
+    arguments = cloud.doom(role, Death(step, Moment.CHANGED))
+    cloud.act(guest.id, "migrate")
+    cloud.resurrect(role, arguments, Journals(cloud))
+    assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
+
+
+def test_a_destination_that_dies_while_copying_is_given_up(cloud, guest):
+    cloud.doom(TARGET, Death("copy-disks", Moment.CHANGED))
+    assert (guest.attempt("migrate"), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)
+    assert "Host h2 went down in step copy-disks" in guest.message
+
+
+def test_a_destination_that_may_run_the_guest_must_be_forced_down_first(cloud, guest):
+    cloud.doom(TARGET, Death("spawn", Moment.RECORDED))
+    cloud.act(guest.id, "migrate")
+    cloud.processes[TARGET].wait(DEADLINE)
+    time.sleep(QUICK.service_down_time + 2 * QUICK.update_resources_interval)
+    assert (cloud.show(guest.id)["status"], guest.running_on) == ("RESIZE", [])
+    force_down(cloud, "h2")
+    assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)
+
+
+def test_a_host_that_returns_after_an_evacuation_frees_the_gpu_and_keeps_the_disk(cloud, guest):
+    disk, arguments = guest.disk, cloud.kill(SOURCE)
+    force_down(cloud, "h1")
+    assert (guest.do("evacuate", {}), guest.host) == ("SHUTOFF", "h2")
+    cloud.begin(SOURCE, arguments)
+    cloud.ready(SOURCE)
+    assert (cloud.statuses("h1"), cloud.domains("h1"), read_data(disk)) == (["available"], {}, guest.id)

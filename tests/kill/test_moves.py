@@ -1,0 +1,97 @@
+"""SIGKILL in every step of every workflow. The operation resumes, no disk is lost, and no guest runs twice."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import httpx
+import pytest
+
+from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.steps.runtime import Moment
+from tests.system.child import Death, MortalCloud
+from tests.system.invariants import Journals, check_always
+from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
+
+# name: workflow, actions (the last one is killed), first step, host that cannot start a guest, final status and host
+CASES = {
+    "migrate": ("migration", ["migrate"], "schedule", None, ("VERIFY_RESIZE", "h2")),
+    "confirm": ("migration", ["migrate", "confirmResize"], "release", None, ("ACTIVE", "h2")),
+    "revert": ("migration", ["migrate", "revertResize"], "halt", None, ("ACTIVE", "h1")),
+    "resize": ("resize", ["resize"], "schedule", None, ("VERIFY_RESIZE", "h1")),
+    "revert-resize": ("resize", ["resize", "revertResize"], "halt", None, ("ACTIVE", "h1")),
+    "shelve": ("shelve", ["shelve"], "create-image", None, ("SHELVED_OFFLOADED", None)),
+    "unshelve": ("unshelve", ["shelve", "unshelve"], "schedule", None, ("ACTIVE", "h2")),
+    "snapshot": ("snapshot", ["createImage"], "upload", None, ("ACTIVE", "h1")),
+    "rebuild": ("rebuild", ["createImage", "rebuild"], "create-disks", None, ("ACTIVE", "h1")),
+    "evacuate": ("evacuation", ["createImage", "rebuild", "evacuate"], "schedule", None, ("SHUTOFF", "h2")),
+    "failed-unshelve": ("unshelve", ["shelve", "unshelve"], "halt", "h2", ("SHELVED_OFFLOADED", None)),
+    "failed-rebuild": ("rebuild", ["rebuild"], "swap-back", "h1", ("ACTIVE", "h1")),
+}
+WITHOUT_SPARE_CLAIM = ("snapshot", "unshelve")
+
+
+def path(case):
+    kind, _, name, _, _ = CASES[case]
+    while name not in (None, "verify"):
+        if name != "clean" or case not in WITHOUT_SPARE_CLAIM:
+            yield name
+        name = WORKFLOWS[kind].steps[name].then
+
+
+def test_every_step_is_killed_at_every_site():
+    killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in path(case)}
+    assert killed == {
+        (name, step.site) for each in WORKFLOWS.values() for name, step in each.steps.items() if name != "verify"
+    }
+
+
+@pytest.fixture
+def cloud(tmp_path):
+    made = MortalCloud(tmp_path)
+    made.write_fleet(every_kind())
+    made.start()
+    prepare(made)
+    yield made
+    made.stop()
+
+
+def argument(cloud, action):
+    if action == "evacuate":
+        force_down(cloud, "h1")
+    if action == "resize":
+        return {"flavorRef": flavor(cloud, {**EVERYTHING, "pci_passthrough:alias": "GPU:4"})}
+    newest = cloud.sql("SELECT id FROM images ORDER BY created_at DESC")[0][0]
+    return {"createImage": {"name": "x"}, "rebuild": {"imageRef": newest}, "unshelve": {"host": "h2"}}.get(action)
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("case", CASES)
+def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
+    """Each step is killed after its work and before that is recorded, so it runs twice. One message is lost too."""
+    _, (*earlier, action), _, failing, result = CASES[case]
+    guest, journals = Guest.boot(cloud, EVERYTHING, "port"), Journals(cloud)
+    for each in earlier:
+        guest.do(each, argument(cloud, each))
+    first, *rest = [Death(name, Moment.CHANGED) for name in path(case)]
+    if failing:
+        cloud.reload(every_kind(fail={failing: "start_domain"}))
+        cloud.write_fleet(every_kind())
+    cloud.arm(first)
+    with suppress(httpx.TransportError):
+        cloud.act(guest.id, action, argument(cloud, action))
+    for death in (Death(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
+        cloud.await_death()
+        journals.killed()
+        check_always(cloud)
+        assert len(guest.running_on) <= 1
+        with suppress(EOFError):  # it may reach the step before it has finished starting
+            cloud.start(death=death)
+    assert (guest.settle(), guest.host) == result, guest.message
+    force_down(cloud, "h1", False)
+    check_agreement(cloud)
+    if guest.host is None:
+        guest.do("unshelve")
+    assert (guest.read(), len(guest.devices)) == (guest.id, 7 if case == "resize" else 4)
+    journals.check()
+    delete_all(cloud)
