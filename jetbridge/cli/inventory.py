@@ -5,9 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+import typer
+
 from jetbridge.cli import completion
 from jetbridge.cli.devices import Host, shown_tags
+from jetbridge.cli.drain import drain
+from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+host_commands = typer.Typer(invoke_without_command=True)
+host_commands.command()(drain)
 
 
 def pools(
@@ -54,7 +61,9 @@ def pools(
     print_table(columns, rows, empty="no device is free" + (f" on {host}" if host else ""))
 
 
+@host_commands.callback()
 def hosts(
+    context: typer.Context,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
@@ -72,6 +81,11 @@ def hosts(
 
       jetbridge hosts --json | jq -r '.[] | select(.state == "down") | .host'
     """
+    if context.invoked_subcommand is not None:
+        sources = map(context.get_parameter_source, context.params)
+        if any(source and source.name == "COMMANDLINE" for source in sources):
+            raise CliError(f"put the options after `{context.invoked_subcommand}`", USAGE)
+        return
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import print_json, print_table
 

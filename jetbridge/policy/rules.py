@@ -134,7 +134,7 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),
     "jetbridge:metrics": f"{ADMIN} or role:monitor",
-    **_each("jetbridge:hosts:", ADMIN, "list", "scan"),
+    **_each("jetbridge:hosts:", ADMIN, "drain", "list", "scan"),
     **_each("jetbridge:devices:", ADMIN, "list", "clean"),
     **_each("jetbridge:servers:", READER, "list", "show", "explain"),
     **_each("jetbridge:servers:", ADMIN, "show:host", "xml", "journey"),

@@ -43,6 +43,10 @@ class RequestSpecs(TypedDict):
     specs: list[Any]  # from db.request_specs.to_json
 
 
+class PlanDrain(RequestSpecs):
+    host: str
+
+
 class DryRunRequest(TypedDict):
     spec: Any
     count: int
@@ -139,6 +143,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "select_destinations": Method(SelectDestinations),
         "select_move": Method(SelectMove),
         "dry_run": Method(DryRunRequest),
+        "plan_drain": Method(PlanDrain),
         "count_capacity": Method(RequestSpecs),
         "describe_filters": Method(Empty),
     },

@@ -37,12 +37,14 @@ from jetbridge.pci.existing import Existing
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.names import resource_class_name
 from jetbridge.reasons import Reason
+from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.scheduler.absent import with_absent_devices
 from jetbridge.scheduler.capacity import CapacityCounter
 from jetbridge.scheduler.cards import Card, cards_of
 from jetbridge.scheduler.constraints import resolved
 from jetbridge.scheduler.consume import with_reported
+from jetbridge.scheduler.drain import plan_drain
 from jetbridge.scheduler.dry_run import DryRunner
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.load import (
@@ -153,6 +155,7 @@ class SchedulerManager:
             "select_move": self.handle_select_move,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
+            "plan_drain": self.handle_plan_drain,
             "count_capacity": self.handle_count_capacity,
         }
 
@@ -188,6 +191,12 @@ class SchedulerManager:
                 for spec, each in zip(specs, counted, strict=True)
             ]
         }
+
+    def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> Payload:
+        with self._database.read() as conn:
+            specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
+        moves = plan_drain(context, self._snapshot.hosts(), payload["host"], specs, self._choosing, self._placement)
+        return {"moves": [move._asdict() for move in moves]}
 
     def handle_describe_filters(self, context: RequestContext, payload: Payload) -> Payload:
         """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""

@@ -72,6 +72,7 @@ COMMON = Setup(
     },
     flavors={
         "edu": {"pci_passthrough:alias": "EDU:1"},
+        "one-nic": {"pci_passthrough:alias": "NIC:1"},
         "two-nics": {"pci_passthrough:alias": "NIC:2"},
         "near-nic": {"pci_passthrough:alias": "NEARNIC:1", "hw:numa_nodes": "1"},
         "unmanaged": {"pci_passthrough:alias": "UNMANAGED:1"},

@@ -87,6 +87,22 @@ def test_two_devices_of_one_alias(cloud: Cloud, boot: Boot, scenario: Scenario) 
     assert {cloud.machine.driver(nic.address) for nic in (NIC0, NIC1)} == {"e1000e"}
 
 
+def test_resize_adds_a_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
+    """Resize from one NIC to two: both work in the guest."""
+    scenario.device = f"2 x {NIC0.name}"
+    guest, compute = boot("one-nic"), cloud.sdk.compute
+    assert len(guest.report().of("nic")) == 1
+    compute.resize_server(guest.id, cloud.flavor("two-nics"))
+    compute.wait_for_server(compute.get_server(guest.id), "VERIFY_RESIZE", ["ERROR", "ACTIVE"], wait=600)
+    guest.wait_ready()
+    proofs = guest.report().of("nic")
+    assert {(proof.facts["mac"], proof.dma) for proof in proofs} == {(NIC0.mac, True), (NIC1.mac, True)}
+    scenario.seen += map(str, proofs)
+    compute.confirm_server_resize(guest.id)
+    compute.wait_for_server(compute.get_server(guest.id), wait=600)
+    assert {cloud.devices()[nic.address]["status"] for nic in (NIC0, NIC1)} == {"allocated"}
+
+
 def test_unmanaged_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     """managed=false: refused while on the host's driver; given and left on vfio-pci once the operator bound it."""
     scenario.device = UNMANAGED.name
