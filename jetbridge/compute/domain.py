@@ -12,7 +12,7 @@ from pathlib import Path
 from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import interfaces, servers
+from jetbridge.db import aggregates, interfaces, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
 from jetbridge.errors import BuildAborted, Forbidden, HypervisorError, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
@@ -84,6 +84,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         return None
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
+        server = replace(server, availability_zone=aggregates.zones(conn, [host.name]).get(host.name))
         server = replace(server, networks=interfaces.of_server(conn, server.uuid))  # binding may have changed them
     networks = {nic.network_id: host.ports.network(nic.network_id) for nic in server.networks if host.neutron}
     files = config_drive_files(

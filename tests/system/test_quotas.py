@@ -74,6 +74,7 @@ def test_a_device_counts_until_its_server_is_deleted(teams, name, resource):
     expected = f"{resource}: requested 1, but the project already uses 1 of its limit of 1"
     assert expected in refusal(teams.create(name, "ali"))
     assert expected in teams.capacity(name)["reason"]
+    assert expected in teams.ok("GET", f"/jetbridge/v1/dry-run?flavor={name}", user="ana")["dry_run"]["summary"]
     assert teams.boot(name, "bo")["status"] == "ACTIVE"
     teams.delete(first)
     assert teams.create(name).status_code == 202

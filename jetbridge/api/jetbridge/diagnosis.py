@@ -18,7 +18,9 @@ from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.findings import ERROR, Finding
 from jetbridge.limits import SERVERS
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.words import nearest
+from jetbridge.quota import demand, resources
 from jetbridge.reasons import counted
 
 
@@ -59,7 +61,18 @@ def _schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone
         "count": count,
         "name_hosts": call.allowed("jetbridge:servers:show:host"),
     }
-    return dict(call.services.bus.call(call.context, "scheduler", "dry_run", payload, source="api"))
+    result = call.services.bus.call(call.context, "scheduler", "dry_run", payload, source="api")
+    return {**result, "findings": [*_quota_findings(call, spec, count), *result["findings"]]}
+
+
+def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
+    with call.services.database.read() as conn:
+        headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
+    error = resources.refusal(headroom.allowances, demand.of_server(spec, headroom.kinds), count)
+    if error is None:
+        return []
+    cause, fix = f"quota exceeded for {error.facts['limits']}", "release some, or ask an admin to raise the limit"
+    return [Finding("request.quota", ERROR, f"project {call.context.project}", cause, fix).to_message()]
 
 
 def _find_flavor(call: Call, key: str) -> Flavor:
