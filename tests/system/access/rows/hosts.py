@@ -30,7 +30,17 @@ ROWS = [
     Row(f"PUT {C}/os-services/<service>", ADMIN, {"status": "enabled"}),
     Row(f"DELETE {C}/os-services/<service>", ADMIN, ok=409),
     *gets(
-        ADMIN, J, "/status", "/hosts", "/devices", "/pools", f"/scan?host={HOST}", "/audit", "/vgpus", "/vgpus/types"
+        ADMIN,
+        J,
+        "/status",
+        "/hosts",
+        "/devices",
+        "/pools",
+        f"/scan?host={HOST}",
+        f"/hosts/{HOST}/drain-plan",
+        "/audit",
+        "/vgpus",
+        "/vgpus/types",
     ),
     *gets(ANY_USER, J, "/capacity", "/dry-run?flavor=small"),
     *gets(READ, J, "/dry-run?flavor=<flavor>", "/dry-run?flavor=small&image=<image>"),
