@@ -68,6 +68,11 @@ test-cyborg: setup-test .venv-cyborg/.ready
 lab: setup-lab
 	$(BIN)/pytest tests/lab
 
+.PHONY: test-guest
+# Real libvirtd and Linux guests in private namespaces. Needs root.
+test-guest: setup-lab
+	$(BIN)/pytest --all tests/guest
+
 lab-short: setup-lab
 	$(BIN)/pytest tests/lab -m short
 
