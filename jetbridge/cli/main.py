@@ -20,6 +20,7 @@ from jetbridge.cli import (
     inventory,
     journey,
     lint,
+    nova,
     quota,
     scan,
     serial_console,
@@ -72,6 +73,7 @@ app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_LOOK)(audit.audit)
 app.command(rich_help_panel=_LOOK)(database.sql)
 app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
+app.add_typer(nova.nova, name="nova", rich_help_panel=_DIAGNOSE)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_SHARE)(quota.capacity)

@@ -79,7 +79,7 @@ def test_no_host_says_by_rule_how_many_fell_and_why(cloud: Cloud) -> None:
         ask(manager(cloud), uuid)
     text = str(caught.value)
     assert text.startswith(
-        "No valid host was found. 3 hosts considered: 2 refused by PciPassthroughFilter (the host has no free device"
+        "No valid host was found. 3 hosts considered: 2 refused by PciPassthroughFilter (the host offers no GPU"
     )
     assert (
         ", 1 by ComputeFilter (disabled: maintenance). 1 device of GPU in all, 1 of them free."

@@ -1,0 +1,120 @@
+"""Read the databases of a Nova cloud, with SELECT only. The columns exist from Nova 2024.1 on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+from urllib.parse import quote
+
+import sqlalchemy as sa
+
+from jetbridge.db.url import parse, shown
+from jetbridge.errors import DatabaseUnusable
+
+Row = Mapping[str, Any]
+CONNECT_SECONDS = 10
+
+
+def _table(name: str, columns: str) -> sa.TableClause:
+    times = ("last_seen_up", "created_at", "updated_at")
+    return sa.table(name, *(sa.column(each, sa.DateTime() if each in times else None) for each in columns.split()))
+
+
+_CELLS = _table("cell_mappings", "database_connection")
+_REQUESTS = _table("request_specs", "instance_uuid spec")
+_AGGREGATES = _table("aggregates", "id uuid")
+_AGGREGATE_HOSTS = _table("aggregate_hosts", "aggregate_id host")
+_METADATA = _table("aggregate_metadata", "aggregate_id key value")
+_MEMBERS = _table("instance_group_member", "group_id instance_uuid")
+_INSTANCES = _table("instances", "uuid display_name host node vm_state task_state deleted")
+_FAULTS = _table("instance_faults", "id instance_uuid message")
+_MIGRATIONS = _table("migrations", "uuid instance_uuid source_compute dest_compute status deleted")
+_SERVICES = _table("services", "host binary disabled disabled_reason forced_down last_seen_up created_at deleted")
+_NODES = _table(
+    "compute_nodes",
+    """id uuid host hypervisor_hostname hypervisor_type hypervisor_version cpu_info vcpus memory_mb local_gb vcpus_used
+    memory_mb_used local_gb_used cpu_allocation_ratio ram_allocation_ratio disk_allocation_ratio stats pci_stats
+    numa_topology supported_instances deleted""",
+)
+_DEVICES = _table(
+    "pci_devices",
+    "compute_node_id address vendor_id product_id dev_type status numa_node parent_addr instance_uuid updated_at deleted",
+)
+_ENDED = ("confirmed", "reverted", "error", "failed", "completed", "cancelled", "done")
+
+
+class NovaDatabase:
+    """The API database or a cell database. All methods raise ``DatabaseUnusable``, which shows no password."""
+
+    def __init__(self, url: str) -> None:
+        self._url = target = parse(url)
+        if target.get_backend_name() == "sqlite":
+            target = target.set(database=f"file:{quote(target.database or '')}", query={"mode": "ro", "uri": "true"})
+        else:
+            target = target.update_query_dict({"connect_timeout": str(CONNECT_SECONDS)})
+        self._engine = sa.create_engine(target, poolclass=sa.NullPool)
+
+    def cells(self, default_connection: str) -> list[NovaDatabase]:
+        """Open the mapped cells on this database's server and account. The credentials in the mappings are not used.
+
+        ``default_connection`` is ``[database]connection``, which completes a mapping that is a template.
+        """
+        urls = [row["database_connection"] for row in self._rows(_CELLS.select())]
+        names = [_database_name(url).replace("{path}", _database_name(default_connection)) for url in urls]
+        return [NovaDatabase(self._url.set(database=name).render_as_string(False)) for name in dict.fromkeys(names)]
+
+    def request_spec(self, server: str) -> str | None:
+        rows = self._rows(_REQUESTS.select().where(_REQUESTS.c.instance_uuid == server))
+        return rows[0]["spec"] if rows else None
+
+    def aggregate_metadata(self) -> Sequence[Row]:
+        """Return ``uuid``, ``key``, ``value`` and ``host``. The host is None for an empty aggregate."""
+        return self._rows(
+            sa.select(_AGGREGATES.c.uuid, _METADATA.c["key"], _METADATA.c.value, _AGGREGATE_HOSTS.c.host)
+            .join_from(_AGGREGATES, _METADATA, _METADATA.c.aggregate_id == _AGGREGATES.c.id)
+            .outerjoin(_AGGREGATE_HOSTS, _AGGREGATE_HOSTS.c.aggregate_id == _AGGREGATES.c.id)
+        )
+
+    def group_members(self, group_id: int) -> set[str]:
+        return {row["instance_uuid"] for row in self._rows(_MEMBERS.select().where(_MEMBERS.c.group_id == group_id))}
+
+    def find_servers(self, key: str) -> Sequence[Row]:
+        """Find servers by UUID or name, including deleted ones."""
+        return self._rows(_INSTANCES.select().where(sa.or_(_INSTANCES.c.uuid == key, _INSTANCES.c.display_name == key)))
+
+    def fault(self, server: str) -> str | None:
+        query = _FAULTS.select().where(_FAULTS.c.instance_uuid == server).order_by(_FAULTS.c.id.desc()).limit(1)
+        return next((row["message"] for row in self._rows(query)), None)
+
+    def servers(self) -> Sequence[Row]:
+        return self._live(_INSTANCES)
+
+    def running_migrations(self) -> Sequence[Row]:
+        return self._live(_MIGRATIONS, _MIGRATIONS.c.status.not_in(_ENDED))
+
+    def compute_services(self) -> Sequence[Row]:
+        return self._live(_SERVICES, _SERVICES.c.binary == "nova-compute")
+
+    def compute_nodes(self) -> Sequence[Row]:
+        return self._live(_NODES)
+
+    def pci_devices(self) -> Sequence[Row]:
+        return self._live(_DEVICES)
+
+    def _live(self, table: sa.TableClause, *conditions: sa.ColumnElement[bool]) -> Sequence[Row]:
+        return self._rows(table.select().where(table.c.deleted == 0, *conditions))
+
+    def _rows(self, query: sa.Select[Any]) -> Sequence[Row]:
+        try:
+            with self._engine.connect() as conn:
+                return [dict(row) for row in conn.execute(query).mappings()]
+        except sa.exc.DBAPIError as error:
+            cause = " ".join(str(error.orig).split())
+            raise DatabaseUnusable(
+                url=shown(self._url),
+                reason=f"{cause}. Pass Nova's API database as --api-db and each cell's as --cell-db, with SELECT rights",
+            ) from None
+
+
+def _database_name(url: str) -> str:
+    return url.rpartition("@")[2].partition("?")[0].rpartition("/")[2]

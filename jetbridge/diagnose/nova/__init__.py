@@ -1,0 +1,1 @@
+"""Read-only diagnosis of an existing Nova cloud. Nothing here imports Nova."""
