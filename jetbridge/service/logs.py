@@ -93,5 +93,5 @@ def stop_logging(handler: logging.Handler) -> None:
         handler.close()
 
 
-LOGGERS = ("jetbridge", "uvicorn.error", "opentelemetry")
+LOGGERS = ("jetbridge", "uvicorn.error", "keystonemiddleware", "opentelemetry")
 """Whose lines are kept: ours, and the troubles of the HTTP server, of the message bus, and of a collector of traces."""

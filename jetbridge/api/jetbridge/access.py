@@ -1,22 +1,15 @@
-"""Restricts access to hosts, devices and hypervisor data."""
+"""Finds a server by id or name among those that the caller can see."""
 
 from __future__ import annotations
 
-from jetbridge.api import policy
 from jetbridge.api.services import ApiServices
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
-from jetbridge.errors import Conflict, Forbidden, ServerNotFound
+from jetbridge.errors import Conflict, ServerNotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 
 PREFIX = "/jetbridge/v1"
-
-
-def require_admin(context: RequestContext, what: str) -> None:
-    """Raises ``Forbidden``."""
-    if not policy.allowed(context, "context_is_admin"):
-        raise Forbidden(reason=f"{what} needs the role admin")
 
 
 def find_server(services: ApiServices, context: RequestContext, key: str, *, deleted_too: bool = False) -> Server:

@@ -25,7 +25,7 @@ def router(services: ApiServices) -> APIRouter:
     @routes.get("/capacity")
     def capacity(call: ComputeCall) -> Any:
         with services.database.read() as conn:
-            project = None if call.context.is_admin else call.context.project
+            project = call.context.project_scope
             visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
             headroom = services.quotas.headroom(conn, call.context.project, call.context.user)
         views: dict[str, dict[str, Any]] = {}
