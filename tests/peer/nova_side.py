@@ -274,6 +274,36 @@ def time_claim(specs, devices, requests, repeat):
     return {"seconds": _cpu(once, 5) / repeat}
 
 
+def ask_keys():
+    """Return every flavor key and image property, with its values where Nova lists them."""
+    from nova.api.validation.extra_specs import validators
+
+    validators.load_validators()
+    properties = objects.ImageMetaProps
+    image = {name: getattr(field, "valid_values", ()) for name, field in properties.fields.items()}
+    return {
+        "flavor": {name: each.value.get("enum", ()) for name, each in validators.VALIDATORS.items()},
+        "image": {**image, **dict.fromkeys(properties._legacy_property_map, ())},
+    }
+
+
+def ask_guest_settings(vcpus, specs, properties):
+    flavor = objects.Flavor(name="flavor", vcpus=vcpus, memory_mb=4096, extra_specs=specs)
+    image = objects.ImageMeta.from_dict({"name": "image", "properties": properties})
+    shape = hardware.get_best_cpu_topology(flavor, image)
+    realtime = sorted(hardware.get_realtime_cpu_constraint(flavor, image) or ())
+    return {
+        "topology": [shape.sockets, shape.cores, shape.threads],
+        "serial_ports": hardware.get_number_of_serial_ports(flavor, image),
+        "realtime": realtime,
+        "locked": bool(hardware.get_locked_memory_constraint(flavor, image) or realtime),
+        "pmu": hardware.get_pmu_constraint(flavor, image),
+        "tpm": hardware.get_vtpm_constraint(flavor, image),
+        "multiqueue": hardware.get_vif_multiqueue_constraint(flavor, image),
+        "packed_ring": hardware.get_packed_virtqueue_constraint(flavor, image),
+    }
+
+
 QUESTIONS = {
     name: function for name, function in itertools.chain(globals().items()) if name.startswith(("ask_", "time_"))
 }

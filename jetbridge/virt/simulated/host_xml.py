@@ -14,8 +14,8 @@ _GUEST = """
     <arch name='x86_64'>
       <wordsize>64</wordsize>
       <emulator>/usr/bin/qemu-system-x86_64</emulator>
-      <machine maxCpus='288'>pc-q35-8.2</machine>
-      <machine canonical='pc-q35-8.2' maxCpus='288'>q35</machine>
+      <machine maxCpus='1024'>pc-q35-8.2</machine>
+      <machine canonical='pc-q35-8.2' maxCpus='1024'>q35</machine>
       <domain type='qemu'/>
       <domain type='kvm'/>
     </arch>
@@ -34,7 +34,7 @@ DOMAIN_CAPABILITIES = """<domainCapabilities>
   <domain>kvm</domain>
   <machine>pc-q35-8.2</machine>
   <arch>x86_64</arch>
-  <vcpu max='288'/>
+  <vcpu max='1024'/>
   <iothreads supported='yes'/>
   <os supported='yes'>
     <enum name='firmware'>

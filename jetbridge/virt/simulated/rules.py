@@ -14,6 +14,7 @@ from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.iommu import blocks_group, is_vfio
 from jetbridge.virt.capabilities import HostResources, parse_cpu_set
 from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.simulated.definition import unsupported
 from jetbridge.virt.simulated.hardware import Part
 from jetbridge.virt.simulated.state import Domain
 from jetbridge.virt.vgpus import NO_TYPE
@@ -86,6 +87,8 @@ def read_domain(xml: str) -> DomainDocument:
     vcpus = child_text(root, "vcpu") or "1"
     if not vcpus.isascii() or not vcpus.isdecimal() or int(vcpus) == 0:
         raise Refused(f"XML error: Invalid value for element 'vcpu': '{vcpus}'.")
+    for problem in unsupported(root):
+        raise Refused(f"unsupported configuration: {problem}")
     pci = tuple(pci_use(device) for device in _devices(root) if is_pci(device))
     addresses = [use.address for use in pci]
     mdevs = tuple(

@@ -1,0 +1,121 @@
+"""Generated guests on libvirt's real QEMU driver, and the simulator's agreement with it."""
+
+import random
+from contextlib import closing
+from dataclasses import replace
+
+import pytest
+from lxml import etree
+
+from jetbridge.errors import HypervisorError, NotSupported
+from jetbridge.extra_specs.resolve import guest_settings
+from jetbridge.extra_specs.traits import SECURE_BOOT, required_traits
+from jetbridge.virt.capabilities import host_resources
+from jetbridge.virt.guest import GuestOptions, GuestVgpu, build_domain
+from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
+from jetbridge.virt.host_traits import host_traits
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+from tests.unit.extra_specs.samples import ALL_FILES, guest_of, random_keys, split
+from tests.unit.virt.fleets import opened
+from tests.unit.virt.guests import FILES, FOLDER, MDEVS, NICS, device, port_nics, request
+
+pytestmark = pytest.mark.timeout(900)
+EMULATED = GuestOptions(virt_type="qemu")
+MANY_FILES = replace(ALL_FILES, kernel=None, **{name: FOLDER / name for name in ("swap_disk", "ephemeral_disk", "iso")})
+
+
+@pytest.fixture(scope="module")
+def libvirt(host):
+    with closing(LibvirtConnection(host.uri, "gpubox", host.folder)) as connection:
+        yield connection
+
+
+@pytest.fixture(scope="module")
+def traits(libvirt):
+    resources = host_resources(libvirt.capabilities(), None, None)
+    return host_traits(
+        resources, libvirt.guest_cpu_features("qemu"), libvirt.domain_capabilities("qemu"), libvirt.version(), "qemu"
+    )
+
+
+def test_traits_include_firmware_tpm_and_features_implied_by_the_cpu_model(traits):
+    assert traits >= {SECURE_BOOT, "COMPUTE_SECURITY_TPM_2_0", "HW_CPU_X86_SSE2", "HW_CPU_X86_AESNI"}
+
+
+def random_parts(chance):
+    gpus = tuple(device(f"0000:8{index}:00.0", "r") for index in range(chance.randrange(4)))
+    return {
+        "requests": (request("r", len(gpus)),) if gpus else (),
+        "devices": gpus,
+        "vgpus": chance.choice([(), (GuestVgpu(MDEVS[0]),), (GuestVgpu(MDEVS[0], display=True, ramfb=True),)]),
+        "nics": chance.sample([*NICS, *port_nics().values()], chance.randrange(4)),
+        "files": chance.choice([FILES, ALL_FILES, MANY_FILES]),
+        "options": replace(EMULATED, num_pcie_ports=chance.choice([0, 8]), vnc=chance.random() < 0.5, secure_boot=True),
+    }
+
+
+def pci_addresses(libvirt, name):
+    found = etree.fromstring(libvirt.domain_xml(name)).findall("devices/*/address[@type='pci']")
+    return {(each.getparent().tag, *map(each.get, ("bus", "slot", "function"))) for each in found}
+
+
+def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt, traits, tmp_path):
+    simulator, _ = opened(tmp_path, "vcpus: 4")
+    chance, defined, refusals = random.Random(27), 0, {}
+    while defined < 150:
+        written, parts = random_keys(chance, 12), random_parts(chance)
+        try:
+            guest = guest_of(written, **parts)
+        except NotSupported:
+            continue
+        if not required_traits(guest_settings(*split(written))) <= traits:
+            continue
+        defined += 1
+        simulator.define_domain(build_domain(guest))
+        newer = guest_of(written, **{**parts, "options": replace(parts["options"], vnc=True, num_pcie_ports=12)})
+        try:
+            libvirt.define_domain(build_domain(guest))
+            before = pci_addresses(libvirt, guest.name)
+            libvirt.define_domain(keep_layout(build_domain(newer), libvirt.domain_xml(guest.name)))
+            assert before <= pci_addresses(libvirt, guest.name), written
+        except HypervisorError as error:
+            refusals[error.message] = written
+    assert refusals == {}
+
+
+@pytest.mark.parametrize("files", [FILES, ALL_FILES, MANY_FILES], ids=["disk", "kernel", "iso"])
+def test_an_aarch64_guest_is_defined(libvirt, files):
+    guest = guest_of({}, files=files, options=replace(EMULATED, arch="aarch64", vnc=True))
+    libvirt.define_domain(build_domain(guest))
+    assert "aarch64" in libvirt.domain_xml(guest.name)
+
+
+def test_hyperv_enlightenments_are_defined(libvirt):
+    guest = guest_of({"os_type": "windows", "hw:hide_hypervisor_id": "true"})
+    libvirt.define_domain(build_domain(replace(guest, virt_type="qemu", cpu=None)))
+    assert "<vendor_id state='on'" in libvirt.domain_xml(guest.name)
+
+
+PLAIN = guest_of({}, options=EMULATED)
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"machine": "virt"},
+        {"machine": "pc-q35-99.0"},
+        {"vcpus": 256, "cpu": replace(PLAIN.cpu, topology=CpuTopology(256, 1, 1))},
+        {"disks": (replace(PLAIN.disks[0], bus="ide", target="hda"),)},
+        {"iommu": Iommu("smmuv3")},
+        {"iommu": Iommu("intel"), "machine": "pc"},
+        {"iommu": Iommu("intel", interrupt_remapping=True)},
+        {"cpu": replace(PLAIN.cpu, mode="host-model", address_mode="passthrough")},
+        {"tpm": Tpm("tpm-crb", "1.2")},
+    ],
+    ids="-".join,
+)
+def test_the_simulator_refuses_what_libvirt_refuses(libvirt, tmp_path, changes):
+    for connection in (libvirt, opened(tmp_path, "vcpus: 4")[0]):
+        with pytest.raises(HypervisorError):
+            connection.define_domain(build_domain(replace(PLAIN, **changes)))

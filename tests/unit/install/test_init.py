@@ -1,0 +1,68 @@
+"""jetbridge init: the devices that it proposes and the files that it writes."""
+
+import sqlite3
+from contextlib import closing
+
+import bcrypt
+import pytest
+import yaml
+
+from jetbridge.cli.main import run
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.load import load_settings
+from jetbridge.install.gpus import HostSize, find_gpus, propose_flavors
+from jetbridge.install.machine import write_file
+from jetbridge.install.plan import CLOUDS, CONFIG, STATE, USERS, plan_files
+from jetbridge.pci.alias import parse_aliases
+from jetbridge.virt.scan import scan
+from tests.unit.virt.fleets import opened
+
+SERVER = """
+hardware: [t4x4, rtx-audio]
+devices:
+  - {address: "0000:e1:00.0", vendor_id: "1a03", product_id: "2000", class: "0x030000", driver: ast}
+  - {address: "0000:e2:00.0", vendor_id: "144d", product_id: "a808", class: "0x010802", driver: nvme, iommu_group: 900}
+  - {address: "0000:e3:00.0", vendor_id: "8086", product_id: "1521", class: "0x020000", driver: igb, interface: eno1}
+  - {address: "0000:e4:00.0", vendor_id: "10de", product_id: "2235", iommu_group: 900}
+"""
+
+
+def test_gpus_are_offered_but_no_bmc_disk_nic_or_gpu_that_shares_their_group(tmp_path):
+    connection, sysfs = opened(tmp_path, SERVER)
+    gpus = find_gpus(scan(connection.node_devices(), sysfs), sysfs)
+    write_file(plan_files(tmp_path, gpus, kvm=True, port=8774)[0], None)
+    loaded = load_settings([tmp_path / CONFIG])
+    assert not loaded.warnings
+    assert len(loaded.settings.pci_device_spec) == 6  # five GPUs and one audio function
+    assert "0000:e" not in "".join(loaded.settings.pci_device_spec)
+    assert "Left out: it shares IOMMU group 900 with 0000:e2:00.0" in (tmp_path / CONFIG).read_text()
+    _, *flavors = propose_flavors(gpus, HostSize(cpus=64, memory_gb=256, disk_gb=2000))
+    aliases = parse_aliases(loaded.settings.pci_alias)
+    assert [flavor.extra_specs["pci_passthrough:alias"] for flavor in flavors] == [f"{name}:1" for name in aliases]
+    assert [(flavor.vcpus, flavor.memory_mb, flavor.root_gb) for flavor in flavors] == [(10, 40960, 100)] * 2
+
+
+@pytest.mark.parametrize(("flags", "status"), [([], 2), (["--dry-run"], 0)])
+def test_without_consent_the_plan_is_shown_and_nothing_is_written(tmp_path, capsys, flags, status):
+    assert run(["init", "--root", str(tmp_path), *flags]) == status
+    assert "auth_strategy = http_basic" in capsys.readouterr().out
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_it_writes_a_working_login_and_keeps_existing_files(tmp_path, capsys):
+    (tmp_path / CONFIG).parent.mkdir(parents=True)
+    (tmp_path / CONFIG).write_text("# mine\n")
+    assert run(["init", "--root", str(tmp_path), "--yes"]) == 0
+    assert (tmp_path / CONFIG).read_text() == "# mine\n"
+    password = yaml.safe_load((tmp_path / CLOUDS).read_text())["clouds"]["jetbridge"]["auth"]["password"]
+    assert bcrypt.checkpw(password.encode(), (tmp_path / USERS).read_bytes().split(b":")[1])
+    assert password not in capsys.readouterr().out
+    assert (tmp_path / CLOUDS).stat().st_mode & 0o777 == 0o600
+    with closing(sqlite3.connect(tmp_path / STATE / "jetbridge.sqlite3")) as database:
+        assert database.execute("SELECT name FROM flavors").fetchall() == [("small",)]
+
+
+def test_the_example_fleet_ships(tmp_path, capsys):
+    assert run(["files", "fleet.yaml"]) == 0
+    (tmp_path / "fleet.yaml").write_text(capsys.readouterr().out)
+    assert load_fleet(tmp_path / "fleet.yaml").hosts
