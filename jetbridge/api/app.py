@@ -15,7 +15,19 @@ from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.console_proxy import ConsoleProxy
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
-from jetbridge.api.jetbridge import capacity, deadlines, diagnosis, drain, hosts, quotas, servers, status, usage, vgpus
+from jetbridge.api.jetbridge import (
+    capacity,
+    deadlines,
+    diagnosis,
+    drain,
+    hardware,
+    hosts,
+    quotas,
+    servers,
+    status,
+    usage,
+    vgpus,
+)
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
@@ -70,6 +82,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         deadlines,
         quotas,
         usage,
+        hardware,
         hosts,
         drain,
         servers,

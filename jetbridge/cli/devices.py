@@ -7,15 +7,13 @@ from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli import completion
+from jetbridge.cli import completion, hardware
+from jetbridge.cli.hardware import Host as Host
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
-Host = Annotated[
-    str | None,
-    typer.Option("--host", help="Only this host.", autocompletion=completion.hosts, show_default="all hosts"),
-]
-
 devices = typer.Typer(invoke_without_command=True)
+for _command in hardware.COMMANDS:
+    devices.command()(_command)
 
 
 @devices.callback()
@@ -26,7 +24,7 @@ def listing(
         str | None,
         typer.Option(
             "--status",
-            help="Only in this status (available, claimed, allocated, ...) or condition (cleaning, held, unknown, lost, ...).",
+            help="Only in this status (available, claimed, allocated, ...) or condition (quarantined, disabled, unusable, cleaning, held, lost, ...).",
             autocompletion=completion.statuses,
         ),
     ] = None,
@@ -44,7 +42,7 @@ def listing(
 
     A device is [green]available[/green], [yellow]claimed[/yellow] while a build lands on it,
     [cyan]allocated[/cyan] once its server runs; [dim]unavailable[/dim] while another function
-    of its card is in use. A device that waits to be cleaned is offered to nobody.
+    of its card or IOMMU group is in use. A device that waits to be cleaned is offered to nobody.
 
     [bold]Examples[/bold]
 
@@ -78,7 +76,7 @@ def listing(
     ]
     print_table(columns, rows, empty=_nothing(host or status or server))
     for each in found:
-        note = deleted_note(each) or cleaning_note(each)
+        note = deleted_note(each) or cleaning_note(each) or health_note(each)
         if note:
             typer.echo(f"{each['host']} {each['address']}: {note}")
 
@@ -105,6 +103,11 @@ def deleted_note(has: Mapping[str, Any]) -> str | None:
     if not has["server_deleted"]:
         return None
     return f"its server {has['instance_uuid']} is deleted; it can be given again when host {has['host']} is back"
+
+
+def health_note(device: Mapping[str, Any]) -> str | None:
+    problem = device.get("health")
+    return f"{problem['reason']} {problem['fix']}" if problem else None
 
 
 def cleaning_note(device: Mapping[str, Any]) -> str | None:

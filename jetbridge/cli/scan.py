@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Annotated, Any
 
@@ -24,6 +25,9 @@ def scan(
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    nvlink: Annotated[
+        bool, typer.Option("--nvlink", help="Print this machine's NVLink options instead, read from NVML.")
+    ] = False,
 ) -> None:
     """Show every PCI function of a host, and the lines to paste to pass it through.
 
@@ -40,6 +44,13 @@ def scan(
     """
     from jetbridge.cli.output import print_json, print_table
 
+    if nvlink:
+        if host is not None:
+            raise typer.BadParameter(
+                "it reads this machine. Run it on the GPU host, without --host", param_hint="--nvlink"
+            )
+        _print_nvlink(as_json=as_json)
+        return
     if host is None:
         functions: Sequence[Mapping[str, Any]] = this_machine()
     else:
@@ -78,6 +89,26 @@ def this_machine() -> list[dict[str, Any]]:
     if not documents:
         raise CliError(f"{DEVICES} lists no PCI function on this machine (a container, or not Linux?)")
     return [function.to_json() for function in scan_documents(documents, files)]
+
+
+def _print_nvlink(*, as_json: bool) -> None:
+    from jetbridge.cli.output import print_json
+    from jetbridge.virt.nvml import read_nvlink
+
+    linked, modules = read_nvlink()
+    groups = [{"name": f"nvlink{number}", "gpus": gpus} for number, gpus in enumerate(linked)]
+    if as_json:
+        print_json({"nvlink_group": groups, "nvlink_module_ids": modules})
+        return
+    lines = [f"nvlink_group = {json.dumps(group)}" for group in groups] or ["# NVML reports no active NVLink."]
+    if modules:
+        ids = ",".join(f"{module}={address}" for module, address in modules.items())
+        lines += [
+            "# If Fabric Manager runs with FABRIC_MODE=1:",
+            "#fabric_manager_command = fmpm",
+            f"#nvlink_module_ids = {ids}",
+        ]
+    typer.echo("\n".join(["[pci]", *lines]))
 
 
 def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:

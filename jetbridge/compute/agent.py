@@ -10,10 +10,11 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import consoles, disks, ownership, store
+from jetbridge.compute import consoles, disks, ownership, quarantine, store
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.pci import cleaning
+from jetbridge.compute.devices.pci.replacement import replace_devices
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import interface as interfaces
@@ -170,6 +171,8 @@ class ComputeAgent:
             "scan": self._scan,
             "uptime": lambda context, payload: uptime_message(self.host),
             "clean_device": self._clean_device,
+            "set_device_enabled": self._set_device_enabled,
+            "replace_devices": self._replace_devices,
             "audit": lambda context, payload: audit_message(self.host),
             **self._of_process,
             "external_event": self._external_event,
@@ -280,6 +283,7 @@ class ComputeAgent:
                 )
                 return
             operation(server)
+        self._follow_up()
         self._catch_up(uuid)
 
     # --- NICs ---
@@ -358,6 +362,19 @@ class ComputeAgent:
         with self.host.library(context, "node_devices"):
             documents = self.host.connection.node_devices()
         return {"functions": [function.to_json() for function in scan(documents, self.host.files)]}
+
+    def _set_device_enabled(self, context: RequestContext, payload: Payload) -> Payload:
+        quarantine.set_enabled(self.host, context, payload["address"], payload["reason"], enabled=payload["enabled"])
+        self.inventory()
+        self._report_providers()
+        return {}
+
+    def _replace_devices(self, context: RequestContext, payload: Payload) -> Payload:
+        self.inventory()
+        with self.host.locks.hold(payload["server_uuid"]):
+            pairs = replace_devices(self.host, context, payload["server_uuid"])
+        self._follow_up()
+        return {"replaced": [{"old": old, "new": new} for old, new in pairs]}
 
     def _clean_device(self, context: RequestContext, payload: Payload) -> Payload:
         state = cleaning.clean(
@@ -438,6 +455,7 @@ class ComputeAgent:
             server = store.server(self.host, uuid)
             if server is None or server.task_state is not None or server.host != self.host.name:
                 return
+            ownership.after_stop(self.host, uuid)
             info = power.info_of(self.host, server)
             if power.record_state(self.host, server, info, task_ended=False):
                 logger.info(

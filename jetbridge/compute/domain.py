@@ -6,11 +6,14 @@ import json
 import logging
 import time
 from collections.abc import Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
 
-from jetbridge.compute import ownership, store
+from jetbridge.compute import ownership, quarantine, store
 from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
+from jetbridge.compute.devices.functions import device_reports
+from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import aggregates, interfaces, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
@@ -35,6 +38,7 @@ from jetbridge.virt.guest import (
     build_domain,
     guest_spec,
 )
+from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.vfio import still_held
 from jetbridge.virt.xml import passthrough_elements
@@ -150,13 +154,58 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         options=_options(host, node),
         vgpus=[each for each in devices if isinstance(each, GuestVgpu)],
         accelerators=[each for each in devices if isinstance(each, GuestAccelerator)],
+        facts=_device_facts(host, context, claim, devices),
     )
     for warning in translation.warnings:
         logger.warning("%s", warning, extra=about(context, server.uuid))
     return build_domain(translation.guest)
 
 
+def _device_facts(host: AgentHost, context: RequestContext, claim: Claim, devices: Sequence[GuestDevice]) -> Facts:
+    """Describe the devices that have no row in ``pci_devices``. An mdev counts as large as its parent."""
+    if not claim.spec.port_profiles and all(isinstance(each, PciDevice | GuestNic) for each in devices):
+        return {}
+    functions = host.functions_of(claim)
+    reports = device_reports(host, context, claim.server.uuid, only=set(functions.values()))
+    return {key: DeviceFacts.of(reports[address]) for key, address in functions.items() if address in reports}
+
+
 def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1) -> None:
+    """Start the guest, or quarantine the device that keeps it from starting.
+
+    Raises ``HypervisorError``. Its fact ``devices`` lists the claim's PCI functions that the hypervisor named.
+    """
+    drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
+    if ran_before and drivers:
+        _follow_device_changes(host, context, claim, drivers)
+    with ExitStack() as undo:
+        undo.callback(ownership.after_stop, host, claim.server.uuid)
+        for driver in drivers:
+            driver.before_start(claim)
+        try:
+            _start(host, context, claim, tries)
+        except HypervisorError as error:
+            error.facts["devices"] = quarantine.after_failed_start(host, claim, error.message)
+            raise
+        undo.pop_all()
+    if ran_before and drivers:
+        quarantine.after_start(host, claim)
+
+
+def _follow_device_changes(
+    host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
+) -> None:
+    """Redefine a domain whose devices were replaced or renumbered. Its old addresses may be another server's now."""
+    info = host.connection.domain_by_uuid(claim.server.uuid)
+    if info is None or host.functions_of(claim).keys() <= devices_of(host, [info]).keys():
+        return
+    ownership.require_folder(host, claim.server)
+    for driver in drivers:
+        driver.prepare(context, claim, lambda: None)
+    define_domain(host, context, claim, drivers, layout_of=host.connection.domain_xml(info.name, defined=True))
+
+
+def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -> None:
     """Raises ``HypervisorError`` with the drivers' explanations. ``tries`` applies only while an IOMMU group is still busy."""
     server = claim.server
     if ownership.owns_folder(host, server):
@@ -198,6 +247,8 @@ def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
         num_pcie_ports=host.settings.num_pcie_ports,
         vnc=host.settings.vnc_enabled,
         secure_boot=SECURE_BOOT in traits_of(node),
+        max_vcpus=facts.get("max_vcpus"),
+        address_bits=facts.get("address_bits"),
         arch=facts.get("arch") or "x86_64",
         shared_cpus=parse_cpu_set(host.settings.cpu_shared_set, "[compute]cpu_shared_set"),
     )

@@ -35,7 +35,7 @@ def unknown_holders(host: AgentHost) -> Holders:
     """Return the devices of guests that the database does not know. Raises ``HypervisorError``."""
     domains = host.connection.domains()
     known = known_servers(host, (info.uuid for info in domains))
-    return _devices_of(host, [info for info in domains if info.uuid not in known])
+    return devices_of(host, [info for info in domains if info.uuid not in known])
 
 
 def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
@@ -44,10 +44,10 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
     Raises ``HypervisorError``.
     """
     stopped_servers = known_servers(host, (info.uuid for info in domains if info.state not in RUNNING))
-    return _devices_of(host, [info for info in domains if info.uuid not in stopped_servers])
+    return devices_of(host, [info for info in domains if info.uuid not in stopped_servers])
 
 
-def _devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
+def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
     held: dict[str, DomainInfo] = {}
     lent: dict[str, DomainInfo] = {}
     for info in sorted(domains, key=lambda info: info.state in RUNNING):  # a running guest wins

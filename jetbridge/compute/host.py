@@ -86,6 +86,10 @@ class AgentHost:
         """Return the drivers that have devices for the claim."""
         return tuple(driver for driver in self.drivers if driver.serves(claim))
 
+    def functions_of(self, claim: Claim) -> dict[str, str]:
+        """Return ``DeviceDriver.functions`` for all of the claim's devices."""
+        return {key: address for driver in self.drivers_of(claim) for key, address in driver.functions(claim).items()}
+
     @cached_property
     def ports(self) -> Ports:
         return self.neutron or EmbeddedPorts(self.database)

@@ -14,8 +14,10 @@ from jetbridge.compute.devices.base import Scan
 from jetbridge.compute.devices.pci.one_time_use import returned
 from jetbridge.compute.devices.vgpu.cards import vgpu_claims
 from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.survey import follow_renumbering, log_health, survey_host
+from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.config.settings import Settings
-from jetbridge.db import accelerators, compute_nodes, networks, pci_devices
+from jetbridge.db import accelerators, compute_nodes, device_health, networks, pci_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
@@ -23,8 +25,9 @@ from jetbridge.errors import HostNotFound, HypervisorError, InvalidConfiguration
 from jetbridge.numa.networks import with_networks
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
+from jetbridge.pci.survey import Records, Survey, apply_survey
 from jetbridge.pci.sync import SyncResult, mark_unknown, synchronise
-from jetbridge.virt.capabilities import HostResources, host_resources
+from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
 from jetbridge.virt.connection import HypervisorVersion
 from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.nodedev import host_report
@@ -48,6 +51,14 @@ class Probe:
     reports: Reports | None
     error: str | None = None
     documents: Sequence[str] | None = None
+    survey: Survey | None = None
+
+
+@dataclass(frozen=True)
+class _Changes:
+    devices: SyncResult
+    old_health: Records
+    health: Records
 
 
 def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
@@ -59,6 +70,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     """
     specs = host.specs.read()
     if starting:
+        read_nvlink_options(host.settings)
         with suppress(HypervisorError):  # the probe tells
             check_live_migratable(specs, host.connection.version)
     probe = probe_host(host)
@@ -72,9 +84,13 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
             probe.error,
             extra=about(None),
         )
-    node, result = _unchanged(host, probe, specs) or host.database.write(
+    if probe.survey is not None:
+        follow_renumbering(host, probe.survey.reports)
+    node, changes = _unchanged(host, probe, specs) or host.database.write(
         lambda conn: _store(host, conn, probe, specs, starting)
     )
+    log_health(host, {} if starting else changes.old_health, changes.health)
+    result = changes.devices
     for driver in reversed(host.drivers):  # a card of the accelerator service carries no vGPUs
         driver.discover(node, Scan(probe.documents, probe.reports), starting=starting)
     for warning in result.warnings:
@@ -102,7 +118,8 @@ def probe_host(host: AgentHost) -> Probe:
         return Probe(_undescribed(host), (), None, error.message)
     try:
         documents = host.connection.node_devices()
-        return Probe(node, names, host_report(documents, host.files, host=host.name), documents=documents)
+        survey = survey_host(host, host.specs.current(), host_report(documents, host.files, host=host.name), documents)
+        return Probe(node, names, list(survey.reports.values()), documents=documents, survey=survey)
     except JetbridgeError as error:
         return Probe(node, names, None, error.message)
 
@@ -153,7 +170,9 @@ def _described(host: AgentHost) -> ComputeNode:
         memory_mb=resources.memory_mb,
         local_gb=host.disk_gb,
         numa=resources.topology,
-        cpu_info=json.dumps({**resources.cpu_info, "traits": sorted(traits)}, sort_keys=True),
+        cpu_info=json.dumps(
+            {**resources.cpu_info, "traits": sorted(traits), "max_vcpus": max_vcpus(guests)}, sort_keys=True
+        ),
     )
 
 
@@ -197,20 +216,22 @@ def _wanted(probe: Probe, stored: ComputeNode | None) -> ComputeNode:
 
 def _synchronised(
     host: AgentHost, conn: Connection, node: ComputeNode, probe: Probe, specs: Sequence[DeviceSpec]
-) -> SyncResult:
+) -> _Changes:
     existing = pci_devices.of_host(conn, node.id)
-    if probe.reports is None:
-        return SyncResult(updated=mark_unknown(existing))
-    result = synchronise(existing, probe.reports, specs, node.id, host.new_id)
+    health = device_health.of_node(conn, node.id)
+    if probe.survey is None:
+        return _Changes(SyncResult(updated=mark_unknown(existing)), health, health)
+    result = synchronise(existing, probe.survey.reports.values(), specs, node.id, host.new_id)
     gone = pci_devices.last_gone(conn, node.id, [device.address for device in result.created])
     cleaner = host.settings.pci_cleaner is not None
     created = tuple(
         returned(each, gone[each.address], cleaner=cleaner) if each.address in gone else each for each in result.created
     )
-    return replace(result, created=created)
+    result, new_health = apply_survey(probe.survey, existing, replace(result, created=created), health)
+    return _Changes(result, health, new_health)
 
 
-def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tuple[ComputeNode, SyncResult] | None:
+def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tuple[ComputeNode, _Changes] | None:
     """The stored row when a pass would change nothing, and what there is to warn about: a generation that moves for nothing
     makes every scheduler look again. None: there is something to store."""
     with host.database.read() as conn:
@@ -221,7 +242,7 @@ def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tu
         if _wanted(probe, stored) != stored:
             return None
         result = _synchronised(host, conn, stored, probe, specs)
-        if result.changed:
+        if result.devices.changed or result.health != result.old_health:
             return None
         if probe.reports is not None and set(networks.of_node(conn, stored.id)) != set(probe.networks):
             return None
@@ -230,7 +251,7 @@ def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tu
 
 def _store(
     host: AgentHost, conn: Connection, probe: Probe, specs: Sequence[DeviceSpec], starting: bool
-) -> tuple[ComputeNode, SyncResult]:
+) -> tuple[ComputeNode, _Changes]:
     try:
         stored: ComputeNode | None = compute_nodes.of_host(conn, host.name)
     except HostNotFound:
@@ -244,7 +265,8 @@ def _store(
     if probe.networks or probe.reports is not None:
         networks.replace(conn, node.id, probe.networks)
     result = _synchronised(host, conn, node, probe, specs)
-    pci_devices.save(conn, result.changed, now=host.now())
+    pci_devices.save(conn, result.devices.changed, now=host.now())
+    device_health.replace(conn, node.id, result.health)
     accelerators.mark_relatives(conn, node.id)
     return node, result
 

@@ -104,6 +104,13 @@ def destroy_domain(host: AgentHost, context: RequestContext | None, server_uuid:
     if info is not None:
         with suppress(DomainNotFound), host.library(context, "destroy_domain", server_uuid, domain=info.name):
             host.connection.destroy_domain(info.name)
+    after_stop(host, server_uuid)
+
+
+def after_stop(host: AgentHost, server_uuid: str) -> None:
+    """Let the drivers release the host state that the guest needs only while it runs."""
+    for driver in reversed(host.drivers):
+        driver.after_stop(server_uuid)
 
 
 def undefine_domain(host: AgentHost, context: RequestContext | None, server_uuid: str) -> None:

@@ -184,9 +184,16 @@ def _host(section: Section, config: Options, path: Path) -> FleetHost:
         devices=devices,
         nodedevs=nodedevs,
         nodedevs_digest=digest,
-        config=_merged(config, _options(section.section("config"))),
+        config=_merged(_nvlink_groups(devices), _merged(config, _options(section.section("config")))),
         simulate=_simulate(section.section("simulate")),
     )
+
+
+def _nvlink_groups(devices: Sequence[FleetDevice]) -> Options:
+    """Return the default of ``[pci]nvlink_group`` that the devices' ``fabric`` keys describe."""
+    names = dict.fromkeys(device.fabric for device in devices if device.fabric)
+    groups = [{"name": name, "gpus": [each.address for each in devices if each.fabric == name]} for name in names]
+    return {"pci": {"nvlink_group": groups}} if groups else {}
 
 
 def _placed(device: FleetDevice, numa: NumaSpec | None) -> FleetDevice:

@@ -17,6 +17,7 @@ from jetbridge.config import (
     cleaning_options,
     guest_options,
     neutron_options,
+    nvlink_options,
     placement_options,
     rabbit_options,
     sharing_options,
@@ -380,6 +381,7 @@ def _database() -> list[Setting]:
 SETTINGS: tuple[Setting, ...] = (
     *_pci(),
     *cleaning_options.SETTINGS,
+    *nvlink_options.SETTINGS,
     *_scheduling(),
     *sharing_options.SETTINGS,
     *_compute(),
@@ -418,6 +420,7 @@ OF_AGENTS = frozenset(
         "pci_report_in_placement",
         "pci_cleaner",
         "pci_cleaner_timeout",
+        *(setting.field for setting in nvlink_options.SETTINGS),
         "cpu_dedicated_set",
         "cpu_shared_set",
         "cpu_allocation_ratio",

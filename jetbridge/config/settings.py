@@ -189,3 +189,7 @@ class Settings:
     console_relay_address: str = "127.0.0.1"
     novnc_dir: str = "/usr/share/novnc"
     console_ticket_seconds: int = 600
+    # [pci]: NVLink
+    pci_nvlink_group: tuple[str, ...] = ()
+    pci_fabric_manager_command: str | None = None
+    pci_nvlink_module_ids: tuple[str, ...] = ()

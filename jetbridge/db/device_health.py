@@ -7,6 +7,7 @@ from collections.abc import Mapping
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
+from jetbridge.db.tables import compute_nodes
 from jetbridge.db.tables_hardware import device_health
 from jetbridge.pci.health import HealthRecord
 from jetbridge.pci.problem import Problem, problem_from_text
@@ -25,6 +26,19 @@ def of_node(conn: Connection, node_id: int) -> dict[str, HealthRecord]:
 
 def problems(conn: Connection, node_id: int) -> dict[str, Problem]:
     return {address: record.problem for address, record in of_node(conn, node_id).items() if record.problem}
+
+
+def listing(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
+    """Return host, address and problem of the devices that are held back."""
+    host, columns = compute_nodes.c.host, device_health.c
+    query = (
+        sa.select(host, columns.address, columns.problem)
+        .join_from(device_health, compute_nodes, compute_nodes.c.id == columns.compute_node_id)
+        .where(columns.problem.is_not(None))
+        .order_by(host, columns.address)
+    )
+    rows = conn.execute(query if node_id is None else query.where(columns.compute_node_id == node_id))
+    return [(row.host, row.address, problem) for row in rows if (problem := problem_from_text(row.problem))]
 
 
 def replace(conn: Connection, node_id: int, records: Mapping[str, HealthRecord]) -> None:

@@ -53,6 +53,17 @@ def shares(
     return _capped(found, host, ours)
 
 
+def lost(host: HostVgpus, ours: Iterable[Vgpu]) -> list[Vgpu]:
+    """Return the vGPUs of servers that existed once and are now missing from their parent."""
+    return [
+        vgpu
+        for vgpu in ours
+        if vgpu.server is not None
+        and vgpu.state is State.READY
+        and not any(each.active and each.parent == vgpu.parent and vgpu.is_(each) for each in host.instances)
+    ]
+
+
 def idle_of(share: Share, ours: Iterable[Vgpu]) -> tuple[Vgpu, ...]:
     """The vGPUs of ours on a card that the next server may have."""
     return tuple(

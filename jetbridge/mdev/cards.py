@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
 from jetbridge.mdev.capacity import Share, inventories
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, Vgpu, address_of
@@ -23,7 +23,7 @@ class CardType:
 
 @dataclass(frozen=True)
 class Card:
-    """``name`` of its node device. ``functions``: how many of it carry vGPUs; 0: the card is gone, and servers hold some of it.
+    """``name`` of its node device. ``functions``: how many of it carry vGPUs; 0: the card or its VFs are gone.
     ``totals`` by resource class, as in Placement. ``foreign``: what others made on it."""
 
     name: str
@@ -45,6 +45,30 @@ def cards_of(host: HostVgpus, found: Sequence[Share], ours: Sequence[Vgpu]) -> t
         *present,
         *(Card(name, address_of(name), vgpu.kind, 0, totals=totals[name]) for name, vgpu in sorted(gone.items())),
     )
+
+
+def with_history(
+    cards: Sequence[Card], stored: Sequence[Card], present: Container[str], incomplete: Container[str]
+) -> tuple[Card, ...]:
+    """Carry cards over a host reboot, by name.
+
+    A ``present`` card stays while it has no VFs. An ``incomplete`` card lacks vGPUs that servers own, so its driver
+    overstates the free capacity, and its totals may not grow.
+    """
+    before = {card.name: card for card in stored}
+    kept = []
+    for card in cards:
+        old = before.get(card.name, card).totals if card.name in incomplete else card.totals
+        kept.append(
+            replace(card, totals={name: min(total, old[name]) for name, total in card.totals.items() if name in old})
+        )
+    names = {card.name for card in cards}
+    waiting = (
+        Card(card.name, card.address, card.kind, 0)
+        for card in stored
+        if card.name in present and card.name not in names
+    )
+    return (*kept, *waiting)
 
 
 def _card(name: str, host: HostVgpus, found: Sequence[Share], ours: Sequence[Vgpu], totals: Mapping[str, int]) -> Card:

@@ -50,7 +50,7 @@ class AcceleratorCondition(enum.StrEnum):
     OK = "ok"
     UNKNOWN = "unknown"  # the last discovery failed: not offered, not freed
     LOST = "lost"  # gone from the host or from its configuration while a guest has it
-    HELD = "held"  # assigned to a guest that the database does not know: not offered
+    HELD = "held"  # unhealthy, or assigned to an unknown guest: not offered
 
 
 @dataclass(frozen=True)

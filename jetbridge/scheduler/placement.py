@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from functools import cache, partial
 
 from jetbridge.errors import PlacementConflict, PlacementRefused, PlacementUnknownName
+from jetbridge.mdev.config import DEFAULT_CLASS
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_group import RequestGroup
@@ -243,7 +244,11 @@ class Placing:
         return found
 
     def _none_free(self, group: RequestGroup, state: HostState) -> Refused:
-        rooms = rooms_of(self._client, self._cards(state), [group])
+        cards = self._cards(state)
+        of_profile = group.requester_id.startswith("device_profile")
+        if DEFAULT_CLASS in group.resources and not (cards or of_profile or self._cards is no_cards):
+            return Refused(reasons.no_vgpu_type(group))
+        rooms = rooms_of(self._client, cards, [group])
         request = self._request_of.get(group.requester_id)
         if request is None:
             return Refused(reasons.none_free(group, rooms))

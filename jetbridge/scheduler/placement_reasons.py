@@ -58,6 +58,12 @@ def none_free(
     return Reason("placement.eligible", text, request=alias, before=0, after=0, hint=advice)
 
 
+def no_vgpu_type(group: RequestGroup) -> Reason:
+    text = f"Placement has no free {described(group)}: the host offers no vGPU type"
+    advice = "set [devices]enabled_mdev_types; jetbridge vgpu types lists the cards and what they offer"
+    return Reason("placement.eligible", text, before=0, after=0, hint=advice)
+
+
 def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[CardRoom], *, apart: bool) -> Reason:
     """Each group could be served, by one of so many providers, and all of them together can't."""
     policy = ", each of another provider as group_policy isolate asks" if apart else ""

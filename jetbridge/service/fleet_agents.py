@@ -14,6 +14,7 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
 from jetbridge.compute.operations.build import FIRST
 from jetbridge.config.fleet import Fleet, load_fleet
+from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.config.options import OF_AGENTS, SETTINGS
 from jetbridge.config.origin import naming_origin
 from jetbridge.config.overrides import apply_overrides
@@ -51,6 +52,7 @@ def check_host_options(name: str, settings: Settings, files: HostFiles) -> None:
                 settings.pci_device_spec, SysfsFacts(files), report_in_placement=settings.pci_report_in_placement
             )
         read_config(settings.enabled_mdev_types, settings.mdev_types, VgpuFacts(files))
+        read_nvlink_options(settings)
         check_physnets(settings.neutron_physnets, settings.neutron_physnet_sections)
         with naming_origin(settings, "accelerator", "device_spec"):
             parse_accelerator_specs(settings.accelerator_device_spec, SysfsFacts(files))

@@ -98,6 +98,13 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
     )
 
 
+@lru_cache(maxsize=16)
+def max_vcpus(domain_capabilities: str | None) -> int | None:
+    """Return the largest guest size that libvirt's domain capabilities allow, if they say."""
+    limit = parse_xml(domain_capabilities).find("vcpu[@max]") if domain_capabilities else None
+    return None if limit is None else _number(limit, "max")
+
+
 def nearest_cpu_nodes(capabilities_xml: str) -> Mapping[int, int | None]:
     """Map each NUMA node without CPUs to the nearest node with CPUs, or to None if the distances are unknown."""
     return _read(_UUID.sub("", capabilities_xml, count=1)).cpu_nodes

@@ -235,7 +235,7 @@ def host_report(
 
     Beyond the keys of the field each carries ``serial`` (text or None), ``driver`` and ``iommu_group`` (text, empty when
     there is none), ``iommu_members`` (addresses), ``class`` and, where known, ``pcie_path`` (the bridges above it, from
-    the root down), ``switch`` (the nearest of them that has another card below it too) and ``fabric``. Raises ProbeFailed when the documents are partial or one is malformed, and
+    the root down), ``switch`` (the nearest of them that has another card below it too) and ``mmio64_mb`` (its 64-bit BARs). Raises ProbeFailed when the documents are partial or one is malformed, and
     PciDeviceNotFoundById when the kernel lists a VF that its PF doesn't know.
     """
     check_complete(documents, files, host=host)
@@ -308,8 +308,6 @@ class _Report:
             row["switch"] = switch
         if size := _mmio64_mb(self._files.read_text(f"{PCI_DEVICES}/{pci.address}/resource") or ""):
             row["mmio64_mb"] = size
-        if fabric := (self._files.read_text(f"{PCI_DEVICES}/{pci.address}/fabric") or "").strip():
-            row["fabric"] = fabric
         return row
 
     def _capabilities(self, pci: PciFunction, dev_type: DeviceType, net: NetInterface | None) -> dict[str, Any]:

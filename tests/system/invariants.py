@@ -102,11 +102,34 @@ def check_always(cloud: Cloud) -> Tables:
         if parent is not None:
             assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {about}"
             assert not (parent["status"] in OWNED and row["status"] not in BLOCKED), f"its PF is given: {about}"
-    owners = Counter(row["instance_uuid"] for row in tables.devices if row["claim_uuid"] in current)
+    _check_groups(tables)
+    requests = {row["instance_uuid"]: row["pci_requests"] for row in tables.extra}
+    owners = Counter(
+        row["instance_uuid"]
+        for row in tables.devices
+        if row["claim_uuid"] in current and not _came_along(row, requests[row["instance_uuid"]])
+    )
     for uuid, server in servers.items():
         expected = 0 if server["compute_node_id"] is None else wanted.get(uuid, 0)
         assert owners[uuid] == expected, f"server {uuid} owns {owners[uuid]} devices, not {expected}: {server}"
     return tables
+
+
+def _check_groups(tables: Tables) -> None:
+    """An IOMMU group has one owner."""
+    owners: dict[tuple[int, str], set[str]] = {}
+    for row in tables.devices:
+        if row["status"] in OWNED and row["condition"] != "lost":
+            for member in json.loads(json.loads(row["extra_info"]).get("iommu_members", "[]")):
+                owners.setdefault((row["compute_node_id"], member), set()).add(row["instance_uuid"])
+    assert not {place: each for place, each in owners.items() if len(each) > 1}, "a group has several owners"
+
+
+def _came_along(device: Row, requests: str) -> bool:
+    """Return whether this is a GPU's companion function or an NVSwitch that no request names."""
+    companion = json.loads(device["wiring"] or "{}").get("primary")
+    nvswitch = json.loads(device["extra_info"]).get("class") == "0x068000"
+    return bool(companion or nvswitch) and f'"{device["product_id"]}"' not in requests
 
 
 def check_at_rest(cloud: Cloud) -> None:

@@ -121,7 +121,7 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
         by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
         if not isinstance(by_hand, bool):
             raise Invalid(reason=f"by_hand={by_hand!r}: write true or false")
-        wanted = {"address": _address(address), "by_hand": by_hand}
+        wanted = {"address": pci_address(address), "by_hand": by_hand}
         with services.database.read() as conn:
             compute_nodes.of_host(conn, host)
         return services.bus.call(context, "compute", "clean_device", wanted, source="api", server=host)
@@ -140,7 +140,7 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
         }
 
 
-def _address(text: str) -> str:
+def pci_address(text: str) -> str:
     try:
         return str(PciAddress.parse(text))
     except (PciDeviceWrongAddressFormat, PciConfigInvalidSpec):

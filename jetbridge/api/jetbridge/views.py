@@ -18,17 +18,19 @@ from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.server import Server
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.pool import Pool
+from jetbridge.pci.problem import Problem
+from jetbridge.pci.wiring import Partition, Wiring
 from jetbridge.placement.pci_tree import MARK, RESERVED, USED
 
 
 def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, Any]:
     """``cleaning``: its last one."""
-    device = listed.device
+    device, wiring = listed.device, listed.device.wiring or Wiring()
     return {
         "host": listed.host,
         **_hardware(device),
         "status": device.status.value,
-        "condition": device.condition.value,
+        "condition": device.shown_condition.value,
         "parent_addr": device.parent_addr,
         "instance_uuid": device.instance_uuid,
         "server_name": listed.server_name,
@@ -43,7 +45,22 @@ def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, An
         "used": not device.owned and device.extra_info.get(MARK) in (USED, RESERVED),
         "rp_uuid": device.extra_info.get("rp_uuid"),
         "cleaning": None if cleaning is None else _cleaning_view(cleaning),
+        "health": health_view(device.problem),
+        "unit": wiring.unit,
+        "companions": list(wiring.companions),
+        "companion_of": wiring.primary,
+        "switch": device.extra_info.get("switch"),
+        "fabric": device.extra_info.get("fabric"),
+        "partitions": [partition_view(each) for each in wiring.partitions],
     }
+
+
+def health_view(problem: Problem | None) -> dict[str, str] | None:
+    return None if problem is None else {"code": problem.code, "reason": problem.cause, "fix": problem.fix}
+
+
+def partition_view(partition: Partition) -> dict[str, Any]:
+    return {"id": partition.name, "gpus": list(partition.gpus), "switches": list(partition.switches)}
 
 
 def _cleaning_view(cleaning: Cleaning) -> dict[str, Any]:

@@ -127,6 +127,7 @@ class Contribution:
     heal: tuple[tuple[str, str, str, int], ...] = ()
     root_traits: frozenset[str] = frozenset()
     warnings: tuple[str, ...] = ()
+    owned: frozenset[tuple[str, str]] = frozenset()  # consumer and provider name of each device in use
 
 
 class DeviceDriver:
@@ -139,6 +140,8 @@ class DeviceDriver:
     noun: ClassVar[str] = "devices"
     single_binding: ClassVar[bool] = False
     """Only one claim of a server can be prepared at a time. A move tears down the source before it prepares the target."""
+    independent_devices: ClassVar[bool] = True
+    """If not, a guest may fail to start for having several of these devices, and none is quarantined."""
 
     # --- the host ---
 
@@ -181,6 +184,16 @@ class DeviceDriver:
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
         return ()
+
+    def functions(self, claim: Claim) -> Mapping[str, str]:
+        """Map the PCI address or mdev UUID of each of the claim's devices to the PCI function that provides it."""
+        return {}
+
+    def before_start(self, claim: Claim) -> None:
+        """Set up host state that may exist only while the guest runs."""
+
+    def after_stop(self, server_uuid: str) -> None:
+        """Undo ``before_start``, whether it ran or not. Called for every server. Leave failures to ``reconcile``."""
 
     def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
         """Return causes and fixes for the hypervisor's refusal to start the guest."""

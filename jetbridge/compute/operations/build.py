@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from jetbridge.compute import claims, domain, ownership, store
+from jetbridge.compute import claims, domain, ownership, quarantine, store
 from jetbridge.compute.devices.base import DeviceDriver
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.record import recovery_context
@@ -285,6 +285,8 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
         )
     elif isinstance(cause, PlacementOutdated) and is_put_right(host, context, uuid, sent.selection, renew):
         kind = "claim_lost"  # the host did nothing wrong, and isn't chosen for this again
+    elif isinstance(cause, JetbridgeError) and quarantine.now_held_back(host, cause, renew):
+        kind = "claim_lost"  # another device of this host may work
     logger.warning(
         "Build of server %s on host %s failed in step %s (%s): %s",
         uuid,

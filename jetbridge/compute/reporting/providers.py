@@ -17,7 +17,7 @@ from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import take_back_strays
 from jetbridge.compute.reporting.provider_writer import Placed, ProviderWriter
-from jetbridge.compute.reporting.server_allocations import healed_allocations
+from jetbridge.compute.reporting.server_allocations import drop_misplaced, healed_allocations
 from jetbridge.db import compute_nodes, providers
 from jetbridge.db.codec import canonical
 from jetbridge.db.compute_nodes import ComputeNode
@@ -46,6 +46,7 @@ class _Wanted:
     tree: ProviderTree
     kinds: Mapping[str, str] = field(default_factory=dict)  # of each child, by name
     warnings: tuple[str, ...] = ()
+    owned: Mapping[str, frozenset[tuple[str, str]]] = field(default_factory=dict)  # ``Contribution.owned`` by kind
 
 
 @dataclass(frozen=True)
@@ -124,6 +125,9 @@ class ProviderReport:
         consumers = {consumer for each in placed.values() for consumer in each.allocations}
         taken = take_back_strays(self._host, client, facts.node, consumers)
         placed = {uuid: each.without(taken.consumers) for uuid, each in placed.items()}
+        if drop_misplaced(self._host, client, facts.node, facts.first.owned, placed.values()):
+            self._pass(client, after_healing=after_healing)  # the generations have changed
+            return
         wanted = self._wanted(facts.node, _seen(placed.values()))
         self._tell(wanted.warnings)
         healed = self._write(client, writer, facts, wanted, placed, settled=taken.complete)
@@ -224,6 +228,7 @@ class ProviderReport:
             ),
             kinds={child.name: kind for kind, part in parts.items() for child in part.children},
             warnings=tuple(warning for part in parts.values() for warning in part.warnings),
+            owned={kind: part.owned for kind, part in parts.items()},
         )
 
     def _tell(self, warnings: Iterable[str]) -> None:

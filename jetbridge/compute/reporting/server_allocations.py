@@ -3,10 +3,11 @@ whose allocation somebody took away."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.reporting.provider_writer import Placed
 from jetbridge.db import claims, operations
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.placement.client import PlacementClient
@@ -36,16 +37,47 @@ def healed_allocations(
     return healed
 
 
+def drop_misplaced(
+    host: AgentHost,
+    client: PlacementClient,
+    node: ComputeNode,
+    owned: Mapping[str, frozenset[tuple[str, str]]],
+    placed: Collection[Placed],
+) -> bool:
+    """Remove the allocations that renumbered or replaced devices left behind. Return whether there were any.
+
+    ``owned`` has pairs of consumer and provider name, by kind. Healing then adds the new allocations.
+    """
+    dropped = False
+    for kind, pairs in owned.items():
+        allocated = {
+            (consumer, each.record.name): each.record.uuid
+            for each in placed
+            if each.record.kind == kind
+            for consumer in each.allocations
+        }
+        for consumer in {consumer for consumer, _ in pairs - allocated.keys()}:
+            stale = {uuid for pair, uuid in allocated.items() if pair[0] == consumer and pair not in pairs}
+            if stale and (held := complete_allocations(host, client, node, consumer, settled=True)) is not None:
+                kept = {uuid: amounts for uuid, amounts in held.by_provider.items() if uuid not in stale}
+                client.put_allocations(consumer, kept, held.project or "", held.user or "", held.generation)
+                dropped = True
+    return dropped
+
+
 def complete_allocations(
-    host: AgentHost, client: PlacementClient, node: ComputeNode, consumer: str
+    host: AgentHost, client: PlacementClient, node: ComputeNode, consumer: str, *, settled: bool = False
 ) -> ConsumerAllocations | None:
     """Return the consumer's allocations plus its claim's CPUs, memory and disk.
 
-    Return None if it has no live claim here, or if a move is changing its allocations.
+    Return None if it has no live claim here, or if a move is changing its allocations. With ``settled``, also
+    while it is built.
     """
     with host.database.read() as conn:
         claim = next((each for each in claims.of_node(conn, node.id) if each.live and each.consumer == consumer), None)
-        if claim is None or (claim.server.launched_at and claim.server.uuid in operations.busy_servers(conn)):
+        if claim is None or (
+            (settled or claim.server.launched_at) and claim.server.uuid in operations.busy_servers(conn)
+        ):
             return None
     held = client.allocations(consumer)
     sizes = {} if claim.overlaps else {node.uuid: server_resources(claim.spec.flavor, claim.topology)}

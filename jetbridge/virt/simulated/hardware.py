@@ -49,7 +49,6 @@ class Part:
     bar_mb: int | None = None
     mdev_types: tuple[MdevTypeSpec, ...] = ()
     vgpu_types: tuple[VgpuTypeSpec, ...] = ()
-    fabric: str | None = None
     off_bus: bool = False
     aer_fatal: int = 0
 
@@ -236,7 +235,6 @@ def _written_parts(
                 bar_mb=None if draft.bridge else draft.device.bar_mb,
                 mdev_types=draft.device.mdev_types if _carries_types(draft) else (),
                 vgpu_types=draft.device.vgpu_types if _carries_types(draft) else (),
-                fabric=None if draft.bridge else draft.device.fabric,
                 off_bus=draft.device.off_bus and not draft.bridge,
                 aer_fatal=0 if draft.bridge else draft.device.aer_fatal,
             )

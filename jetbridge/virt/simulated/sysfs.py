@@ -213,8 +213,6 @@ class SimulatedHostFiles:
             entries["nvidia"] = _folder(
                 {"creatable_vgpu_types": f"ID : vGPU Name\n{kinds}", "current_vgpu_type": current}
             )
-        if part.fabric:
-            entries["fabric"] = f"{part.fabric}\n"
         return entries
 
     def _vf_product(self, part: Part) -> str:

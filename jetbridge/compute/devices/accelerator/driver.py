@@ -84,6 +84,10 @@ class AcceleratorDriver(DeviceDriver):
     def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
         return [_guest_device(arq) for arq in self._arqs(claim) if arq.port_id is None]
 
+    def functions(self, claim: Claim) -> Mapping[str, str]:
+        located = ((arq, address_of(arq.attach_info)) for arq in self._arqs(claim))
+        return {_guest_device(arq).mdev or address: address for arq, address in located if address}
+
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
             requests.drop_accelerators(self.host, context, claim.server.uuid)

@@ -7,11 +7,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, parse_accelerator_specs
-from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back
+from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back, identity_of
 from jetbridge.accelerator.ownership import Claims, check_one_owner
 from jetbridge.compute.holders import Holders, unknown_holders
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import accelerators, compute_nodes
+from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidConfiguration
@@ -55,7 +55,8 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
         if reports is None:
             return Changes()
         present = declared(lines, reports, node.id, node.hypervisor_hostname, host.new_id)
-        return changes(known, hold_back(present, known, held))
+        unusable = {*device_health.problems(conn, node.id), *_renumbered(conn, node, reports)} if present else set()
+        return changes(known, hold_back(present, known, held.keys() | unusable))
 
     def write(conn: Connection) -> Changes:
         compute_nodes.lock(conn, node.id)
@@ -87,6 +88,14 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
             handle.arq_uuid,
             extra=about(None),
         )
+
+
+def _renumbered(conn: Connection, node: ComputeNode, reports: Reports) -> set[str]:
+    """Return the new addresses of cards that a server has bound under an address where they no longer are."""
+    present = {identity_of(report): report["address"] for report in reports if report.get("serial")}
+    bound = {arq.identity for arq in server_arqs.of_host(conn, node.hypervisor_hostname) if arq.identity}
+    missing = {identity.partition(" ")[2] for identity in bound - present.keys()}
+    return {address for identity, address in present.items() if identity.partition(" ")[2] in missing}
 
 
 def follow_accelerators(

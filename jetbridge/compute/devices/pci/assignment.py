@@ -11,12 +11,13 @@ from jetbridge.compute.devices.pci.one_time_use import after_claim, after_releas
 from jetbridge.compute.fitting import require_discovered
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import compute_nodes, pci_devices
+from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import ComputeResourcesUnavailable
 from jetbridge.model.claim import Claim
 from jetbridge.pci import device as life
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.fit import AffinityCells, Choice, Refusal, fit, pick_devices
-from jetbridge.pci.pool import pools_of
+from jetbridge.pci.pool import Level, pools_of
 from jetbridge.pci.request import PciRequest
 from jetbridge.pci.sync import after_free
 from jetbridge.placement.pci_tree import CLEANED, MARK, USED
@@ -50,18 +51,38 @@ def claim_devices(
 
 
 def claim_one_more(host: AgentHost, tx: HostTransaction, claim: Claim, request: PciRequest) -> None:
-    """Add a device to an existing claim, near the guest's NUMA nodes. Raises ``ComputeResourcesUnavailable``."""
+    """Add a device to an existing claim, near its other devices. Raises ``ComputeResourcesUnavailable``."""
     node = compute_nodes.get(tx.conn, claim.compute_node_id)
     require_discovered(node)
-    present, cells = pci_devices.of_host(tx.conn, node.id), None
-    if claim.topology is not None and node.numa is not None:
-        used = frozenset(cell.host_cell for cell in claim.topology.cells if cell.host_cell is not None)
-        cells = AffinityCells(used, {cell.id: cell.socket for cell in node.numa.cells})
-    choice = fit(pools_of(present), (request,), cells)
+    devices = _by_address(pci_devices.of_host(tx.conn, node.id))
+    switches = {device.extra_info.get("switch") for device in devices.values() if device.claim_uuid == claim.uuid}
+    usage = compute_nodes.usage(tx.conn, [node.id])[node.id]
+    if not claim.spec.pins_memory and usage.memory_mb > node.memory_mb - node.reserved_memory_mb:
+        raise ComputeResourcesUnavailable(
+            reason=f"the memory of host {node.host} is overcommitted, and a device would pin the server's. Migrate it first"
+        )
+    present = [
+        replace(device, status=life.Status.AVAILABLE)
+        if life.reserved_for(devices, device, claim.server.uuid)
+        else device
+        for device in devices.values()
+    ]
+    pools, cells = pools_of(present), affinity_cells(node, claim)
+    choice = fit([pool for pool in pools if pool.places.get(Level.SWITCH) in switches - {None}], (request,), cells)
+    if isinstance(choice, Refusal):
+        choice = fit(pools, (request,), cells)
     if isinstance(choice, Refusal):
         text = "; ".join(reason.text for reason in choice.reasons)
         raise ComputeResourcesUnavailable(reason=f"on host {node.host}: {text}")
     claim_devices(host, tx, claim, present, choice, {})
+
+
+def affinity_cells(node: ComputeNode, claim: Claim) -> AffinityCells | None:
+    """Return the host NUMA nodes of the claim's guest, or None if it has no topology."""
+    if claim.topology is None or node.numa is None:
+        return None
+    used = frozenset(cell.host_cell for cell in claim.topology.cells if cell.host_cell is not None)
+    return AffinityCells(used, {cell.id: cell.socket for cell in node.numa.cells})
 
 
 def allocate(host: AgentHost, tx: HostTransaction, claim: Claim) -> None:

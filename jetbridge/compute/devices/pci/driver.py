@@ -18,7 +18,7 @@ from jetbridge.compute.devices.base import (
     HostView,
 )
 from jetbridge.compute.devices.functions import device_reports
-from jetbridge.compute.devices.pci import assignment, orphans, providers
+from jetbridge.compute.devices.pci import assignment, orphans, partitions, providers
 from jetbridge.compute.devices.pci.held import note_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import pci_devices
@@ -78,6 +78,15 @@ class PciDriver(DeviceDriver):
     def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
         return self._devices(claim)
 
+    def functions(self, claim: Claim) -> Mapping[str, str]:
+        return {device.address: device.address for device in self._devices(claim)}
+
+    def before_start(self, claim: Claim) -> None:
+        partitions.activate(self.host, claim)
+
+    def after_stop(self, server_uuid: str) -> None:
+        partitions.deactivate(self.host, server_uuid)
+
     def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
         addresses = [device.address for device in self._devices(claim)]
         if "/dev/vfio/" in error:
@@ -97,11 +106,12 @@ class PciDriver(DeviceDriver):
         return bool(self.host.settings.accelerator_device_spec)
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
+        partitions.reconcile(self.host)
         orphans.free_orphans(self.host, view)
         note_holders(self.host, view.node.id, starting=starting)
 
     def audit(self, view: HostView) -> Sequence[Finding]:
-        return list(orphans.findings(self.host, view))
+        return [*orphans.findings(self.host, view), *partitions.findings(self.host, view)]
 
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:
         with self.host.database.read() as conn:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -56,9 +57,12 @@ def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
     """The devices whose condition changes. A PF can't be given while a foreign guest runs with one of its VFs, nor the reverse."""
     foreign = {device.address for device in devices if _is_foreign(device, held)}
     cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
+    in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
     changed = []
     for device in devices:
         out_of_hand = device.address in foreign | cards or device.parent_addr in foreign
+        group = json.loads(device.extra_info.get("iommu_members", "[]")) if in_foreign_guests else ()
+        out_of_hand |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in group)
         if out_of_hand and device.condition is Condition.OK:
             changed.append(replace(device, condition=Condition.HELD))
         elif not out_of_hand and device.condition is Condition.HELD:
@@ -74,7 +78,7 @@ def _is_foreign(device: PciDevice, held: Holders) -> bool:
 def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     holder = held.get(device.address)
     owner = f"owned by server {device.instance_uuid}" if device.owned else "owned by nobody"
-    use = "its PF or one of its VFs is assigned to an unknown guest"
+    use = "its PF, one of its VFs or part of its IOMMU group is assigned to an unknown guest"
     if holder is not None:
         use = (
             f"{'runs in' if holder.state in RUNNING else 'is assigned to stopped'} domain {holder.name} ({holder.uuid})"

@@ -49,6 +49,13 @@ def after_report(
     return _marked(device, None) if mark == CLEANED and reserved == 0 else device
 
 
+def after_renumbering(device: PciDevice) -> PciDevice:
+    """The provider of the new address is not reserved yet. That must not count as an operator's cleaning."""
+    if device.extra_info.get(MARK) != RESERVED:
+        return device
+    return replace(_marked(device, USED), condition=device.condition if device.owned else Condition.CLEANING)
+
+
 def returned(device: PciDevice, before: PciDevice, *, cleaner: bool) -> PciDevice:
     """A device that was gone for a while, or that no line matched. ``before``: its row then. Being away made it no cleaner."""
     if (device.vendor_id, device.product_id, device.serial) != (before.vendor_id, before.product_id, before.serial):

@@ -40,7 +40,9 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
         return Contribution(root_traits=_host_traits(devices))
     devices = [replace(each, instance_uuid=consumers.get(each.claim_uuid, each.instance_uuid)) for each in devices]
     tree = _tree(host, node, devices, _as_recorded(records, devices) if seen is None else seen)
-    return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings)
+    owned = ((str(each.instance_uuid), tree.devices.get(each.address)) for each in devices if each.owned)
+    pairs = frozenset((consumer, name) for consumer, name in owned if name)
+    return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings, pairs)
 
 
 def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:

@@ -8,18 +8,18 @@ from collections.abc import Mapping, Sequence
 from jetbridge.accelerator.ownership import Claims
 from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.db import accelerators, claims, compute_nodes, pci_devices, vgpu_cards, vgpus
+from jetbridge.db import accelerators, claims, compute_nodes, device_health, pci_devices, providers, vgpu_cards, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import InvalidLibvirtMdevConfig
-from jetbridge.mdev.capacity import Share, shares
-from jetbridge.mdev.cards import Card, cards_of
+from jetbridge.mdev.capacity import Share, lost, shares
+from jetbridge.mdev.cards import Card, cards_of, with_history
 from jetbridge.mdev.config import VgpuConfig, read_config
-from jetbridge.mdev.values import HostVgpus, Vgpu
+from jetbridge.mdev.values import HostVgpus
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import Inventory, Provider, Seen
 from jetbridge.placement.groups import OWNER_TRAIT
-from jetbridge.virt.nodedev import check_complete
+from jetbridge.virt.nodedev import check_complete, parse_node_device
 from jetbridge.virt.vgpus import VgpuFacts, host_vgpus
 
 logger = logging.getLogger(__name__)
@@ -47,6 +47,7 @@ def current_shares(host: AgentHost, conn: Connection, node_id: int, seen: HostVg
     """What the cards carry, by what was seen and by what the tables say now."""
     given = {device.address for device in pci_devices.of_host(conn, node_id)}
     given |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
+    given |= device_health.problems(conn, node_id).keys()
     return shares(read_vgpu_config(host), seen, vgpus.of_node(conn, node_id), given)
 
 
@@ -71,7 +72,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
     seen = host_vgpus(documents, host.files)
     with host.database.read() as conn:
         stored = vgpu_cards.of_node(conn, node.id)
-        wanted = _cards(host, conn, node.id, seen)
+        wanted = _cards(host, conn, node.id, seen, documents)
     if starting:
         _tell(host, config, wanted, seen)
     if stored == wanted:
@@ -79,7 +80,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, node.id)
-        vgpu_cards.replace(conn, node.id, _cards(host, conn, node.id, seen))
+        vgpu_cards.replace(conn, node.id, _cards(host, conn, node.id, seen, documents))
 
     host.database.write(write)
     for card in wanted:
@@ -88,11 +89,15 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
             logger.info("Card %s of host %s carries vGPUs: %s", card.name, host.name, totals)
 
 
-def _cards(host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus) -> tuple[Card, ...]:
-    ours: Sequence[Vgpu] = vgpus.of_node(conn, node_id)
-    if not seen.parents and not ours:
+def _cards(
+    host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus, documents: Sequence[str]
+) -> tuple[Card, ...]:
+    ours, enabled = vgpus.of_node(conn, node_id), host.settings.enabled_mdev_types
+    if not (seen.parents or ours or enabled):
         return ()
-    return cards_of(seen, current_shares(host, conn, node_id, seen), ours)
+    cards = cards_of(seen, current_shares(host, conn, node_id, seen), ours)
+    present = {parse_node_device(document).name for document in documents} if enabled else set()
+    return with_history(cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(seen, ours)})
 
 
 def _tell(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: HostVgpus) -> None:
@@ -129,6 +134,11 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
         cards = vgpu_cards.of_node(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)
         held = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
+        empty = [card for card in cards if not card.totals]
+        held_back = device_health.problems(conn, node.id) if empty else {}
+        reported = {record.name for record in providers.of_node(conn, node.id)} if empty else set()
+    # Deleting the provider of a card that will return would lose the traits and aggregates that operators set.
+    paused = [card for card in empty if not card.functions or card.address in held_back]
     children = tuple(
         Provider(
             provider_name(node, card.name),
@@ -136,13 +146,15 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
             frozenset({OWNER_TRAIT}),
         )
         for card in cards
-        if card.totals
+        if card.totals or (card in paused and provider_name(node, card.name) in reported)
     )
     amounts: dict[tuple[str, str, str], int] = {}
     for vgpu in held:
         key = (consumers.get(vgpu.claim_uuid, str(vgpu.server)), provider_name(node, vgpu.card), vgpu.resource_class)
         amounts[key] = amounts.get(key, 0) + 1
-    return Contribution(children, tuple((*key, amount) for key, amount in amounts.items()))
+    return Contribution(
+        children, tuple((*key, amount) for key, amount in amounts.items()), owned=frozenset(key[:2] for key in amounts)
+    )
 
 
 def provider_name(node: ComputeNode, card: str) -> str:

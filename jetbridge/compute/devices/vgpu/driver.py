@@ -18,7 +18,7 @@ from jetbridge.compute.devices.base import (
     Scan,
 )
 from jetbridge.compute.devices.vgpu import cards, lifecycle
-from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus
+from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus, restore_vgpus
 from jetbridge.compute.holders import describe_use, holders_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import vgpus
@@ -41,9 +41,11 @@ class VgpuDriver(DeviceDriver):
     kind = VGPU_CARD
     step = "vgpus"
     noun = "vGPUs"
+    independent_devices = False  # many types allow only one vGPU per guest
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
-        cards.note_cards(self.host, node, scan.documents, starting=starting)
+        documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
+        cards.note_cards(self.host, node, documents, starting=starting)
 
     def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
         return cards.contribute(self.host, node, seen)
@@ -85,6 +87,9 @@ class VgpuDriver(DeviceDriver):
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
         return lifecycle.guest_vgpus(self.host, self._vgpus(claim))
+
+    def functions(self, claim: Claim) -> Mapping[str, str]:
+        return {vgpu.held_as: vgpu.address for vgpu in self._vgpus(claim) if vgpu.address}
 
     def activate(self, tx: HostTransaction, claim: Claim) -> None:
         # A card can be full with fewer vGPUs than its functions advertised.

@@ -16,7 +16,7 @@ from jetbridge.db import compute_nodes, providers, vgpus
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorError, InvalidLibvirtMdevConfig, PlacementOutdated
 from jetbridge.mdev.choice import Wanted
 from jetbridge.mdev.config import DEFAULT_CLASS
-from jetbridge.mdev.values import HostVgpus, Instance, Kind, State, Vgpu
+from jetbridge.mdev.values import HostVgpus, Instance, Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
@@ -166,10 +166,21 @@ def instance_of(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> Instance | None
 
 
 def _make(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu: Vgpu) -> None:
+    if vgpu.parent != vgpu.card and all(parent.name != vgpu.parent for parent in seen.parents):
+        card = address_of(vgpu.card)
+        raise HypervisorError(
+            operation=f"creating a vGPU on {vgpu.address}",
+            host=host.name,
+            reason=f"card {card} has no VFs, or not this one. Enable them, for NVIDIA with"
+            f" `/usr/lib/nvidia/sriov-manage -e {card}`, and start the server again",
+        )
     if vgpu.kind is Kind.VFIO:
         _set_type(host, context, vgpu)
         return
     instance = instance_of(host, seen, vgpu)
+    if instance is not None and instance.parent != vgpu.parent:  # its card was renumbered
+        take_down(host, seen, vgpu)
+        instance = None
     if instance is None:
         with host.library(context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid):
             host.connection.create_mdev(mdev_xml(vgpu.uuid, vgpu.parent, vgpu.type))

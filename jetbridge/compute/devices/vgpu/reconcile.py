@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
@@ -15,9 +16,12 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import claims, compute_nodes, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidLibvirtMdevConfig
+from jetbridge.mdev.capacity import lost
 from jetbridge.mdev.config import VgpuConfig
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.nodedev import check_complete
+from jetbridge.virt.vgpus import host_vgpus
 
 logger = logging.getLogger(__name__)
 
@@ -81,13 +85,29 @@ def _free_orphans(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Hol
                 store.locked(host, None, node_id, partial(life.free, host, node_id, server, claim_uuid))
 
 
+def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Sequence[str]:
+    """Create the vGPUs that a host reboot removed, before capacity is counted. Return the current node devices."""
+    with host.database.read() as conn:
+        ours = vgpus.of_node(conn, node_id)
+    seen = host_vgpus(documents, host.files) if ours else HostVgpus()
+    missing = [vgpu for vgpu in lost(seen, ours) if any(parent.name == vgpu.parent for parent in seen.parents)]
+    for vgpu in missing:
+        with suppress(HypervisorError, InvalidLibvirtMdevConfig):  # reconciliation retries and logs it
+            _restore(host, seen, vgpu)
+    if missing:
+        with suppress(HypervisorError):
+            current = host.connection.node_devices()
+            check_complete(current, host.files, host=host.name)
+            return current
+    return documents
+
+
 def _restore(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
-    """A server's mediated device that got lost, with the host's memory for instance, is made again. Types of VFs are set when their
-    server starts."""
-    if vgpu.kind is Kind.VFIO or vgpu.server is None:
+    """Create a server's missing vGPU again. A VF whose type was removed on purpose stays as it is."""
+    if vgpu.server is None or (vgpu.kind is Kind.VFIO and vgpu.state is not State.READY):
         return
     instance = life.instance_of(host, seen, vgpu)
-    if instance is not None and instance.active and vgpu.state is State.READY:
+    if instance is not None and instance.active and instance.parent == vgpu.parent and vgpu.state is State.READY:
         return
     with host.locks.try_hold(vgpu.server) as free:
         if free and not store.is_busy(host, vgpu.server):
@@ -115,7 +135,7 @@ def _tidy(
         logger.info("vGPU %s on %s of host %s is let go, and can be given again", vgpu.uuid, vgpu.parent, host.name)
     instance = life.instance_of(host, seen, vgpu)
     wanted = vgpu.kind is Kind.MDEV and vgpu.state in life.ALIVE and _is_offered(config, seen, vgpu)
-    if wanted and instance is not None:
+    if wanted and instance is not None and instance.parent == vgpu.parent:
         if not instance.active:
             with host.library(None, "start_mdev", device=instance.node_name):
                 host.connection.start_mdev(instance.node_name)

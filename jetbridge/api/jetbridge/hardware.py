@@ -1,0 +1,122 @@
+"""Routes that disable, enable and replace devices, and list NVLink partitions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Body
+
+from jetbridge.api.call import ContextOf
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.hosts import pci_address
+from jetbridge.api.jetbridge.views import health_view, partition_view
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.context import RequestContext
+from jetbridge.pci.device import Devices
+from jetbridge.pci.pool import is_free
+from jetbridge.pci.wiring import Partition
+
+MAX_REASON = 255
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.post("/hosts/{host}/devices/{address}/disable", dependencies=[needs("jetbridge:devices:disable")])
+    def disable(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
+        return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=False)
+
+    @routes.post("/hosts/{host}/devices/{address}/enable", dependencies=[needs("jetbridge:devices:enable")])
+    def enable(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
+        return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=True)
+
+    @routes.post("/servers/{key}/replace-devices", dependencies=[needs("jetbridge:devices:replace")])
+    def replace_devices(context: ContextOf, key: str) -> Any:
+        server = find_server(services, context, key)
+        if server.host is None:
+            raise Conflict(f"Server {server.uuid} is on no host, so it has no devices to replace.")
+        payload = {"server_uuid": server.uuid}
+        return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
+
+    @routes.get("/partitions", dependencies=[needs("jetbridge:devices:list")])
+    def partitions(host: str | None = None) -> Any:
+        return {"partitions": _partitions(services, host)}
+
+    @routes.get("/device-health", dependencies=[needs("jetbridge:devices:list")])
+    def health(host: str | None = None) -> Any:
+        with services.database.read() as conn:
+            found = device_health.listing(conn, None if host is None else compute_nodes.of_host(conn, host).id)
+        return {
+            "devices": [
+                {"host": name, "address": address, "condition": problem.condition, "health": health_view(problem)}
+                for name, address, problem in found
+            ]
+        }
+
+    return routes
+
+
+def _reason(body: Any) -> str | None:
+    if body is not None and not (isinstance(body, dict) and body.keys() <= {"reason"}):
+        raise Invalid(reason='the body takes only a reason, as in {"reason": "fan noise"}')
+    reason = (body or {}).get("reason")
+    if reason is None or (isinstance(reason, str) and len(reason) <= MAX_REASON and reason.isprintable()):
+        return reason
+    raise Invalid(reason=f"reason={str(reason)[:40]!r}: write one line of at most {MAX_REASON} characters")
+
+
+def _set_enabled(
+    services: ApiServices, context: RequestContext, host: str, address: str, reason: str | None, *, enabled: bool
+) -> dict[str, Any]:
+    with services.database.read() as conn:
+        node = compute_nodes.of_host(conn, host)
+    payload = {"address": address, "enabled": enabled, "reason": reason}
+    services.bus.call(context, "compute", "set_device_enabled", payload, source="api", server=host)
+    with services.database.read() as conn:
+        record, device = device_health.of_node(conn, node.id).get(address), pci_devices.get(conn, node.id, address)
+    problem = None if record is None else record.hold or record.problem
+    return {"health": health_view(problem), "instance_uuid": device and device.instance_uuid}
+
+
+def _partitions(services: ApiServices, host: str | None) -> list[dict[str, Any]]:
+    found = []
+    with services.database.read() as conn:
+        if host is not None:
+            compute_nodes.of_host(conn, host)
+        listed = pci_devices.listing(conn, host=host)
+        hosts = {
+            each.host: each.device.compute_node_id
+            for each in listed
+            if each.device.wiring and each.device.wiring.partitions
+        }
+        for name, node_id in hosts.items():
+            devices = {device.address: device for device in pci_devices.of_host(conn, node_id)}
+            active = nvlink.activations(conn, node_id)
+            known = {
+                partition for device in devices.values() if device.wiring for partition in device.wiring.partitions
+            }
+            for partition in sorted(known, key=lambda each: (-len(each.gpus), len(each.name), each.name)):
+                state, owner = _state(partition, devices, active)
+                found.append({"host": name, **partition_view(partition), "state": state, "instance_uuid": owner})
+    return found
+
+
+def _state(partition: Partition, devices: Devices, active: Mapping[str, str]) -> tuple[str, str | None]:
+    if partition.name in active:
+        return "active", active[partition.name]
+    if all(each in devices and is_free(devices[each]) for each in (*partition.gpus, *partition.switches)):
+        return "free", None
+    first = devices.get(partition.gpus[0])
+    if first is not None and first.owned:
+        owned = {
+            key
+            for key, each in devices.items()
+            if each.claim_uuid == first.claim_uuid and each.wiring and each.wiring.partitions
+        }
+        if owned == set(partition.gpus):
+            return "assigned", first.instance_uuid
+    return "blocked", None

@@ -1,0 +1,175 @@
+"""jetbridge devices disable, enable, replace, health and partitions."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli import completion
+from jetbridge.cli.failures import FAILURE
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+Host = Annotated[
+    str | None,
+    typer.Option("--host", help="Only this host.", autocompletion=completion.hosts, show_default="all hosts"),
+]
+DeviceHost = Annotated[str, typer.Argument(help="The device's host.", autocompletion=completion.hosts)]
+Address = Annotated[str, typer.Argument(help="Its PCI address, such as 0000:3b:00.0.")]
+Reason = Annotated[str | None, typer.Option("--reason", metavar="TEXT", help="A note for other operators.")]
+
+
+def disable(
+    host: DeviceHost,
+    address: Address,
+    reason: Reason = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Stop offering a device, and any VFs or vGPUs on it.
+
+    A server that has the device keeps it.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices disable gpu001 0000:3b:00.0 --reason "fan noise"
+    """
+    from jetbridge.cli.client import connect, segment
+    from jetbridge.cli.output import print_json
+
+    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/disable"
+    answer = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    if as_json:
+        print_json(answer)
+        return
+    typer.echo(f"{host} {address} is disabled.")
+    if owner := answer["instance_uuid"]:
+        typer.echo(f"Server {owner} still has it. Stop the server, then run: jetbridge devices replace {owner}")
+
+
+def enable(
+    host: DeviceHost,
+    address: Address,
+    reason: Reason = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Offer a disabled or quarantined device again, and check it now.
+
+    The reason is logged. Exit code 1: the device still has a problem.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices enable gpu001 0000:3b:00.0
+    """
+    from jetbridge.cli.client import connect, segment
+    from jetbridge.cli.output import print_json
+
+    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/enable"
+    answer = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    problem = answer["health"]
+    if as_json:
+        print_json(answer)
+    elif problem:
+        typer.echo(f"{host} {address} is still not offered: {problem['reason']} {problem['fix']}")
+    else:
+        typer.echo(f"{host} {address} is enabled.")
+    if problem:
+        raise typer.Exit(FAILURE)
+
+
+def replace(
+    server: Annotated[str, typer.Argument(help="The server's id or name.", autocompletion=completion.servers)],
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Exchange a stopped server's bad devices for healthy ones of the same model and host.
+
+    A device is bad if it is disabled, quarantined, unusable, held or lost. Its card
+    or NVLink partition is replaced whole. Data on a replaced device is not copied.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices replace trainer
+    """
+    from jetbridge.cli.client import connect, segment
+    from jetbridge.cli.output import print_json, print_table
+
+    answer = connect(url, state_dir, user, password).post(
+        f"/jetbridge/v1/servers/{segment(server)}/replace-devices", {}
+    )
+    if as_json:
+        print_json(answer)
+        return
+    empty = "The server has no bad device. To replace a healthy one, run `jetbridge devices disable` first."
+    print_table(("OLD", "NEW"), [(each["old"], each["new"]) for each in answer["replaced"]], empty=empty)
+
+
+def health(
+    host: Host = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the devices, vGPU cards and accelerators that are held back, with cause and fix.
+
+    Exit code 1: there are some.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices health --host gpu001
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import print_json
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/device-health", host=host)["devices"]
+    if as_json:
+        print_json(found)
+    else:
+        lines = ["{host} {address} {condition}: {health[reason]} {health[fix]}".format_map(each) for each in found]
+        typer.echo("\n".join(lines) or "No device is held back.")
+    if found:
+        raise typer.Exit(FAILURE)
+
+
+def partitions(
+    host: Host = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the NVLink partitions of HGX hosts.
+
+    A partition is free, assigned to a server, active in Fabric Manager, or blocked
+    because one of its GPUs is not free.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices partitions --host hgx1
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import print_json, print_table
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/partitions", host=host)["partitions"]
+    if as_json:
+        print_json(found)
+        return
+    rows = [(each["host"], each["id"], each["state"], each["instance_uuid"], " ".join(each["gpus"])) for each in found]
+    empty = "There are no partitions. See [pci]fabric_manager_command and `jetbridge devices health`."
+    print_table(("HOST", "ID", "STATE", "SERVER", "GPUS"), rows, empty=empty)
+
+
+COMMANDS = (disable, enable, replace, health, partitions)

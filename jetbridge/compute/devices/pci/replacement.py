@@ -1,0 +1,121 @@
+"""Exchanges the unhealthy PCI devices of a stopped server for equivalent ones of the same host."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import zip_longest
+
+from jetbridge.compute import quarantine, store
+from jetbridge.compute.devices.base import FollowUp, HostTransaction
+from jetbridge.compute.devices.pci import assignment
+from jetbridge.compute.devices.pci.one_time_use import waits
+from jetbridge.compute.fitting import require_discovered
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import pci_devices
+from jetbridge.errors import Conflict
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.pci.device import Condition, PciDevice, Status
+from jetbridge.pci.eligible import could_serve
+from jetbridge.pci.fit import Refusal, fit
+from jetbridge.pci.pool import pools_of
+from jetbridge.pci.report import identity_mismatch
+from jetbridge.pci.request import PciRequest, ProviderChoice
+from jetbridge.placement.groups import groups_of
+
+Exchange = list[tuple[str | None, str | None]]
+
+
+def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) -> Exchange:
+    """Return pairs of old and new address. The next start redefines the domain. Raises ``Conflict`` and changes nothing."""
+    claim, node = store.current_claim(host, server_uuid), store.node(host)
+    require_discovered(node)
+    _require_replaceable(host, claim)
+    providers = _eligible_providers(host, context, claim, node.uuid)
+
+    def write(tx: HostTransaction) -> Exchange:
+        old = _to_replace(pci_devices.of_claim(tx.conn, claim))
+        if not old:
+            return []
+        addresses, models = [each.address for each in old], {(each.vendor_id, each.product_id) for each in old}
+        assignment.free(host, tx, node.id, server_uuid, lambda device: device.address in addresses)
+        present = pci_devices.of_host(tx.conn, node.id)
+        pools = pools_of(
+            each
+            for each in present
+            if not waits(each)
+            and ((each.vendor_id, each.product_id) in models or (each.wiring and each.wiring.primary))
+        )
+        choice = fit(pools, _requests(claim, old), assignment.affinity_cells(node, claim), providers)
+        if isinstance(choice, Refusal):
+            raise Conflict(
+                f"Host {host.name} has no healthy equivalent for {', '.join(addresses)}: {choice.reasons[0].text}."
+                " Free one, or migrate the server."
+            )
+        new = assignment.claim_devices(host, tx, claim, present, choice)
+        # An owned device without a provider makes the next report move its allocation, even after a crash.
+        pci_devices.save(tx.conn, map(_without_provider, new), now=host.now())
+        assignment.allocate(host, tx, claim)
+        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+        return list(zip_longest(addresses, (device.address for device in new)))
+
+    return store.locked(host, context, node.id, write)
+
+
+def _require_replaceable(host: AgentHost, claim: Claim) -> None:
+    server = claim.server
+    domain = host.connection.domain_by_uuid(server.uuid)
+    if server.task_state or store.is_busy(host, server.uuid) or (domain and domain.state in RUNNING):
+        raise Conflict(f"Server {server.uuid} is running or busy. Stop it first: openstack server stop {server.uuid}")
+    with host.database.read() as conn:
+        passthrough = {device.address for device in pci_devices.of_claim(conn, claim)}
+    if others := (quarantine.problems(host).keys() - passthrough).intersection(host.functions_of(claim).values()):
+        raise Conflict(
+            f"{min(others)} serves server {server.uuid} as a vGPU or accelerator, which cannot be replaced in place."
+            " Shelve and unshelve the server, or migrate it."
+        )
+
+
+def _eligible_providers(host: AgentHost, context: RequestContext, claim: Claim, root: str) -> ProviderChoice:
+    """Placement knows the traits and reservations that operators set."""
+    allowed = {}
+    for request in claim.spec.pci_requests:
+        if host.placement is not None and (groups := groups_of(request, claim.spec.groups)):
+            group = replace(groups[0], member_of=frozenset(), outside_of=frozenset())
+            client = host.placement.by(host.source, context, claim.server.uuid)
+            allowed[request.request_id] = frozenset(client.eligible(group, root))
+    return ProviderChoice(allowed=allowed)
+
+
+def _to_replace(owned: Sequence[PciDevice]) -> list[PciDevice]:
+    """Return the unhealthy devices, with the rest of their card, IOMMU group and NVLink partition."""
+    bad = [device for device in owned if _is_unhealthy(device)]
+    units = {device.unit for device in bad} - {None}
+    partitioned = {device.request_id for device in owned if device.wiring and device.wiring.partitions}
+    if partitioned.isdisjoint(device.request_id for device in bad):
+        partitioned = set()
+    return [device for device in owned if device in bad or device.unit in units or device.request_id in partitioned]
+
+
+def _is_unhealthy(device: PciDevice) -> bool:
+    another_card = device.stale_update is not None and identity_mismatch(device, device.stale_update) is not None
+    return another_card or device.problem is not None or device.condition in (Condition.LOST, Condition.HELD)
+
+
+def _requests(claim: Claim, old: Sequence[PciDevice]) -> list[PciRequest]:
+    """Count only the devices that were requested. Companions come with them."""
+    healthy = [replace(each, status=Status.AVAILABLE, condition=Condition.OK, problem=None) for each in old]
+    requests = []
+    for request in claim.spec.pci_requests:
+        pools = pools_of(each for each in healthy if each.request_id == request.request_id)
+        served = [pool for pool in pools if could_serve(pool, request)]
+        served = [pool for pool in served if not (pool.wiring and pool.wiring.primary)] or served
+        if served:
+            requests.append(replace(request, count=min(request.count, sum(pool.count for pool in served))))
+    return requests
+
+
+def _without_provider(device: PciDevice) -> PciDevice:
+    return replace(device, extra_info={key: value for key, value in device.extra_info.items() if key != "rp_uuid"})

@@ -1,0 +1,81 @@
+"""Disables, quarantines and enables PCI functions. The next inventory applies the change to every device kind."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from dataclasses import replace
+
+from jetbridge.compute import store
+from jetbridge.compute.devices.base import FollowUp, HostTransaction
+from jetbridge.compute.host import AgentHost, about
+from jetbridge.db import device_health
+from jetbridge.errors import JetbridgeError, NotFound
+from jetbridge.model.claim import Claim
+from jetbridge.model.context import RequestContext
+from jetbridge.pci import health
+from jetbridge.pci.problem import START_FAILED, Problem
+
+logger = logging.getLogger(__name__)
+
+
+def problems(host: AgentHost) -> dict[str, Problem]:
+    node = store.node(host)
+    with host.database.read() as conn:
+        return device_health.problems(conn, node.id)
+
+
+def set_enabled(host: AgentHost, context: RequestContext, address: str, reason: str | None, *, enabled: bool) -> None:
+    """Enabling also ends a quarantine. Raises ``NotFound``."""
+    hold = None if enabled else health.disabled(host.name, address, reason)
+    if not _change_holds(host, [address], lambda _address, _hold: hold):
+        raise NotFound(f"Host {host.name} offers no device {address}. See `jetbridge devices --host {host.name}`.")
+    verb, note = "enabled" if enabled else "disabled", reason or "no reason given"
+    logger.info(
+        "User %s %s device %s of host %s: %s", context.user, verb, address, host.name, note, extra=about(context)
+    )
+
+
+def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
+    """Quarantine the devices that caused the error. Return all functions that it names."""
+    named: list[str] = []
+    for driver in host.drivers_of(claim):
+        functions = driver.functions(claim)
+        named += [address for key, address in functions.items() if key in error]
+        guilty = [functions[key] for key in health.blamed(error, functions)]
+        if guilty and (len(functions) == 1 or driver.independent_devices):
+            _change_holds(host, guilty, lambda address, hold: hold or health.start_failed(host.name, address, error))
+    return named
+
+
+def now_held_back(host: AgentHost, error: JetbridgeError, renew: Callable[[], None]) -> bool:
+    """Return whether a new inventory stops offering a device that a failed start named."""
+    if not error.facts.get("devices"):
+        return False
+    with suppress(JetbridgeError):  # the periodic pass reports it
+        renew()
+    return not problems(host).keys().isdisjoint(error.facts["devices"])
+
+
+def after_start(host: AgentHost, claim: Claim) -> None:
+    """End the quarantine of devices with which their owner has now started."""
+    failed = {address for address, problem in problems(host).items() if problem.code == START_FAILED}
+    if failed and (working := failed & set(host.functions_of(claim).values())):
+        _change_holds(host, working, lambda _address, hold: None if hold and hold.code == START_FAILED else hold)
+
+
+def _change_holds(
+    host: AgentHost, addresses: Collection[str], change: Callable[[str, Problem | None], Problem | None]
+) -> bool:
+    """Return whether the host has any of the addresses."""
+    node = store.node(host)
+
+    def write(tx: HostTransaction) -> bool:
+        records = device_health.of_node(tx.conn, node.id)
+        changed = {key: replace(each, hold=change(key, each.hold)) for key, each in records.items() if key in addresses}
+        device_health.replace(tx.conn, node.id, records | changed)
+        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+        return bool(changed)
+
+    return store.locked(host, None, node.id, write)

@@ -1,0 +1,82 @@
+"""Follows cards that have a serial number to their new PCI addresses. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+
+from jetbridge.pci.device import PciDevice
+from jetbridge.pci.health import HealthRecord, ids_of
+from jetbridge.pci.iommu import Reports, slot_of
+
+Moves = Mapping[str, str]
+"""The new slot of each old slot. It is a permutation: a record whose slot is taken gets one that was vacated."""
+
+
+def find_moves(records: Mapping[str, HealthRecord], devices: Sequence[PciDevice], reports: Reports) -> Moves:
+    """Return the moves of all cards whose serial number is unique on the host."""
+    places: dict[tuple[str, str | None], set[str]] = {}
+    for address, report in reports.items():
+        if report.get("serial") and len(address) == len("0000:00:00.0"):
+            places.setdefault((ids_of(report), report["serial"]), set()).add(
+                slot_of(report.get("parent_addr") or address)
+            )
+    # Owned rows come first: they keep their identity while another card is at their address.
+    known = [
+        *(
+            (each.parent_addr or each.address, f"{each.vendor_id}:{each.product_id}", each.serial)
+            for each in devices
+            if each.owned
+        ),
+        *((address, record.ids, record.serial) for address, record in records.items()),
+    ]
+    unmoved = {(ids, serial) for address, ids, serial in known if slot_of(address) in places.get((ids, serial), ())}
+    moves: dict[str, str] = {}
+    for address, ids, serial in known:
+        slots = places.get((ids, serial), set())
+        if len(slots) == 1 and (ids, serial) not in unmoved and slots.isdisjoint(moves.values()):
+            moves.setdefault(slot_of(address), min(slots))
+    displaced, vacated = sorted(moves.values() - moves.keys()), sorted(moves.keys() - moves.values())
+    return moves | dict(zip(displaced, vacated, strict=True))
+
+
+def new_address(address: str, parent: str | None, moves: Moves) -> str:
+    """A VF keeps its distance from its PF."""
+    slot = slot_of(parent or address)
+    if slot not in moves:
+        return address
+    number = _number(slot_of(address)) + _number(moves[slot]) - _number(slot)
+    return f"{number >> 13:04x}:{number >> 5 & 0xFF:02x}:{number & 0x1F:02x}.{address[-1]}"
+
+
+def _number(slot: str) -> int:
+    domain, bus, device = (int(part, 16) for part in slot.split(":"))
+    return domain << 13 | bus << 5 | device
+
+
+def renumbered(devices: Collection[PciDevice], moves: Moves, reports: Reports) -> list[PciDevice]:
+    """Return the rows that move. A provider stands for an address, so an owned row waits for the next report."""
+    providers = {device.address: device.extra_info.get("rp_uuid") for device in devices}
+    moved = []
+    for device in devices:
+        address = new_address(device.address, device.parent_addr, moves)
+        if address == device.address:
+            continue
+        report = reports.get(address, {})
+        extra = {
+            **device.extra_info,
+            **{key: report.get(key) for key in ("iommu_group", "switch", "pcie_path", "fabric")},
+        }
+        extra["rp_uuid"] = None if device.owned else providers.get(address)
+        extra["iommu_members"] = None
+        moved.append(
+            replace(
+                device,
+                address=address,
+                parent_addr=device.parent_addr and new_address(device.parent_addr, None, moves),
+                dev_id=report.get("dev_id"),
+                numa_node=report.get("numa_node", device.numa_node),
+                extra_info={key: value for key, value in extra.items() if value is not None},
+            )
+        )
+    return moved

@@ -1,0 +1,55 @@
+"""vGPUs survive host reboots, late VFs and renumbering."""
+
+import pytest
+
+from tests.system import ledger
+from tests.system.cloud import gpu
+
+VGPU = {"resources:VGPU": "1"}
+CONFIG = {"pci": {"device_spec": []}, "devices": {"enabled_mdev_types": ["nvidia-566"]}}
+TYPES = {
+    "mdev": {"mdev_types": {"nvidia-566": {"available": 1, "max_instance": 2}}},
+    "vendor": {"vgpu_types": {566: {"name": "A40-24Q", "max_instance": 2}}},
+}
+pytestmark = pytest.mark.parametrize("kind", TYPES)
+
+
+def card(kind, vfs=4, bus=0x3B):
+    return [gpu(bus, driver="nvidia", pf={"vfs": vfs}, vpd={"card_serial_number": "AAA"}, **TYPES[kind])]
+
+
+def test_servers_keep_their_places_when_vfs_appear_late(rig, kind):
+    rig.set(devices=card(kind), config=CONFIG)
+    servers = [rig.boot(None, VGPU) for _ in range(2)]
+    rig.reboot()
+    assert "0 of 2 VGPU free" in rig.refused(None, VGPU)
+    rig.reboot(devices=card(kind, vfs=0))
+    assert rig.act(servers[0], "os-start") == "SHUTOFF"
+    assert "has no VFs" in str(rig.cloud.sql("SELECT * FROM instance_faults WHERE instance_uuid = :id", id=servers[0]))
+    rig.set(devices=card(kind))
+    assert "0 of 2 VGPU free" in rig.refused(None, VGPU)
+    assert [rig.act(server, "os-start") for server in servers] == ["ACTIVE"] * 2
+
+
+def test_an_idle_card_keeps_its_provider_without_vfs_and_while_disabled(rig, kind):
+    rig.set(devices=card(kind), config=CONFIG)
+    client = ledger.client_of(rig.cloud)
+    provider = client.provider_named(f"{rig.name}_pci_0000_3b_00_0").uuid
+    generation, traits = client.traits(provider)
+    client.set_traits(provider, generation, traits | {"HW_GPU_API_VULKAN"})
+    rig.reboot(devices=card(kind, vfs=0))
+    rig.device("3b:00.0", "disable")
+    rig.set(devices=card(kind))
+    assert "no free VGPU" in rig.refused(None, VGPU)
+    rig.device("3b:00.0", "enable")
+    rig.set()
+    rig.boot(None, {**VGPU, "trait:HW_GPU_API_VULKAN": "required"})
+
+
+def test_a_vgpu_follows_its_renumbered_card(rig, kind):
+    rig.set(devices=card(kind), config=CONFIG)
+    server = rig.boot(None, VGPU)
+    rig.reboot(devices=card(kind, bus=0x4B))
+    assert rig.act(server, "os-start") == "ACTIVE"
+    assert set(ledger.allocation(rig.cloud, server)) == {rig.name, f"{rig.name}_pci_0000_4b_00_0"}
+    assert rig.audit() == []
