@@ -71,10 +71,11 @@ class ServerFilter:
     not_tags: frozenset[str] | None = None
     not_tags_any: frozenset[str] | None = None
     deleted: bool | None = False
+    address_pattern: str | None = None  # a regular expression, found in one of the fixed IPs
 
 
 def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
-    """Return the conditions on ``instances``. The caller applies ``name_pattern`` through ``name_matcher``."""
+    """Return the conditions on ``instances``. The caller applies the patterns through ``name_matcher``."""
     equal: dict[sa.Column[Any], Any] = {
         _t.project_id: wanted.project_id,
         _t.user_id: wanted.user_id,
@@ -123,7 +124,7 @@ def name_matcher(pattern: str) -> Callable[[str], bool]:
         compiled = re2.compile(pattern, options)
     except re2.error as error:
         raise Invalid(
-            f"Invalid regular expression {pattern!r} for the name filter: {os.fsdecode(error.args[0])!r}."
+            f"Invalid regular expression {pattern!r} in a name or ip filter: {os.fsdecode(error.args[0])!r}."
             " Use RE2 syntax, which has no back-references or look-around."
         ) from None
     return lambda name: compiled.search(name) is not None

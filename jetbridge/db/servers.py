@@ -195,7 +195,7 @@ def of_node(conn: Connection, compute_node_id: int) -> tuple[Server, ...]:
 
 def find(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tuple[Server, ...]:
     """Newest first. The page's marker is a UUID. Raises ``Invalid`` for an unknown marker or sort key, and for an invalid ``name_pattern``."""
-    if wanted.name_pattern is not None:
+    if wanted.name_pattern or wanted.address_pattern:
         wanted = replace(wanted, uuids=frozenset(find_uuids(conn, wanted, page)))
     return _load(conn, _ordered(conn, _select().where(*conditions(wanted)), page))
 
@@ -203,10 +203,13 @@ def find(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tup
 def find_uuids(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tuple[str, ...]:
     """As ``find``, but only the UUIDs."""
     query = sa.select(_t.uuid, _t.display_name).where(*conditions(wanted))
-    if wanted.name_pattern is None:
+    if not (wanted.name_pattern or wanted.address_pattern):
         return tuple(conn.execute(_ordered(conn, query, page)).scalars())
-    matches = name_matcher(wanted.name_pattern)
+    matches = name_matcher(wanted.name_pattern or "")
     rows = conn.execute(_ordered(conn, query, replace(page, limit=None))).all()
+    if wanted.address_pattern:
+        has, nics = name_matcher(wanted.address_pattern), interfaces.of_servers(conn, [row.uuid for row in rows])
+        rows = [row for row in rows if any(has(ip) for nic in nics.get(row.uuid, ()) for ip in nic.fixed_ips)]
     return tuple(islice((uuid for uuid, name in rows if matches(name)), page.limit))
 
 

@@ -72,7 +72,7 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
                 f"Flavor {new.name} would shrink the {disk} disk from {has} to {gets} GiB. Choose one with at least {has} GiB."
             )
     with suppress(NotFound):
-        check_size(new, call.services.images.get(str(server.image_ref)))
+        check_size(new, call.services.image_catalog.get(call.context, str(server.image_ref)))
     host = server.host if workflows.has_tpm(spec) else None
     return start(call, server, "resize", next_spec(call, server, spec, flavor=new, host=host))
 

@@ -40,7 +40,7 @@ _SINCE: Mapping[str, int] = {
     "locked": 73,
 }
 _NOT_KEPT = frozenset(
-    """access_ip_v4 access_ip_v6 config_drive created_at description display_description instance_type_id ip ip6
+    """access_ip_v4 access_ip_v6 config_drive created_at description display_description instance_type_id
     kernel_id launch_index launched_at locked_by progress ramdisk_id root_device_name terminated_at""".split()  # noqa: SIM905
 )
 """Filters of the Compute API that can't be asked here: refused by name instead of silently showing everything."""
@@ -132,6 +132,7 @@ def server_filter(filters: Filters) -> ServerFilter | None:
         name_pattern=check_pattern("name", filters.text("name", "display_name")),
         uuids=None if uuid is None else frozenset(limits.FILTER_VALUES.check(uuid.split(","))),
         host=filters.text("host"),
+        address_pattern=check_pattern("ip", filters.text("ip", "ip6")),
         node=filters.text("node"),
         vm_states=vm_states,
         task_states=task_states,

@@ -8,7 +8,6 @@ from typing import Any, Literal
 
 from fastapi import Response
 from fastapi.responses import JSONResponse
-from pydantic import Field
 
 from jetbridge.api import fields
 from jetbridge.api.call import Call
@@ -16,7 +15,7 @@ from jetbridge.api.compute import server_views
 from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.server_create import host_traits, requested_keypair
 from jetbridge.api.compute.server_images import boot_image, sized_for
-from jetbridge.api.compute.server_requests import UserData
+from jetbridge.api.compute.server_requests import AccessFields, UserData
 from jetbridge.api.compute.server_workflows import start, subject
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
@@ -42,7 +41,7 @@ class CreateImage(fields.Body):
     metadata: fields.Metadata | None = None
 
 
-class Rebuild(fields.Body):
+class Rebuild(AccessFields):
     imageRef: fields.Uuid
     name: fields.Name | None = None
     description: fields.Description | None = None
@@ -51,7 +50,7 @@ class Rebuild(fields.Body):
     key_name: fields.Text | None = None
     user_data: UserData | None = None
     preserve_ephemeral: Literal[False] = False
-    disk_config: Literal["MANUAL"] = Field("MANUAL", alias="OS-DCF:diskConfig")
+    adminPass: fields.Text | None = None
 
 
 def create_image(call: Call, server_id: str, argument: Any) -> Response:
@@ -84,7 +83,13 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     spec = _with_image(call, server, old, image)
     with call.services.database.read() as conn:
         call.services.quotas.check(conn, server, METADATA_ITEMS, len(wanted.metadata or ()))
-    values = {"display_name": wanted.name, "hostname": wanted.hostname, "metadata": wanted.metadata}
+    values = {
+        "display_name": wanted.name,
+        "hostname": wanted.hostname,
+        "metadata": wanted.metadata,
+        "admin_password": wanted.adminPass,
+        **wanted.access_changes(),
+    }
     changes: dict[str, Any] = {name: value for name, value in values.items() if value is not None}
     if "description" in given:
         changes["display_description"] = wanted.description
@@ -98,6 +103,8 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     with call.services.database.read() as conn:
         view = server_views.updated(call, rebuilt, server_views.surroundings(call, conn, [rebuilt]))
     view.pop("OS-EXT-SRV-ATTR:user_data", None)
+    if wanted.adminPass:
+        view["adminPass"] = wanted.adminPass
     view |= call.shape("server-rebuilt", {"key_name": rebuilt.key_name, "user_data": rebuilt.user_data})
     return JSONResponse({"server": view}, 202, headers={"Location": f"{call.url}/servers/{server.uuid}"})
 

@@ -109,7 +109,7 @@ def test_upload_of_another_media_type_is_a_415(door: Door) -> None:
         ({"status": "active"}, 403, ["status", "read-only"]),
         ({"size": 5}, 403, ["size", "read-only"]),
         ({"locations": []}, 403, ["locations", "read-only"]),
-        ({f"p{n}": "x" for n in range(129)}, 400, ["128 properties"]),
+        ({f"p{n}": "x" for n in range(129)}, 400, ["properties", "at most 128"]),
     ],
 )
 def test_creating_says_field_value_and_fix(door: Door, body: dict[str, Any], status: int, words: list[str]) -> None:

@@ -102,6 +102,8 @@ def test_host_status_follows_the_agent(cloud: Cloud) -> None:
 
 def test_kernel_and_ramdisk_come_from_the_image(cloud: Cloud) -> None:
     image = "22222222-2222-4333-8444-555555555555"
+    for boot_file in "KR":
+        put_image(cloud.services, boot_file)
     put_image(cloud.services, image, properties={"kernel_id": "K", "ramdisk_id": "R"})
     cloud.flavor()
     server_id = cloud.booted(imageRef=image)
@@ -197,8 +199,8 @@ def test_pages(cloud: Cloud) -> None:
         "?sort_key=colour",
         "?sort_key=name&sort_dir=up",
         "?name=[",
-        "?name=(a%2B)%2B$",
-        "?name=(a|aa)*b",
+        "?name=(?=a)",
+        "?ip=(",
         "?changes-since=yesterday",
         "?power_state=9",
         "?deleted=perhaps",

@@ -268,9 +268,9 @@ def test_a_service_with_another_database_is_not_mistaken_for_one_without_data(
 
 @pytest.mark.parametrize(
     ("cloud", "named", "found"),
-    [("jetbridge", False, "up"), ("jetbridge", True, "state"), ("devstack", False, "usual")],
+    [("jetbridge", False, "up"), ("jetbridge", True, "state"), ("lab", False, "up"), ("", False, "usual")],
 )
-def test_the_variables_for_the_clients_lead_to_a_service_unless_they_are_of_another_or_one_is_named(
+def test_the_variables_for_the_clients_lead_to_a_service_unless_one_is_named(
     state: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, cloud: str, named: bool, found: str
 ) -> None:
     up = tmp_path / "up"
