@@ -231,12 +231,21 @@ def _compute() -> list[Setting]:
         ),
         Setting(
             "DEFAULT",
+            "resize_confirm_window",
+            cfg.IntOpt(
+                "resize_confirm_window",
+                min=0,
+                help="Seconds after which a resize or migration is confirmed automatically. 0 waits for the user.",
+            ),
+            "a whole number of at least 0",
+        ),
+        Setting(
+            "DEFAULT",
             "update_resources_interval",
             cfg.IntOpt(
                 "update_resources_interval",
                 min=1,
-                help="Seconds between two looks at a host's hardware and at what should be given back. A host of which nobody has anything is"
-                " looked at whole when anything has changed, and every tenth time.",
+                help="Seconds between two discovery and reconciliation passes over a host. A process with many hosts stretches it to at most three passes a second.",
             ),
             _whole(1),
         ),

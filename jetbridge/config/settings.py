@@ -193,3 +193,4 @@ class Settings:
     pci_nvlink_group: tuple[str, ...] = ()
     pci_fabric_manager_command: str | None = None
     pci_nvlink_module_ids: tuple[str, ...] = ()
+    resize_confirm_window: int = 0

@@ -7,6 +7,7 @@ import re
 
 import pytest
 
+from jetbridge.config.settings import Settings
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import ledger
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
@@ -318,3 +319,14 @@ def test_a_move_has_one_journey_across_both_hosts(cloud):
     requests = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/journey").json()["requests"]
     [move] = [text for each in requests if "select_move" in (text := json.dumps(each))]
     assert all(word in move for word in ("compute:h1", "compute:h2", "copy-disks", "fetch_disk", "start_domain"))
+
+
+@pytest.mark.slow
+def test_a_resize_is_confirmed_after_the_window(tmp_path):
+    with running(
+        tmp_path, fleet(host("h1", [gpu(1)])), Settings(resize_confirm_window=1, update_resources_interval=1)
+    ) as cloud:
+        guest = Guest.boot(cloud, gpus(1))
+        cloud.act(guest.id, "resize", {"flavorRef": flavor(cloud, {})})
+        cloud.wait(guest.id, "ACTIVE")
+        assert (cloud.statuses(), guest.read()) == (["available"], guest.id)

@@ -4,22 +4,25 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from uuid import uuid4
 
 from jetbridge.conductor.operations.base import TOPIC
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
+from jetbridge.conductor.outcome import context_of
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, compute_nodes, consumers, interfaces, operations, servers
+from jetbridge.db import claims, compute_nodes, consumers, interfaces, operations, servers, services
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, ServerInvalidState
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.workflow import WORKFLOWS, Allocation, surplus
+from jetbridge.model.workflow import RELEASE, WORKFLOWS, Allocation, surplus
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Payload
@@ -63,9 +66,28 @@ class Workflows:
 
     def reconcile(self, gone_owners: Collection[str]) -> None:
         self.divert()
+        if self.settings.resize_confirm_window:
+            self.database.write(self._confirm_overdue)
         for operation in self._runner.pending():
             self._runner.resume(operation, gone_owners)
         self.remove_leftovers()
+
+    def _confirm_overdue(self, conn: Connection) -> None:
+        """Queue the confirmation of resizes that have waited too long, unless the new host is down."""
+        now = utcnow()
+        for seen in operations.unfinished(conn):
+            waited = (now - (seen.updated_at or seen.created_at)).total_seconds()
+            if seen.state != "waiting" or waited < self.settings.resize_confirm_window:
+                continue
+            server, operation = workflows.load(conn, seen)
+            agents = services.computes(conn, [str(server.host)]).values()
+            if operation.state == "waiting" and any(
+                each.is_alive(now, self.settings.service_down_time) for each in agents
+            ):
+                with suppress(ServerInvalidState):
+                    workflows.proceed(
+                        conn, replace(context_of(server), request_id=f"req-{uuid4()}"), server, states.CONFIRM, RELEASE
+                    )
 
     def divert(self, server_uuid: str | None = None) -> None:
         """Move on the workflows whose server is being deleted or whose host is down."""
