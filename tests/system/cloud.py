@@ -94,6 +94,7 @@ class Cloud:
         self.service: AllInOne | None = None
         self.url = ""
         self.deadline = DEADLINE
+        self.poll_seconds = 0.5 if self.settings.auth_strategy == "keystone" else 0.02  # each poll also loads Neutron
         self.foreign: dict[str, dict[str, Any]] = {}
         self.client = httpx.Client(verify=TLS)
 
@@ -272,7 +273,7 @@ class Cloud:
                 raise AssertionError(
                     f"Not so after {self.deadline:g} s: {what}; {show() if show else ''}\n{self.log()[-4000:]}"
                 )
-            time.sleep(0.02)
+            time.sleep(self.poll_seconds)
 
     def _ok(self, answer: httpx.Response) -> dict[str, Any]:
         assert answer.status_code < 300, f"{answer.request.method} {answer.request.url}: {answer.text}"

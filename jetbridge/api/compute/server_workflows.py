@@ -86,6 +86,7 @@ def next_spec(
     nics = [
         Chosen(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
         for nic in server.networks
+        if nic.task != "detach"  # its port was deleted in Neutron
     ]
     requests = spec.pci_requests
     of_aliases = {group.requester_id for request in requests for group in groups_of(request, spec.groups)}
