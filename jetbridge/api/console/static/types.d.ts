@@ -29,6 +29,9 @@ type Holding = {
 type Device = Counted & {
   address: string;
   holders: Holding[];
+  health?: { code: string; reason: string; fix: string } | null;
+  companion_of?: string | null;
+  companions?: string[];
   vendor_id?: string;
   product_id?: string;
   dev_type?: string;

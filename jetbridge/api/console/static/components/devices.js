@@ -49,6 +49,7 @@ export const legend = (all) =>
 /** @param {Device} device */
 export function deviceBadge(device) {
   const [state] = statesOf(device);
+  if (device.health) return badge(words(device.condition ?? state), device.condition === "disabled" ? "quiet" : "bad");
   return badge(total(device) > 1 ? `${device.states.free} of ${total(device)} free` : words(state), TONES[state]);
 }
 

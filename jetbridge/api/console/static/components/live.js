@@ -38,7 +38,7 @@ export function failure(error, retry) {
 export function live(signal, load, render, interval = () => 10) {
   const problem = h("div", { role: "alert" });
   const content = h("div", "stack", h("p", { class: "loading", role: "status" }, "Loading…"));
-  const element = h("div", { class: "stack", "aria-busy": "true" }, problem, content);
+  const element = h("div", { class: "stack live", "aria-busy": "true" }, problem, content);
   let shown = "";
   let latest = 0;
   let timer = 0;

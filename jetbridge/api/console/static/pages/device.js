@@ -1,9 +1,23 @@
 // One device: its properties, and the servers that have held it.
 
 import { deviceBadge, KINDS } from "../components/devices.js";
-import { live } from "../components/live.js";
-import { badge, card, empty, facts, heading, hint, link, mono, notice, pager, table } from "../components/ui.js";
-import { CONSOLE, get, url } from "../lib/api.js";
+import { dialog, field } from "../components/forms.js";
+import { live, refreshAll } from "../components/live.js";
+import {
+  badge,
+  button,
+  card,
+  empty,
+  facts,
+  heading,
+  hint,
+  link,
+  mono,
+  notice,
+  pager,
+  table,
+} from "../components/ui.js";
+import { CONSOLE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { elapsed, time } from "../lib/format.js";
 import { hostLoader } from "./host.js";
@@ -19,6 +33,7 @@ export default function devicePage({ params: [name, address], query, signal }) {
     return [
       heading(device?.model ?? address, {
         trail: [link("Fleet", ["fleet"]), link(name, ["hosts", name])],
+        actions: device && toggle(name, device),
         badges: device && deviceBadge(device),
         text: [mono(address), ` on ${name}`],
       }),
@@ -39,9 +54,44 @@ export default function devicePage({ params: [name, address], query, signal }) {
   });
 }
 
+/** @param {string} host @param {Device} device */
+function toggle(host, { address, condition }) {
+  const enable = condition === "disabled" || condition === "quarantined";
+  const label = enable ? "Enable" : "Disable";
+  const verb = label.toLowerCase();
+  function ask() {
+    const body = enable
+      ? h("p", "", "The device is offered to new servers again.")
+      : [
+          h("p", "", "New servers do not get the device. A server that holds it keeps it."),
+          field("Reason", h("input", { name: "reason" })),
+        ];
+    dialog(`${label} ${address} on ${host}`, body, label, ({ reason }) =>
+      send("POST", url(OURS, "hosts", host, "devices", address, verb), { reason: reason || undefined }).then(
+        refreshAll,
+      ),
+    );
+  }
+  return can(`jetbridge:devices:${verb}`) && button(label, ask);
+}
+
 /** @param {Device} device */
 function problems(device) {
   return [
+    device.health &&
+      notice(
+        device.condition === "disabled" ? "warn" : "bad",
+        "This device is not offered to new servers",
+        device.health.reason,
+        device.health.fix,
+      ),
+    !device.health &&
+      device.states.faulty > 0 &&
+      notice(
+        "bad",
+        "This device is not offered to new servers",
+        "Run jetbridge audit and jetbridge scan for this host to find the cause.",
+      ),
     device.states.cleaning > 0 &&
       notice(
         "warn",
@@ -59,6 +109,7 @@ function properties(host, device) {
   const companions = host.devices.filter(
     (each) => each.address !== device.address && each.iommu_group === device.iommu_group,
   );
+  const together = device.companion_of ? [device.companion_of] : (device.companions ?? []);
   const sibling = (/** @type {string} */ address) => link(mono(address), ["hosts", host.host, "devices", address]);
   return facts({
     "Assigned as": KINDS[device.kind],
@@ -73,6 +124,7 @@ function properties(host, device) {
       device.iommu_group,
       companions.map((each) => hint("shared with ", sibling(each.address))),
     ],
+    "Assigned together with": together.length > 0 && together.map((address) => h("div", "", sibling(address))),
     "NVLink group": device.fabric,
     "Host driver": device.driver,
     "Serial number": device.serial,

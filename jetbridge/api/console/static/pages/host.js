@@ -8,6 +8,7 @@ import { CONSOLE, get, OURS, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, size } from "../lib/format.js";
 import { href } from "../lib/route.js";
+import { partitionCard } from "./host-partitions.js";
 
 /** Returns a function that loads the host. @param {string} name @returns {() => Promise<Host>} */
 export function hostLoader(name) {
@@ -36,6 +37,7 @@ export function hostLoader(name) {
 
 /** @param {Visit} visit */
 export default function hostPage({ params: [name], signal }) {
+  const partitions = partitionCard(name, signal);
   return live(signal, hostLoader(name), (host) => [
     heading(name, { trail: [link("Fleet", ["fleet"])], badges: hostBadge(host) }),
     host.state === "down" &&
@@ -78,6 +80,7 @@ export default function hostPage({ params: [name], signal }) {
           ),
       hint("Select a device for its history"),
     ),
+    partitions,
   ]);
 }
 
@@ -130,6 +133,7 @@ function tile(host, device) {
     { class: `tile ${TONES[statesOf(device)[0]]}`, href: href(["hosts", host.host, "devices", device.address]) },
     h("div", "spread", h("strong", "", device.model), deviceBadge(device)),
     h("div", "spread", mono(device.address), h("b", "", holders.join(", "))),
+    device.health && hint(device.health.reason),
     total(device) > 1 && gauge(device),
     h(
       "div",
@@ -137,6 +141,7 @@ function tile(host, device) {
       device.kind !== "pci" && tag(KINDS[device.kind]),
       device.parent_addr && tag(`VF of ${device.parent_addr}`),
       device.iommu_group && tag(`IOMMU group ${device.iommu_group}`),
+      device.companion_of && tag(`Goes with ${device.companion_of}`),
       device.fabric && tag(device.fabric),
     ),
   );

@@ -7,6 +7,7 @@ import { card, code, empty, heading, hint, link } from "../components/ui.js";
 import { COMPUTE, can, get, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href, remember } from "../lib/route.js";
+import { dryRun } from "./launch-dry-run.js";
 
 /** @returns {Promise<Named[]>} */
 export const loadImages = async () => (await get("/image/v2/images", { status: "active", limit: 1000 })).images;
@@ -29,7 +30,7 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query }, [flavors, images, { networks }, { keypairs }]) {
+function launchForm({ query, signal }, [flavors, images, { networks }, { keypairs }]) {
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
@@ -57,6 +58,7 @@ function launchForm({ query }, [flavors, images, { networks }, { keypairs }]) {
       h("div", "", h("strong", "", flavor.name), hint(flavorSummary(flavor))),
       fitBadge(flavor),
     );
+  const verdict = h("div", { role: "status" });
   const settings = [
     h(
       "div",
@@ -91,9 +93,13 @@ function launchForm({ query }, [flavors, images, { networks }, { keypairs }]) {
     "div",
     "columns",
     card("Flavor", h("div", { class: "choices", role: "radiogroup", "aria-label": "Flavor" }, flavors.map(choice))),
-    card("Server", h("div", "stack", settings)),
+    card("Server", h("div", "stack", settings, verdict)),
   );
-  return form(fields, "Launch", launch, { cancel: h("a", { class: "button", href: href(["servers"]) }, "Cancel") });
+  const element = form(fields, "Launch", launch, {
+    cancel: h("a", { class: "button", href: href(["servers"]) }, "Cancel"),
+  });
+  if (can("jetbridge:servers:explain")) verdict.append(dryRun(element, signal));
+  return element;
 }
 
 /** @param {Record<string, string>} values */

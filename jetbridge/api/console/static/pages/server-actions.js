@@ -4,7 +4,7 @@ import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { byId, dialog, field, options } from "../components/forms.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { button, toast } from "../components/ui.js";
-import { COMPUTE, can, send, url } from "../lib/api.js";
+import { COMPUTE, can, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { loadImages } from "./launch.js";
@@ -171,6 +171,13 @@ const ACTIONS = [
     effect:
       "The server is built again on another host. Its host must be down. Data on that host's local disk cannot follow.",
     run: post("evacuate", {}),
+  },
+  {
+    label: "Replace devices",
+    rule: "jetbridge:devices:replace",
+    statuses: ["SHUTOFF"],
+    effect: "Each disabled or faulty device is exchanged for a healthy equivalent on the same host.",
+    run: (server) => send("POST", url(OURS, "servers", server.id, "replace-devices"), {}),
   },
   {
     label: "Reset state",

@@ -22,6 +22,7 @@ import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { actionBar } from "./server-actions.js";
+import { deadlineNotice } from "./server-deadline.js";
 import { hostLink, isBusy, loadHoldings, statusBadge } from "./servers.js";
 
 const JOURNEY = "jetbridge:servers:journey";
@@ -57,6 +58,7 @@ export default function serverPage({ params: [id], query, signal }) {
   function render([server, latest]) {
     tab.abort();
     tab = new AbortController();
+    const shown = AbortSignal.any([signal, tab.signal]);
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
     return [
       heading(server.name, {
@@ -75,8 +77,9 @@ export default function serverPage({ params: [id], query, signal }) {
             : link("See the scheduler's reasons", ["servers", id], { tab: "scheduling" }),
         ),
       !server.fault && !isBusy(server) && failedAction(server, latest),
+      deadlineNotice(server, shown),
       tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
-      TABS[selected].view(server, AbortSignal.any([signal, tab.signal])),
+      TABS[selected].view(server, shown),
     ];
   }
   return live(signal, load, render, ([server]) => (isBusy(server) ? 1 : 5));

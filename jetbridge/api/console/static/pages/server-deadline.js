@@ -1,0 +1,41 @@
+// A server's time limit, and its extension.
+
+import { dialog, field } from "../components/forms.js";
+import { live, refreshAll } from "../components/live.js";
+import { button, notice } from "../components/ui.js";
+import { can, get, OURS, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { time } from "../lib/format.js";
+
+/** @param {Server} server @param {AbortSignal} signal */
+export function deadlineNotice(server, signal) {
+  const path = url(OURS, "servers", server.id, "deadline");
+  /** @param {{deadline: string | null, latest: string | null}} limit */
+  function render({ deadline, latest }) {
+    function extend() {
+      const input = field("Extend by", h("input", { name: "extend", value: "1h", required: true }), [
+        "For example 30m, 8h or 2d.",
+        latest && [" The flavor allows it until ", time(latest), "."],
+      ]);
+      dialog(`Extend: ${server.name}`, input, "Extend", (values) => send("POST", path, values).then(refreshAll));
+    }
+    return (
+      deadline &&
+      notice(
+        "info",
+        "This server has a time limit",
+        ["It will be shelved on ", time(deadline), ". Its devices are then released and its disk is kept."],
+        can("jetbridge:servers:deadline:extend") && button("Extend", extend),
+      )
+    );
+  }
+  return (
+    server.flavor.extra_specs?.["jetbridge:time_limit"] &&
+    live(
+      signal,
+      () => get(path),
+      render,
+      () => 60,
+    )
+  );
+}
