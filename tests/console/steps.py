@@ -50,6 +50,7 @@ def boot_as(cloud, user, name, flavor="t4.x1", status="ACTIVE", **more):
 
 def act(page, label, status=None):
     """Confirm an action of the server page with its default values."""
+    expect(button(page, "More actions")).to_be_visible()
     if not button(page, label).is_visible():
         button(page, "More actions").click()
     button(page, label).click()

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.console.steps import act, button, link, sign_in, visit
+from tests.console.steps import act, boot_as, button, link, sign_in, visit
 
 
 def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cloud):
@@ -31,3 +31,69 @@ def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cl
     expect(page.locator("tr", has_text="notebook").locator("time")).to_have_count(2)
     link(page, "notebook").click()
     expect(page.locator("h1")).to_have_text("Create notebook")
+
+
+def test_the_launch_form_says_beforehand_whether_the_servers_fit(page, cloud):
+    sign_in(page, cloud, "admin", "launch?flavor=t4.x2")
+    expect(page.locator(".notice.good")).to_contain_text("On secret-")
+    page.get_by_label("Number of servers").fill("3")
+    expect(page.locator(".notice.warn")).to_contain_text("Fix:")
+    page.get_by_label("t4.x1").check()
+    expect(page.locator(".notice.good")).to_contain_text("3 servers of t4.x1")
+
+
+def test_each_operation_has_an_action_and_a_journey(page, cloud):
+    server = boot_as(cloud, "member", "mover")
+    sign_in(page, cloud, "admin", f"servers/{server}")
+    for label, status, devices in (
+        ("Pause", "Paused", 1),
+        ("Unpause", "Active", 1),
+        ("Shelve", "Shelved", 0),
+        ("Unshelve", "Active", 1),
+        ("Migrate", "Awaiting confirmation", 2),
+        ("Revert", "Active", 1),
+        ("Resize", "Awaiting confirmation", None),
+        ("Confirm", "Active", 2),
+        ("Snapshot", "Active", 2),
+        ("Rebuild", "Active", 2),
+        ("Reset state", "Active", 2),
+    ):
+        act(page, label)
+        cloud.until(lambda: cloud.show(server)["OS-EXT-STS:task_state"] is None, label)
+        page.reload()
+        expect(page.locator(".heading .badge")).to_have_text(status)
+        assert devices in (None, len(cloud.owned(server))), label
+    visit(page, cloud, "journeys")
+    expect(page.locator("tr", has_text="mover").filter(has_not_text="Succeeded")).to_have_text([])
+    link(page, "Migrate mover").click()
+    expect(page.locator(".timeline")).to_contain_text("Claim devices on the destination")
+    link(page, "Open server").click()
+    act(page, "Force delete")
+    cloud.wait_gone(server)
+
+
+def test_a_server_is_evacuated_from_a_host_that_is_down(page, cloud):
+    server = boot_as(cloud, "member", "stranded")
+    source = cloud.show(server)["OS-EXT-SRV-ATTR:host"]
+    (service,) = cloud.client.get("/os-services", params={"host": source}).json()["services"]
+    cloud.client.put(f"/os-services/{service['id']}", json={"forced_down": True}).raise_for_status()
+    try:
+        sign_in(page, cloud, "admin")
+        expect(page.locator(".models .gauge")).to_have_attribute("aria-label", "1 used, 1 offline, 2 free")
+        visit(page, cloud, f"servers/{server}")
+        act(page, "Evacuate")
+        expect(link(page, "secret-2" if source == "secret-1" else "secret-1")).to_be_visible()
+        cloud.wait(server, "SHUTOFF", "ACTIVE")
+    finally:
+        cloud.update_resources(source)
+        cloud.client.put(f"/os-services/{service['id']}", json={"forced_down": False}).raise_for_status()
+        cloud.update_resources(source)
+
+
+def test_a_resize_that_fits_nowhere_says_why_on_the_unchanged_server(page, cloud):
+    server = boot_as(cloud, "member", "stays")
+    cloud.act(server, "resize", {"flavorRef": "t4.x3"})
+    sign_in(page, cloud, "admin", f"servers/{server}")
+    expect(page.locator(".notice", has_text="Resize failed")).to_contain_text("No valid host")
+    link(page, "See where it stopped").click()
+    expect(page.locator(".hop h2")).to_have_text("Choose a host")

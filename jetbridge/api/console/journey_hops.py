@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from jetbridge.accelerator.profile import PROFILE
+from jetbridge.api.console.journey_texts import HOPS, WORKFLOW_STEPS
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.holdings import VGPU, Holding
 from jetbridge.db.verdicts import StoredVerdict
@@ -19,37 +20,7 @@ from jetbridge.placement.groups import groups_of
 DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
 """Prefixes of the flavor keys that request devices."""
 
-_DESCRIPTIONS = {
-    "api": ("Accept the request", "The API checks the caller and the request, stores it, and responds before the work is done."),
-    "conductor build_servers": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
-    "conductor build_failed": ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed."),
-    "scheduler select_destinations": ("Choose a host", "The scheduler filters the hosts by their free devices and ranks those that pass. Filtering consumes no device."),
-    "placement GET /resource_providers": ("Find resource providers", "Placement reports which providers have the free resources and the traits that the request needs."),
-    "placement GET /allocations": ("Read the allocation", "Placement reports what is allocated to this server."),
-    "placement PUT /allocations": ("Reserve the resources", "Placement records the whole allocation or none of it, so two schedulers cannot promise the same resource."),
-    "placement POST /allocations": ("Transfer the allocation", "Placement moves resources between the server and its migration in one transaction."),
-    "placement DELETE /allocations": ("Delete the allocation", "Any resources that Placement reserved for this server become free."),
-    "accelerator GET /device_profiles": ("Read the device profile", "Each group of the profile becomes a request to Placement."),
-    "accelerator POST /accelerator_requests": ("Create accelerator requests", "The accelerator service creates one request (ARQ) for each device of the profile."),
-    "accelerator PATCH /accelerator_requests": ("Bind the accelerator requests", "The accelerator service assigns a device of the chosen provider to each request."),
-    "accelerator GET /accelerator_requests": ("Read the accelerator requests", "A bound request has an attach handle: the address of its device."),
-    "accelerator DELETE /accelerator_requests": ("Delete the accelerator requests", "The accelerator service frees their devices."),
-    "compute build_server": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
-    "compute delete_server": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
-    "compute stop_server": ("Stop the server on its host", "A stopped server keeps its devices."),
-    "network bind": ("Bind the port", "The network service records the port's host and, for SR-IOV, its virtual function."),
-    "network release": ("Release the port", "The port is unbound, or deleted if it was created for this server."),
-    "libvirt node_devices": ("Inspect the host's devices", "The agent verifies that the hardware still matches its records."),
-    "libvirt create_mdev": ("Create the vGPU", "The GPU's driver creates a mediated device, which is identified by a UUID."),
-    "libvirt destroy_mdev": ("Remove the vGPU", "Its share of the card becomes free."),
-    "libvirt create_root_disk": ("Create the root disk", "The guest's disk is created from its image."),
-    "libvirt define_domain": ("Define the guest", "libvirt receives the guest's XML. Each assigned device is an element in it."),
-    "libvirt start_domain": ("Start the guest", "QEMU opens the devices through VFIO. Once the guest runs, claimed devices become allocated."),
-    "libvirt shutdown_domain": ("Shut the guest down", "The guest is asked to power off."),
-    "libvirt destroy_domain": ("Power the guest off", "QEMU exits and closes the devices."),
-    "libvirt undefine_domain": ("Remove the guest's definition", "libvirt deletes the guest's XML."),
-    "libvirt delete_guest_files": ("Delete the guest's disk", "The guest's files are removed from the host."),
-}  # fmt: skip
+_ROLLBACK_STEPS = ("halt", "switch-back", "swap-back", "restore", "clean")
 _REVERSING = ("destroy", "undefine", "delete", "release", "clear", "detach")
 
 
@@ -78,7 +49,11 @@ def operation_of(what: str) -> str:
 def describe(span: Span) -> tuple[str, str]:
     """Return a title and an explanation."""
     service = service_of(span.target)
-    known = _DESCRIPTIONS.get(f"{service} {operation_of(span.what)}") or _DESCRIPTIONS.get(service)
+    known = (
+        WORKFLOW_STEPS.get(span.essentials.get("step", ""))
+        or HOPS.get(f"{service} {operation_of(span.what)}")
+        or HOPS.get(service)
+    )
     return known or (span.what[:1].upper() + span.what[1:].replace("_", " "), "")
 
 
@@ -136,7 +111,11 @@ def cause_of(way: Sequence[Step]) -> int | None:
     """Return the index of the hop at which a failed request first went wrong."""
     failed = [at for at, step in enumerate(way) if step.span.error or step.span.what == "build_failed"]
     if not failed:
-        return len(way) - 1 if way else None
+        # The error arose between two calls, so the last hop before the rollback is the closest.
+        rollback = (
+            at for at, step in enumerate(way) if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
+        )
+        return max(next(rollback, len(way)) - 1, 0) if way else None
     cause = failed[0]
     for at in failed[1:]:  # an error passes up through the calls that wait for it
         if way[cause].span.error and way[at].span.parent_id == way[cause].span.span_id:
@@ -146,5 +125,7 @@ def cause_of(way: Sequence[Step]) -> int | None:
 
 def is_undo(span: Span, action: str, after_failure: bool) -> bool:
     """Whether a hop of a request with a failure reversed an earlier change. A boot removes things only to undo."""
+    if span.essentials.get("step") in _ROLLBACK_STEPS:
+        return after_failure
     removed = span.what.lower().startswith(_REVERSING) and not span.error and span.essentials.get("status") != "404"
     return removed and (action == "create" or (after_failure and action != "delete"))

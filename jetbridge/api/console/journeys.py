@@ -54,10 +54,12 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
 
 
 def _facts(conn: Connection, server: Server, request: ServerRequest, later: Sequence[ServerRequest]) -> Facts:
-    resized = any("resize" in each.action.lower() for each in later)  # the stored spec is then a newer one
+    # The stored spec is that of the last resize that took effect.
+    replaced = any(each.action in ("resize", "revertResize") and each.outcome != activity.FAILED for each in later)
+    pending = request.action == "resize" and request.outcome != activity.SUCCEEDED
     return Facts(
         server=server,
-        spec=None if resized else request_specs.get_many(conn, [server.uuid]).get(server.uuid),
+        spec=None if replaced or pending else request_specs.get_many(conn, [server.uuid]).get(server.uuid),
         devices=[
             each
             for each in holdings.of_server(conn, server.uuid)
@@ -75,7 +77,8 @@ def _during(moment: datetime | None, request: ServerRequest) -> bool:
 
 
 def _reason(conn: Connection, request: ServerRequest) -> str:
-    _, events = actions.get(conn, request.server, request.request_id)
+    action, events = actions.get(conn, request.server, request.request_id)
     details = next((event.details for event in reversed(events) if event.details), None)
+    details = details or (action.message or "").partition(": ")[2]
     fault = faults.latest(conn, [request.server]).get(request.server)
     return details or (fault and (fault.details or fault.message)) or "The request was cancelled."

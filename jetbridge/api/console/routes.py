@@ -17,6 +17,8 @@ from jetbridge.api.jetbridge.servers import SHOW_HOST
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, holdings
+from jetbridge.model.image import ImageStatus
+from jetbridge.network.ports import seen_networks
 
 PAGE = 25
 Offset = Annotated[int, Query(ge=0, lt=2**31)]
@@ -36,6 +38,16 @@ def router(services: ApiServices) -> APIRouter:
             "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
             "version": __version__,
         }
+
+    # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
+    @routes.get("/images", dependencies=[needs("get_images")])
+    def images(context: ContextOf) -> Any:
+        active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
+        return {"images": [{"id": each.id, "name": each.name} for each in active]}
+
+    @routes.get("/networks", dependencies=[needs("get_network")])
+    def networks(context: ContextOf) -> Any:
+        return {"networks": [{"id": each.id, "name": each.name} for each in seen_networks(services.ports, context)]}
 
     @routes.get("/fleet", dependencies=hardware)
     def overview(q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0) -> Any:

@@ -82,6 +82,8 @@ type Capacity = Named & {
 type Server = Named & {
   status: string;
   hostId: string;
+  progress?: number;
+  host_status?: string;
   description: string | null;
   tenant_id: string;
   created: string;
@@ -96,7 +98,6 @@ type Server = Named & {
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
 type ServerEvent = {
-  events?: { details?: string }[];
   action: string;
   request_id: string;
   start_time: string;

@@ -4,17 +4,17 @@ import { fitBadge, flavorSummary, loadCapacity, noFlavors } from "../components/
 import { byId, field, form, options } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { card, code, empty, heading, hint, link } from "../components/ui.js";
-import { COMPUTE, can, get, send } from "../lib/api.js";
+import { COMPUTE, CONSOLE, can, get, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
 
 /** @returns {Promise<Named[]>} */
-export const loadImages = async () => (await get("/image/v2/images", { status: "active", limit: 1000 })).images;
+export const loadImages = async () => (await get(`${CONSOLE}/images`)).images;
 
 /** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {keypairs: {keypair: Named}[]}]>} */
 const load = () =>
-  Promise.all([loadCapacity(), loadImages(), get("/network/v2.0/networks"), get(`${COMPUTE}/os-keypairs`)]);
+  Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), get(`${COMPUTE}/os-keypairs`)]);
 
 /** @param {Visit} visit */
 export default function launchPage(visit) {

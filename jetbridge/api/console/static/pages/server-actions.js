@@ -20,6 +20,7 @@ import { isBusy } from "./servers.js";
  * @property {(server: Server) => Promise<Child>} [fields]
  * @property {boolean} [prominent] has its own button outside the menu
  * @property {boolean} [destroys]
+ * @property {(server: Server) => boolean} [applies]
  */
 
 /** Sends a Compute API action, with the dialog's values as its arguments. @param {string} name @param {object} [fixed] @returns {Action["run"]} */
@@ -113,7 +114,7 @@ const ACTIONS = [
   {
     label: "Unshelve",
     rule: `${NOVA}:os-shelve:unshelve`,
-    statuses: ["SHELVED", "SHELVED_OFFLOADED"],
+    statuses: ["SHELVED_OFFLOADED"],
     prominent: true,
     effect: "The server starts from its saved disk on a host with free devices.",
     run: post("unshelve"),
@@ -165,11 +166,12 @@ const ACTIONS = [
   },
   {
     label: "Evacuate",
+    applies: (server) => server.host_status !== "UP",
     rule: `${NOVA}:os-evacuate`,
     statuses: [...SETTLED, "ERROR"],
     destroys: true,
     effect:
-      "The server is built again on another host. Its host must be down. Data on that host's local disk cannot follow.",
+      "The server is built again on another host. Its host must be forced down. Data on that host's local disk cannot follow.",
     run: post("evacuate", {}),
   },
   {
@@ -238,8 +240,10 @@ async function ask(server, { label, effect, fields, run, destroys }) {
 export function actionBar(server) {
   const neverBuilt = server.status === "ERROR" && !server.hostId;
   const offered = ACTIONS.filter(
-    ({ rule, statuses }) =>
-      can(rule) && (!statuses || (statuses.includes(server.status) && !isBusy(server) && !neverBuilt)),
+    ({ rule, statuses, applies }) =>
+      can(rule) &&
+      applies?.(server) !== false &&
+      (!statuses || (statuses.includes(server.status) && !isBusy(server) && !neverBuilt)),
   );
   const control = (/** @type {Action} */ action) =>
     button(action.label, () => ask(server, action), action.destroys ? "danger" : "");

@@ -21,6 +21,7 @@ import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
+import { loadImages } from "./launch.js";
 import { actionBar } from "./server-actions.js";
 import { deadlineNotice } from "./server-deadline.js";
 import { hostLink, isBusy, loadHoldings, statusBadge } from "./servers.js";
@@ -47,12 +48,7 @@ export default function serverPage({ params: [id], query, signal }) {
     if (!can(TABS.events.rule)) return [server, undefined];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [
-      server,
-      failed
-        ? (await get(url(COMPUTE, "servers", id, "os-instance-actions", latest.request_id))).instanceAction
-        : undefined,
-    ];
+    return [server, failed ? latest : undefined];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
   function render([server, latest]) {
@@ -91,7 +87,7 @@ function failedAction(server, action) {
   const next = can(JOURNEY)
     ? link("See where it stopped", ["journeys", server.id], { request: action.request_id })
     : ["Try again, or give an administrator this ID: ", mono(action.request_id)];
-  return notice("warn", `${words(action.action)} failed`, action.events?.find((each) => each.details)?.details, next);
+  return notice("warn", `${words(action.action)} failed`, action.message?.replace(/^Error:? ?/, ""), next);
 }
 
 /** @param {Server} server @param {AbortSignal} signal */
@@ -225,7 +221,7 @@ function events(server, signal) {
 /** Shows the id until the name is known. The image may have been deleted. @param {string} id */
 function imageName(id) {
   const element = h("span", { title: id }, mono(id));
-  get(url("/image/v2/images", id)).then(({ name }) => name && fill(element, name), console.warn);
+  loadImages().then((images) => fill(element, images.find((each) => each.id === id)?.name || mono(id)), console.warn);
   return element;
 }
 

@@ -28,7 +28,7 @@ export const isBusy = (server) => server.status === "BUILD" || Boolean(server["O
 export function statusBadge(server) {
   const task = server["OS-EXT-STS:task_state"];
   return task
-    ? badge(`${words(task)}…`, "info")
+    ? badge(`${words(task)}${server.progress ? ` ${server.progress}%` : "…"}`, "info")
     : badge(...(STATUSES[server.status] ?? [words(server.status), "quiet"]));
 }
 
