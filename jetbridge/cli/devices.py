@@ -60,7 +60,7 @@ def listing(
     if as_json:
         print_json(found)
         return
-    columns = ("HOST", "ADDRESS", "VENDOR:PRODUCT", "TYPE", "NUMA", "STATUS", "SERVER", "TAGS")
+    columns = ("HOST", "ADDRESS", "VENDOR:PRODUCT", "TYPE", "NUMA", "STATUS", "SERVER", "TAGS", "MODEL")
     rows = [
         (
             each["host"],
@@ -71,6 +71,7 @@ def listing(
             shown_status(each),
             shown_server(each),
             shown_tags(each["tags"]),
+            each.get("product_name"),
         )
         for each in found
     ]

@@ -45,7 +45,7 @@ def pools(
     if as_json:
         print_json(found)
         return
-    columns = ("HOST", "VENDOR:PRODUCT", "TYPE", "NUMA", "ADDRESS", "FREE", "TAGS")
+    columns = ("HOST", "VENDOR:PRODUCT", "TYPE", "NUMA", "ADDRESS", "FREE", "TAGS", "MODEL")
     rows = [
         (
             pool["host"],
@@ -55,6 +55,7 @@ def pools(
             pool["address"],
             pool["count"],
             shown_tags(pool["tags"]),
+            pool.get("product_name"),
         )
         for pool in found
     ]

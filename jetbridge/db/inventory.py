@@ -18,13 +18,23 @@ from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
 from jetbridge.db.pci_devices import SET_APART
 from jetbridge.db.tables import compute_nodes, pci_devices
 from jetbridge.db.tables_accelerator import accelerators, attach_handles
+from jetbridge.db.tables_hardware import device_health
 from jetbridge.db.tables_vgpu import vgpu_cards, vgpus
+from jetbridge.pci import problem
 from jetbridge.products import product_name
 
 FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
 """Blocked: a related function is in use. Offline: the device or its host is disabled, or the host is down."""
 
 UP, DOWN, DISABLED = HOST_STATES = ("up", "down", "disabled")
+
+_health = device_health.c
+_HELD_BACK = sa.case((_health.problem.contains(f'"{problem.DISABLED}"'), OFFLINE), else_=FAULTY)
+
+
+def _health_of(node: sa.Column[int], address: sa.Column[str]) -> sa.ColumnElement[bool]:
+    return sa.and_(_health.compute_node_id == node, _health.address == address, _health.problem.is_not(None))
+
 
 _d, _a, _h = pci_devices.c, accelerators.c, attach_handles.c
 _PCI_STATE = sa.case(
@@ -36,7 +46,7 @@ _PCI_STATE = sa.case(
     else_=FREE,
 )
 _HANDLE_STATE = sa.case(
-    (_h.arq_uuid.is_not(None), USED), (_h.condition != "ok", FAULTY), (sa.not_(_a.enabled), OFFLINE), else_=FREE
+    (_h.arq_uuid.is_not(None), USED), (_h.condition != "ok", _HELD_BACK), (sa.not_(_a.enabled), OFFLINE), else_=FREE
 )
 _FUNCTIONS = {
     PCI: sa.select(_d.compute_node_id, _d.address, _d.vendor_id, _d.product_id, _PCI_STATE.label("state"))
@@ -44,6 +54,7 @@ _FUNCTIONS = {
     .subquery(),
     ACCELERATOR: sa.select(_a.compute_node_id, _h.address, _a.vendor_id, _a.product_id, _HANDLE_STATE.label("state"))
     .join_from(accelerators, attach_handles, _h.accelerator_id == _a.id)
+    .outerjoin(device_health, _health_of(_a.compute_node_id, _h.address))
     .subquery(),
 }
 
@@ -93,14 +104,27 @@ def _functions(conn: Connection, only: int | None) -> Iterator[tuple[int, Device
 def _vgpus(conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
     key = vgpus.c.compute_node_id, vgpus.c.card, vgpus.c.type
     owned = sa.select(*key, sa.func.count()).where(vgpus.c.instance_uuid.is_not(None)).group_by(*key)
-    cards = sa.select(vgpu_cards.c.compute_node_id, vgpu_cards.c.name, vgpu_cards.c.address, vgpu_cards.c.types)
+    cards = sa.select(
+        vgpu_cards.c.compute_node_id,
+        vgpu_cards.c.name,
+        vgpu_cards.c.address,
+        vgpu_cards.c.types,
+        _health.ids,
+        _HELD_BACK,
+    )
+    cards = cards.outerjoin_from(
+        vgpu_cards, device_health, _health_of(vgpu_cards.c.compute_node_id, vgpu_cards.c.address)
+    )
     if only is not None:
         owned, cards = owned.where(vgpus.c.compute_node_id == only), cards.where(vgpu_cards.c.compute_node_id == only)
     in_use = {tuple(row[:3]): row[3] for row in conn.execute(owned)}
     parsed = cache(decoded)
-    for node, card, address, types in conn.execute(cards):
+    for node, card, address, types, unhealthy_ids, state in conn.execute(cards):
+        place = "" if only is None else address or card
+        if unhealthy_ids:  # it offers no vGPUs, so the card itself is counted
+            yield node, DeviceGroup(VGPU, product_name(*unhealthy_ids.split(":")), state, place), 1
         for each in parsed(types):
             used = in_use.get((node, card, each["type"]), 0)
-            group = DeviceGroup(VGPU, each["name"] or each["type"], USED, "" if only is None else address or card)
+            group = DeviceGroup(VGPU, each["name"] or each["type"], USED, place)
             yield node, group, used
             yield node, group._replace(state=FREE), (each["total"] or 0) - used

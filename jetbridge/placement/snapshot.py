@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NoReturn
 
 from jetbridge.errors import PlacementConflict
 from jetbridge.model.request_group import RequestGroup
@@ -21,6 +21,14 @@ class ProviderTrees:
         self.by_root: dict[str, list[ProviderSummary]] = {}
         for summary in self.by_uuid.values():
             self.by_root.setdefault(summary.root_uuid, []).append(summary)
+        # Frozen sets cache their hash, and these are looked up for every host and flavor.
+        self.shapes: dict[str | None, Hashable] = {
+            uuid: frozenset((*each.free.items(), *each.traits)) for uuid, each in self.by_uuid.items()
+        }
+        self.tree_shapes = {
+            root: frozenset(Counter(self.shapes[each.uuid] for each in tree).items())
+            for root, tree in self.by_root.items()
+        }
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,12 +49,14 @@ class PlacementSnapshot(PlacementClient):
         }
         return cls(client.transport, client.caller, trees=trees, members=members)
 
-    def fingerprint(self, uuid: str | None) -> Hashable:
-        """Return a value that is equal for providers that could serve the same requests when they were read."""
-        summary = self.trees.by_uuid.get(uuid or "")
-        if summary is None:
-            return None
-        return frozenset(summary.free.items()), summary.traits, self.aggregates(summary.uuid)
+    def fingerprint(self, root_uuid: str, providers: Sequence[str | None]) -> Hashable:
+        """Return a value that is equal for trees that were alike when read, with alike ``providers`` in this order."""
+        trees = self.trees
+        plain = trees.tree_shapes.get(root_uuid), tuple(map(trees.shapes.get, providers))
+        if not self.members:
+            return plain
+        tree = Counter((trees.shapes[one.uuid], self.aggregates(one.uuid)) for one in trees.by_root.get(root_uuid, ()))
+        return plain, frozenset(tree.items()), tuple(self.aggregates(uuid or "") for uuid in providers)
 
     def eligible_providers(self, group: RequestGroup, root_uuid: str | None) -> tuple[ProviderRecord, ...]:
         candidates = self.trees.by_uuid.values() if root_uuid is None else self.trees.by_root.get(root_uuid, [])
@@ -90,6 +100,9 @@ class PlacementSnapshot(PlacementClient):
                 raise PlacementConflict(reason=f"the request exceeds the capacity of resource provider '{uuid}'")
         for uuid, resources in by_provider.items():
             self.taken.update({(uuid, name): amount for name, amount in resources.items()})
+
+    def _send(self, method: str, path: str, **request: Any) -> NoReturn:
+        raise NotImplementedError(f"a snapshot of Placement cannot serve {method} {path}")
 
     def _summary(self, uuid: str) -> ProviderSummary:
         return self.trees.by_uuid.get(uuid) or ProviderSummary(uuid, uuid, {}, {}, frozenset())

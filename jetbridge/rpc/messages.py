@@ -12,7 +12,7 @@ from jetbridge.journey.seams import Crossing, Seams
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import Seam
 
-_ESSENTIAL = ("kind", "reason")
+_ESSENTIAL = ("kind", "reason", "step")
 
 
 def plain_message(payload: Mapping[str, Any], what: str) -> dict[str, Any]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import threading
 import time
 from bisect import bisect_left
-from collections import Counter
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, fields, replace
 
@@ -26,9 +25,9 @@ from jetbridge.scheduler.select import Choosing, Outcome, select_destinations
 
 MAX_PER_HOST = 2**16
 MAX_CACHED = 100_000
-SLOW_SECONDS = 1.0
+MANY_PROVIDERS = 500
 REUSE_SECONDS = 60.0
-"""If reading Placement takes longer than ``SLOW_SECONDS``, the result is reused for this long."""
+"""Reading more than ``MANY_PROVIDERS`` delays Placement's other clients, so the result is reused for this long."""
 
 
 @dataclass(frozen=True)
@@ -62,10 +61,9 @@ class CapacityCounter:
             return [self._count(context, fleet, spec) for spec in specs]
 
     def _read_trees(self, placement: PlacementClient) -> None:
-        started = time.monotonic()
-        if started >= self._trees_expire:
+        if time.monotonic() >= self._trees_expire:
             self._trees = ProviderTrees(placement.by("scheduler").summaries())
-            if time.monotonic() - started > SLOW_SECONDS:
+            if len(self._trees.by_uuid) > MANY_PROVIDERS:
                 self._trees_expire = time.monotonic() + REUSE_SECONDS
 
     def _count(self, context: RequestContext, fleet: Fleet, spec: RequestSpec) -> Capacity:
@@ -101,7 +99,7 @@ class CapacityCounter:
                 if isinstance(selection, Reason):
                     break
                 providers = selection.providers
-            after = consumed(state, spec, packing, providers)
+            after = replace(consumed(state, spec, packing, providers), io_ops=state.io_ops)  # builds end
             if sizes_only:
                 return self._by_bisection(state, after, spec)
             state, count = after, count + 1
@@ -138,6 +136,4 @@ def _request_key(spec: RequestSpec) -> Hashable:
 def _host_key(state: HostState, snapshot: PlacementSnapshot | None) -> Hashable:
     if snapshot is None:
         return state.look
-    tree = Counter(snapshot.fingerprint(each.uuid) for each in snapshot.trees.by_root.get(state.uuid, ()))
-    pools = tuple(snapshot.fingerprint(pool.rp_uuid) for pool in state.pools or ())
-    return state.look, frozenset(tree.items()), pools
+    return state.look, snapshot.fingerprint(state.uuid, [pool.rp_uuid for pool in state.pools or ()])

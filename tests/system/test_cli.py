@@ -55,6 +55,7 @@ def test_a_server_is_followed_through_every_command(cloud: Cloud, capsys: pytest
         ("h1", "0000:3c:00.0", "allocated"),
     ]
     assert len(answer(capsys, "devices")) == 3
+    assert all("Tesla T4" in lines(capsys, command)[1] for command in ("devices", "pools"))
     assert len(answer(capsys, "devices", "--status", "available")) == 1
     assert [line.split()[0] for line in lines(capsys, "devices", "--host", "h2")] == ["HOST", "h2"]
     assert [(each["host"], each["count"]) for each in answer(capsys, "pools")] == [("h2", 1)]

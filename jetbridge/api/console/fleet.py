@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Literal
 
-from jetbridge.api.jetbridge.views import device_view, host_view
+from jetbridge.api.jetbridge.views import device_view, health_view, host_view
 from jetbridge.api.services import ApiServices
-from jetbridge.db import cleanings, compute_nodes, holdings, inventory, pci_devices, providers, servers
+from jetbridge.db import cleanings, compute_nodes, device_health, holdings, inventory, pci_devices, providers, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -72,14 +72,15 @@ def host_details(services: ApiServices, name: str) -> dict[str, Any]:
         (view,) = _host_views(conn, inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id))
         functions = {each.device.address: each for each in pci_devices.listing(conn, host=name)}
         cleaned = cleanings.last(conn, {node.id})
+        problems = device_health.problems(conn, node.id)
         held = holdings.current_on_host(conn, name)
     for device in view["devices"]:
         address = device["address"]
         device["holders"] = [each for each in held if each.address == address]
         if device["kind"] == holdings.PCI:
-            listed = functions[address]
-            device.update({key: listed.device.extra_info.get(key) for key in ("switch", "fabric")})
-            device.update(device_view(listed, cleaned.get((node.id, address))))
+            device.update(device_view(functions[address], cleaned.get((node.id, address))))
+        elif address in problems:
+            device.update(health=health_view(problems[address]), condition=problems[address].condition)
     view["numa_nodes"] = [
         {"id": cell.id, "cpus": len(cell.cpus | cell.pinnable), "memory_mb": cell.memory_mb}
         for cell in (node.numa.cells if node.numa else ())

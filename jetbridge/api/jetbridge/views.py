@@ -21,6 +21,7 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.wiring import Partition, Wiring
 from jetbridge.placement.pci_tree import MARK, RESERVED, USED
+from jetbridge.products import product_name
 
 
 def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, Any]:
@@ -84,6 +85,7 @@ def _hardware(device: PciDevice) -> dict[str, Any]:
         "address": device.address,
         "vendor_id": device.vendor_id,
         "product_id": device.product_id,
+        "product_name": product_name(device.vendor_id, device.product_id),
         "dev_type": device.dev_type.value,
         "numa_node": device.numa_node,
     }
@@ -94,6 +96,7 @@ def pool_view(host: str, pool: Pool) -> dict[str, Any]:
         "host": host,
         "vendor_id": pool.vendor_id,
         "product_id": pool.product_id,
+        "product_name": product_name(pool.vendor_id, pool.product_id),
         "dev_type": pool.dev_type.value,
         "numa_node": pool.numa_node,
         "address": pool.address,

@@ -25,7 +25,7 @@ export function deadlineNotice(server, signal) {
         "info",
         "This server has a time limit",
         ["It will be shelved on ", time(deadline), ". Its devices are then released and its disk is kept."],
-        can("jetbridge:servers:deadline:extend") && button("Extend", extend),
+        can("jetbridge:servers:extend") && button("Extend", extend),
       )
     );
   }
