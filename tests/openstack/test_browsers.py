@@ -91,7 +91,7 @@ def test_horizon_launches_and_deletes_a_gpu_server(openstack, cloud, horizon, pa
     wizard.locator("#name").fill(name)
     for step, choice in (("Source", name), ("Flavor", "one-gpu"), ("Networks", name)):
         wizard.locator(".nav-item a", has_text=step).click()
-        wizard.locator("tr:visible", has_text=choice).locator("button:has(.fa-arrow-up)").click()
+        wizard.locator("tr:visible", has_text=choice).locator("button:visible").last.click()
     wizard.locator("button.finish").click()
     row = page.locator("#instances tr", has_text=name)
     expect(row).to_contain_text("Active", timeout=120_000)
