@@ -49,8 +49,13 @@ VGPUS = (
 )
 """Displays whose driver gives them away in parts: types ``labvgpu-1`` (4 of them) and ``labvgpu-2`` (2), or a mixture. A part is a
 serial card for its guest. The kernel's sample gives the same as types ``mtty-1`` and ``mtty-2`` of a parent that is no device."""
+CARD = (
+    Device("two-function display", "0000:84:00.0", "1af4:1050", "virtio-pci", 1),
+    Device("its input function", "0000:84:00.1", "1af4:1052", "virtio-pci", 1),
+)
+"""Stands in for a consumer GPU and its audio function."""
 
-ALL = (EDU, KEPT, UNMANAGED, *GROUP, ACCELERATOR, NIC0, NIC1, NVME, *VGPUS)
+ALL = (EDU, KEPT, UNMANAGED, *GROUP, ACCELERATOR, NIC0, NIC1, NVME, *VGPUS, *CARD)
 
 
 def nic(device: Device, model: str, **place: str) -> dict[str, str]:
@@ -91,6 +96,9 @@ def device_options(folder: Path) -> list[str]:
     port(3, "node1", 1)
     port(4, "node0", 1)
     port(5, "node1", 2)
+    port(6, "node1", 3)
+    device("virtio-gpu-pci,bus=port6,addr=0.0,multifunction=on")
+    device("virtio-keyboard-pci,bus=port6,addr=0.1")
     device("pcie-pci-bridge,id=conventional,bus=pcie.0,addr=0x7")
     device(f"edu,id={EDU.qemu_id},bus=pcie.0,addr=0x6")
     for properties in NICS.values():

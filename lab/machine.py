@@ -134,6 +134,16 @@ class Machine:
             return "\n".join([*text.splitlines()[-lines:], *errors.splitlines()[-lines:]])
         return "(none)"
 
+    def reset(self, *kept: str) -> None:
+        """Press L1's reset button. L1 has no disk, so libvirt's definitions and the paths in ``kept`` are carried over."""
+        archive = self.run(f"tar -czP /etc/libvirt/qemu/*.xml /etc/mdevctl.d {shlex.join(kept)} | base64 -w 60000")
+        self.monitor("set-action", reboot="reset")
+        self.monitor("system_reset")
+        self.wait_ready(900)
+        for line in archive.split():
+            self.run(f"echo {line} >>/tmp/kept")
+        self.run("base64 -d /tmp/kept | tar -xzP && kill -HUP $(pidof libvirtd)")
+
     def stop(self) -> None:
         """Nothing in L1 is worth a clean end: all it wrote lies in memory."""
         with contextlib.suppress(OSError):

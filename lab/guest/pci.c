@@ -57,8 +57,11 @@ static void report_function(u32 function, u32 id)
     }
 }
 
+static char reported[256];
+
 static void report_bus(u32 bus)
 {
+    reported[bus] = 1;
     for (u32 slot = 0; slot < 32; slot++) {
         u32 first = bus << 8 | slot << 3;
         for (u32 function = first; function < first + 8; function++) {
@@ -71,4 +74,11 @@ static void report_bus(u32 bus)
     }
 }
 
-void pci_report(void) { report_bus(0); }
+void pci_report(void)
+{
+    report_bus(0);
+    /* No bridge leads to an expander bus. Jetbridge gives these the highest numbers. */
+    for (u32 bus = 224; bus < 256; bus++)
+        if (!reported[bus] && pci_read(bus << 8, 0) != 0xffffffff)
+            report_bus(bus);
+}

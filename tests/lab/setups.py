@@ -6,7 +6,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from lab.hardware import ACCELERATOR, GROUP, VGPUS
+from lab.hardware import ACCELERATOR, CARD, GROUP, VGPUS
 
 USERS = "/etc/jetbridge/users"
 Section = tuple[str, ...]
@@ -56,6 +56,8 @@ COMMON = Setup(
             device_spec(vendor_id="8086", product_id="100f", managed="false"),
             device_spec(address=GROUP[0].address),
             device_spec(vendor_id="1b36", product_id="0010"),
+            *(device_spec(address=function.address) for function in CARD),
+            alias("CARD", CARD[0].ids),
             alias("EDU", "1234:11e8"),
             alias("NIC", "8086:10d3", numa_policy="legacy"),
             alias("NEARNIC", "8086:10d3", numa_policy="required"),
@@ -73,6 +75,12 @@ COMMON = Setup(
     flavors={
         "edu": {"pci_passthrough:alias": "EDU:1"},
         "one-nic": {"pci_passthrough:alias": "NIC:1"},
+        "nic": {"pci_passthrough:alias": "NIC:1"},
+        "every-kind": {
+            "pci_passthrough:alias": "CARD:1,EDU:1",
+            "resources:VGPU": "1",
+            "accel:device_profile": "reboot",
+        },
         "two-nics": {"pci_passthrough:alias": "NIC:2"},
         "near-nic": {"pci_passthrough:alias": "NEARNIC:1", "hw:numa_nodes": "1"},
         "unmanaged": {"pci_passthrough:alias": "UNMANAGED:1"},

@@ -16,7 +16,8 @@ def test_half_a_group(cloud: Cloud, scenario: Scenario) -> None:
     functions = {row["address"]: row for row in json.loads(cloud.jetbridge("scan", "--host", "l1", "--json"))}
     members = {member["address"]: member["driver"] for member in functions[given.address]["group_members"]}
     assert members[other.address] == other.driver
-    (warning,) = [text for text in functions[given.address]["warnings"] if other.address in text]
+    (warning,) = [text for text in functions[given.address]["warnings"] if "not viable" in text]
+    assert other.address in warning
     assert other.driver in warning
     reason = cloud.refused("half-group")
     assert "viable" in reason

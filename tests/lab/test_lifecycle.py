@@ -155,7 +155,7 @@ def test_device_pulled_out_while_free(cloud: Cloud, scenario: Scenario) -> None:
 
 def test_device_pulled_out_while_in_use(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     """a NIC pulled out of the machine while a guest has it, and put back: lost and then the server's again, for good after its delete"""
-    guest = boot("near-nic")
+    guest = boot("nic")  # this guest knows only ACPI hot-plug, which expander buses lack
     (given,) = hostdevs_of(guest.xml())
     nic = {NIC0.address: NIC0, NIC1.address: NIC1}[given]
     scenario.device = nic.name

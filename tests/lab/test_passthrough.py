@@ -108,11 +108,12 @@ def test_unmanaged_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     scenario.device = UNMANAGED.name
     reason = cloud.refused("unmanaged")
     assert UNMANAGED.address in reason
-    assert "detached" in reason, reason
+    assert "managed=no" in reason, reason
     assert cloud.machine.driver(UNMANAGED.address) == UNMANAGED.driver
     node_device = "pci_" + re.sub(r"[:.]", "_", UNMANAGED.address)
     cloud.machine.run(f"virsh nodedev-detach {node_device}")
     try:
+        cloud.jetbridge("devices", "enable", "l1", UNMANAGED.address)
         guest = boot("unmanaged")
         (proof,) = guest.report().of("nic")
         assert (proof.ids, proof.facts["mac"], proof.dma) == (UNMANAGED.ids, UNMANAGED.mac, True)

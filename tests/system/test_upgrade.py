@@ -14,6 +14,7 @@ from alembic.script import ScriptDirectory
 from jetbridge.config.settings import Settings
 from jetbridge.db import migrations
 from jetbridge.service.statedir import make_state_dir
+from jetbridge.virt.guest import parse_domain
 from tests.system.cloud import Cloud
 from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
@@ -71,7 +72,10 @@ def move_to_server(path, url):
 
 
 def definitions(cloud):
-    return {name: domain["xml"] for host in HOSTS for name, domain in cloud.domains(host).items()}
+    """Return the parts of each domain that a hard reboot must not change."""
+    guests = [parse_domain(domain["xml"]) for host in HOSTS for domain in cloud.domains(host).values()]
+    kept = ("uuid", "disks", "hostdevs", "mdevs", "interfaces", "controllers", "vcpu_pins", "firmware")
+    return {guest.name: {name: getattr(guest, name) for name in kept} for guest in guests}
 
 
 @on_every_database

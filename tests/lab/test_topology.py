@@ -1,0 +1,68 @@
+"""Multi-function cards, guest NUMA nodes and host reboots, with real VFIO."""
+
+import base64
+import re
+
+from jetbridge.virt.guest import parse_domain
+from lab.hardware import CARD, NIC0, NIC1
+from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.lab.cloud import Guest, wait_for
+
+LIST_DEVICES = b"""cd /sys/bus/pci/devices
+for a in *; do read v <$a/vendor; read d <$a/device; read n <$a/numa_node; echo "found ${v#0x}:${d#0x} $n"; done
+"""
+
+
+def test_host_reboot_keeps_every_assignment(cloud, scenario):
+    """a two-function card arrives in one slot; a host reset keeps it, a vGPU and an accelerator"""
+    scenario.device = CARD[0].name
+    cloud.sdk.accelerator.create_device_profile(name="reboot", groups=[{"resources:CUSTOM_NIC": "1"}])
+    guest = cloud.boot("every-kind")
+    functions, assigned = guest.report().functions, parse_domain(guest.xml()).vfio_devices
+    places = {ids: address for address, ids in functions.items()}
+    first, second = (places[function.ids] for function in CARD)
+    assert (first[-2:], second, len(assigned)) == (".0", f"{first[:-2]}.1", 5)
+    scenario.seen.append(f"functions at {first} and {second}")
+
+    boot_id = cloud.machine.run("cat /proc/sys/kernel/random/boot_id")
+    cloud.kill()
+    cloud.machine.reset(cloud.state, "/etc/jetbridge")
+    assert cloud.machine.run("cat /proc/sys/kernel/random/boot_id") != boot_id
+    cloud.start()
+    cloud.state_is(guest.id, "SHUTOFF")
+    cloud.sdk.compute.start_server(guest.id)
+    assert cloud.settled(guest.id).status == "ACTIVE", cloud.log()
+    guest.wait_ready()
+    assert (guest.report().functions, parse_domain(guest.xml()).vfio_devices) == (functions, assigned)
+    assert guest.report().of("edu")[0].dma
+    scenario.seen.append("the same 5 devices after the reset")
+
+
+def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
+    """a Linux guest of two NUMA nodes sees each device on the node that the host has it on"""
+    scenario.device = f"{CARD[0].name}, 2 x {NIC0.name}"
+    linux, compute = small_linux(), cloud.sdk.compute
+
+    def upload(kind, **more):
+        container = "bare" if kind == "raw" else kind
+        return cloud.sdk.image.create_image(f"linux-{kind}", disk_format=kind, container_format=container, **more).id
+
+    image = upload(
+        "raw",
+        data=bytes(1 << 20),
+        kernel_id=upload("aki", filename=str(linux.kernel)),
+        ramdisk_id=upload("ari", filename=str(linux.initrd)),
+        os_command_line=f"{COMMAND_LINE} maxcpus=1 nowatchdog",
+    )
+    flavor = compute.create_flavor(name="two-nodes", ram=256, vcpus=2, disk=0)
+    compute.create_flavor_extra_specs(flavor, {"pci_passthrough:alias": "CARD:1,NIC:2", "hw:numa_nodes": "2"})
+    script = base64.b64encode(LIST_DEVICES).decode()
+    server = compute.create_server(name="linux", flavor_id=flavor.id, image_id=image, networks="none", user_data=script)
+    assert cloud.settled(server.id).status == "ACTIVE", cloud.log()
+    guest = Guest(cloud, server.id)
+    wait_for("Linux is up", lambda: READY in guest.console() or None, pause=10)
+    nodes = {min(cell.host_nodes): cell.cell for cell in parse_domain(guest.xml()).cell_memory}
+    expected = sorted((device.ids, str(nodes[device.node])) for device in (*CARD, NIC0, NIC1))
+    found = re.findall(r"found (\S+) (\S+)", guest.console())
+    assert sorted(each for each in found if each[0] in dict(expected)) == expected
+    scenario.seen += [f"{ids} on node {node}" for ids, node in expected]
