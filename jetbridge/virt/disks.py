@@ -21,6 +21,7 @@ ScratchKind = Literal["ephemeral", "swap"]
 
 GIB = 1024**3
 _STORAGE_ID = ".storage-id"
+_BASE_LINK = ".base"
 _STAGING = ".staging-"
 _NOT_MOVED = (".", OWNER_FILE, "console", "config-drive", "disk.config")
 
@@ -115,6 +116,7 @@ class Disks(ABC):
             if base is not None and base.stat().st_size != source.base_size:
                 base = None
             publish(self._copy(source, remote, folder, base, progress), target)
+            self.record_base(target)
 
     def grow(self, disk: Path, size_gb: int) -> None:
         """Enlarge a stopped guest's disk. Size 0 keeps the current size."""
@@ -130,7 +132,16 @@ class Disks(ABC):
     def bases_in_use(self) -> set[Path]:
         """Return the image files under all disks on this storage, including other hosts' disks."""
         with self._file_errors("listing the images in use"):
-            return {base for disk in self.root.glob(f"*/{self._disk_name}") if (base := self.base_of(disk))}
+            links = {disk: disk.with_name(_BASE_LINK) for disk in self.root.glob(f"*/{self._disk_name}")}
+            bases = (link.readlink() if link.is_symlink() else self.base_of(disk) for disk, link in links.items())
+            return set(filter(None, bases))
+
+    def record_base(self, disk: Path) -> None:
+        """Link to a root disk's image, or to the disk itself if it has none. Only QEMU can read a running guest's disk."""
+        if disk.name == self._disk_name:
+            with self._file_errors(f"recording the image of {disk}"):
+                disk.with_name(_BASE_LINK).unlink(missing_ok=True)
+                disk.with_name(_BASE_LINK).symlink_to(self.base_of(disk) or disk.name)
 
     @contextmanager
     def staging(self, disk: Path, operation: str) -> Iterator[Path]:

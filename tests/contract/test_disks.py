@@ -58,7 +58,7 @@ class Hosts:
         return qemu_io(disk, "read -P 7 100M 64k") if disk.suffix else read_data(disk) == "marker"
 
     def files(self):
-        return {path.name for path in self.copied.parent.iterdir()} - {"owner"}
+        return {path.name for path in self.copied.parent.iterdir()} - {"owner", ".base"}
 
 
 @pytest.fixture
@@ -156,6 +156,7 @@ def test_a_flattened_disk_from_a_snapshot_outlives_the_snapshot(hosts):
     restored = hosts.create("restored", image_id)
     assert host.images.path(image_id) in host.connection.disks.bases_in_use()
     disks.flatten(host, CONTEXT, hosts.server, "restored")
+    assert host.images.path(image_id) not in host.connection.disks.bases_in_use()
     host.image_files.delete(CONTEXT, image_id)
     assert hosts.is_marked(restored)
 

@@ -291,6 +291,7 @@ class LibvirtConnection:
     def create_root_disk(self, disk: DiskRequest) -> Path:
         path = self.folders.path(disk.domain) / _ROOT_DISK
         guest_files.create_root_disk(disk, path, host=self._host)
+        self.disks.record_base(path)
         closed = guest_files.closed_folder(path)
         if closed is not None:
             logger.warning(

@@ -6,8 +6,10 @@ import json
 import shutil
 import subprocess
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 from lxml import etree
 
@@ -47,11 +49,13 @@ class QcowDisks(Disks):
         if self.base_of(disk) is not None:
             with self.staging(disk, f"flattening {disk}") as folder:
                 publish(self._convert(disk, folder / "flat"), disk, replace=True)
+            self.record_base(disk)
 
     def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
         if domain is not None:
-            backup = target.with_name("backup")
+            backup = target.with_name(uuid4().hex)
             self._back_up(domain, disk, backup)
+            target.parent.chmod(0o700)
             disk = backup
         self._convert(disk, target)
         return "qcow2"
@@ -107,24 +111,27 @@ class QcowDisks(Disks):
         """Copy a running guest's disk as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html"""
         libvirt = self._session.libvirt
         self._require_space(target.parent, disk.stat().st_size)
-        target.parent.chmod(0o711)  # QEMU runs as its own user
+        size, _, _ = self._on_domain(domain, lambda guest: guest.blockInfo(str(disk)))
+        self._qemu_img("create", target, str(size))
+        # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its random name.
+        target.parent.chmod(0o711)
+        target.chmod(0o666)
         job = etree.Element("domainbackup", mode="push")
         entry = etree.SubElement(etree.SubElement(job, "disks"), "disk", name=str(disk), type="file")
         etree.SubElement(entry, "target", file=str(target))
         etree.SubElement(entry, "driver", type="qcow2")
         xml = etree.tostring(job, encoding="unicode")
-
-        def job_stats(flags: int) -> Any:
-            return self._session.call(
-                "snapshot", lambda virt: virt.lookupByName(domain).jobStats(flags), subject=domain
-            )
-
-        self._session.call("snapshot", lambda virt: virt.lookupByName(domain).backupBegin(xml, None, 0), subject=domain)
-        while job_stats(0)["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
+        self._on_domain(
+            domain, lambda guest: guest.backupBegin(xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL)
+        )
+        while self._on_domain(domain, lambda guest: guest.jobStats())["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
             time.sleep(_POLL_SECONDS)
-        result = job_stats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED)
+        result = self._on_domain(domain, lambda guest: guest.jobStats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED))
         if result["type"] != libvirt.VIR_DOMAIN_JOB_COMPLETED:
             raise self._error(f"snapshot {domain}", result.get("errmsg", "libvirt's backup job did not complete"))
+
+    def _on_domain(self, domain: str, call: Callable[[Any], Any]) -> Any:
+        return self._session.call("snapshot", lambda virt: call(virt.lookupByName(domain)), subject=domain)
 
     def _info(self, disk: Path) -> Any:
         return json.loads(self._qemu_img("info", "--force-share", "--output=json", disk))
