@@ -15,7 +15,7 @@ from jetbridge.db.tables import claims, images, instance_actions, instances, key
 from jetbridge.db.tables_accelerator import accelerators
 from jetbridge.db.tables_sharing import quota_reservations, server_groups
 from jetbridge.db.tables_vgpu import vgpu_cards
-from jetbridge.model.claim import LIVE_ROLES
+from jetbridge.model.claim import LIVE_ROLES, Role
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState
 from jetbridge.pci.device import DeviceType
@@ -26,7 +26,12 @@ _i, _c, _d, _r, _a = instances.c, claims.c, pci_devices.c, quota_reservations.c,
 _OF_PROJECT = sa.and_(_i.project_id == sa.bindparam("project"), _i.deleted == 0)
 _SIZES = sa.select(_i.uuid, _i.user_id, _i.vcpus, _i.memory_mb).where(_OF_PROJECT)
 _SPECS = sa.select(request_specs.c.spec).join(instances, _i.uuid == request_specs.c.instance_uuid).where(_OF_PROJECT)
-_BUILDING = _SPECS.where(_i.vm_state == VmState.BUILDING.value)
+_UNSETTLED = sa.union_all(
+    _SPECS.where(_i.vm_state == VmState.BUILDING.value),
+    sa.select(_c.request_spec)
+    .join(instances, _i.uuid == _c.instance_uuid)
+    .where(_OF_PROJECT, _c.role.in_([Role.INCOMING.value, Role.OUTGOING.value])),
+)
 _CLAIM_SPEC = sa.func.coalesce(_c.request_spec, request_specs.c.spec)
 _CLAIMS = (
     sa.select(_i.uuid, _c.uuid, _c.vcpus, _c.memory_mb, sa.case((_CLAIM_SPEC.contains('"resources":{"'), _CLAIM_SPEC)))
@@ -55,8 +60,12 @@ def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
     return conn.execute(_SIZES, {"project": project_id}).all()
 
 
-def building(conn: Connection, project_id: str) -> list[RequestSpec]:
-    return [from_json(decoded(text)) for (text,) in conn.execute(_BUILDING, {"project": project_id})]
+def unsettled(conn: Connection, project_id: str) -> list[RequestSpec]:
+    """Return the requests that device rows do not fully show: those of builds, and of the other claim of a move.
+
+    In a resize on one host the two claims share devices, and a device's row names only one claim.
+    """
+    return [from_json(decoded(text)) for (text,) in conn.execute(_UNSETTLED, {"project": project_id})]
 
 
 def claimed(conn: Connection, project_id: str) -> list[tuple[str, str, int, int, RequestSpec | None]]:

@@ -36,7 +36,7 @@ def project_usage(conn: Connection, project_id: str, kinds: demand.Kinds | None)
     amounts = rows.reservations(conn, project_id)
     held: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     if kinds is not None:
-        amounts += [(spec.instance_uuid, demand.of_server(spec, kinds)) for spec in rows.building(conn, project_id)]
+        amounts += [(spec.instance_uuid, demand.of_server(spec, kinds)) for spec in rows.unsettled(conn, project_id)]
         for server, claim, *kind in rows.held_pci_devices(conn, project_id):
             held[server, claim].update(demand.device_classes(*kind))
     for server, claim, vcpus, memory_mb, spec in rows.claimed(conn, project_id):

@@ -44,5 +44,8 @@ ROWS = [
     Row(f"DELETE {QUOTA}", ADMIN),
     Row(f"PUT {C}/os-quota-class-sets/default", ADMIN, {"quota_class_set": {"cores": -1}}),
     Row(f"PUT {J}/quotas/<project>", ADMIN, {"limits": {"cores": -1}}),
+    Row(f"GET {J}/deadlines", ANY_USER),
+    Row(f"GET {J}/servers/<server>/deadline", READ),
+    Row(f"POST {J}/servers/<server>/deadline", WRITE, {"extend": "1h"}, ok=409),
     Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
 ]
