@@ -1,1 +1,1 @@
-"""The agent of a host: inventory, claims, guests."""
+"""The compute agent: a host's inventory, claims and guests."""

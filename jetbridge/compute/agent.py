@@ -49,7 +49,7 @@ Background = Callable[[Callable[[], None]], None]
 
 
 class ComputeAgent:
-    """It has no thread and no timer of its own: handlers run where the bus runs them, the rest where the service calls it."""
+    """Has no thread or timer of its own. The bus runs its handlers, and the service calls the rest."""
 
     def __init__(
         self,
@@ -76,9 +76,10 @@ class ComputeAgent:
         self._retired = False
 
     def start(self, gone_owners: Collection[str] = (), *, succeeds: bool = False) -> None:
-        """Take the first inventory, clean up after earlier processes, serve. Raises the errors of device_spec: an agent that
-        doesn't know what it may give away doesn't start. ``succeeds``: it takes over from another agent of this process, whose
-        operations may still be under way."""
+        """Take inventory, recover from earlier processes and start serving. Raises the errors of device_spec.
+
+        With ``succeeds``, it replaces an agent of this process whose operations may still be running.
+        """
         self.inventory(starting=True)
         self.providers.check()
         cleaning.resume(self.host, gone_owners, starting=not succeeds)
@@ -96,20 +97,20 @@ class ComputeAgent:
             driver.started()
 
     def inventory(self, *, starting: bool = False) -> None:
-        """One inventory pass, as ``take_inventory``."""
+        """Discover the host's hardware and store it."""
         with self._inventory_lock:
             take_inventory(self.host, starting=starting)
 
     def hand_over(self) -> None:
-        """Do nothing by itself any more, and answer until a successor does."""
+        """Stop background work, but keep handling messages until a successor serves."""
         self._retired = True
 
     def take_back(self) -> None:
-        """Go on: the successor failed before it served."""
+        """Resume work after the successor failed to start."""
         self._retired = False
 
     def retire(self) -> None:
-        """Serve no more; the connection stays open for a successor."""
+        """Stop serving. The hypervisor connection stays open for a successor."""
         self.hand_over()
         self.host.bus.withdraw(TOPIC, server=self.host.name)
 
@@ -129,12 +130,12 @@ class ComputeAgent:
             logger.exception("The periodic pass of host %s failed", self.host.name)
 
     def report(self) -> None:
-        """One look at the host in Placement: what servers have of it, and its providers. Raises ``JetbridgeError``."""
+        """Reconcile the host's allocations and providers in Placement. Raises ``JetbridgeError``."""
         reconcile_allocations(self.host)  # first: a provider can be deleted only when it has no allocations
         self.providers.run()
 
     def renew(self) -> None:
-        """Placement knows from now on what the host has now. Raises ``JetbridgeError``."""
+        """Take inventory and report it to Placement at once. Raises ``JetbridgeError``."""
         self.inventory()
         self.providers.run()
 
@@ -143,7 +144,7 @@ class ComputeAgent:
             self._reports.ask(f"host {self.host.name}", work)
 
     def _clean(self) -> None:
-        """Start the cleaner for devices that were given back."""
+        """Start the cleaner for released devices."""
         cleaning.clean_waiting(self.host, self._cleaning, self._report_providers)
 
     def _report_providers(self) -> None:
@@ -204,7 +205,7 @@ class ComputeAgent:
             self.host.bus.cast(context, TOPIC, "delete_server", payload, source=self.host.source, server=begun)
 
     def _begin_delete(self, conn: Connection, context: RequestContext, uuid: str) -> DeleteContext | str | None:
-        """Of a server that is on this host, or on none; else the name of its host. None: it is gone."""
+        """Begin the delete here. Return the name of the server's host if that is another, or None if it is deleted."""
         server = servers.get_many(conn, [uuid]).get(uuid)
         if server is None:
             return None
@@ -214,7 +215,7 @@ class ComputeAgent:
 
     @contextmanager
     def _ending(self, domain: str) -> Iterator[None]:
-        """While its server is deleted nobody follows a domain that stops; it is nobody's afterwards."""
+        """Ignore the domain's stop events while its server is being deleted."""
         with self._guard:
             self._ended.add(domain)
         try:
@@ -271,8 +272,7 @@ class ComputeAgent:
         wanted: Collection[TaskState],
         operation: Callable[[Server], None],
     ) -> None:
-        """``wanted``: the tasks of a server that wants this. With another one the message came twice, or so late that the task was
-        given up: then the server may be in use again."""
+        """Run the operation if the server's task is among ``wanted``. Otherwise the message is a duplicate or came too late."""
         with self.host.locks.hold(uuid):
             server = store.server(self.host, uuid)
             if server is None or server.task_state not in wanted or server.host != self.host.name:
@@ -289,7 +289,7 @@ class ComputeAgent:
     # --- NICs ---
 
     def _attach_interface(self, context: RequestContext, payload: Payload) -> Payload:
-        """The caller waits for it, and is told what went wrong."""
+        """Attach synchronously, so that errors reach the caller."""
         uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
         wish = Wish(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
         with self._change_nics(context, uuid, interfaces.ATTACH_EVENT):
@@ -438,8 +438,7 @@ class ComputeAgent:
             self._catch_up(server.uuid)  # otherwise whoever works on it looks when done
 
     def _catch_up(self, uuid: str) -> None:
-        """A domain may have stopped while its server was busy: the server follows now. One that stops after this look is followed by
-        itself, for the server isn't busy any more."""
+        """Record a domain stop that happened while the server was busy."""
         with self._guard:
             if not self._stopped:
                 return

@@ -132,7 +132,7 @@ def _amounts(resources: Resources) -> str:
 def _provider_allocations(
     record: ProviderRecord, client: PlacementClient, owned: Mapping[str, int], busy: frozenset[str], noun: str
 ) -> list[Finding]:
-    """What a provider stands for is allocated to who owns it, and to nobody else."""
+    """Compare a provider's allocations with the owners of its devices."""
     allocated = {
         consumer: sum(amounts.values()) for consumer, amounts in client.provider_allocations(record.uuid).items()
     }
@@ -151,7 +151,7 @@ def _provider_allocations(
 
 
 def audit_message(host: AgentHost) -> dict[str, Any]:
-    """The answer to a message. A ledger that can't be read is a finding."""
+    """Return the RPC response. A side that cannot be read becomes a finding."""
     try:
         return {"findings": [finding.to_json() for finding in audit(host)]}
     except JetbridgeError as error:

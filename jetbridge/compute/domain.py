@@ -54,7 +54,7 @@ def wants_root_disk(server: Server) -> bool:
 
 
 def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
-    """An overlay on the image, as large as the flavor says. Raises ``BuildAborted`` when the image has no data."""
+    """Create an overlay on the image, of the flavor's size. Raises ``BuildAborted`` if the image has no data."""
     base, base_format = None, "raw"
     if not wants_root_disk(server):
         return None
@@ -80,10 +80,7 @@ def wants_config_drive(server: Server) -> bool:
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
-    """A drive with the user's key and user data; None when there is nothing to tell the guest.
-
-    There is no metadata service on the networks, so a drive is made even when nobody asked for it by name.
-    """
+    """Create the config drive if the guest needs a key or user data, even unasked: there is no metadata service."""
     if not wants_config_drive(server):
         return None
     with host.database.read() as conn:

@@ -1,4 +1,4 @@
-"""Who waits on a host for what another service tells of a server. What was told is in the tables; this only wakes."""
+"""Wakes the operations that wait for an external event. The event itself is in the database."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ class ExternalEvents:
                 self._told.notify_all()
 
     def expect(self, server_uuid: str) -> int:
-        """What is told from now on counts."""
+        """Start counting the server's events."""
         with self._told:
             return self._count.setdefault(server_uuid, 0)
 
     def wait(self, server_uuid: str, seen: int, seconds: float) -> int:
-        """Until there was more than ``seen``, at most so long; how many there were by now."""
+        """Wait until the count exceeds ``seen`` or the timeout ends, and return the count."""
         with self._told:
             self._told.wait_for(lambda: self._count.get(server_uuid, 0) > seen, seconds)
             return self._count.get(server_uuid, 0)

@@ -70,7 +70,7 @@ def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
 def stray_domains(
     host: AgentHost, domains: Iterable[DomainInfo], here: Collection[str], busy: Collection[str]
 ) -> list[DomainInfo]:
-    """Those of servers of ours that aren't ``here`` (any more), nor ``busy``. Others are another system's, or another Jetbridge's."""
+    """Return the domains of known servers that are neither ``here`` nor ``busy``."""
     strays = [info for info in domains if info.uuid not in here and info.uuid not in busy]
     known = known_servers(host, (info.uuid for info in strays))
     return [info for info in strays if info.uuid in known]

@@ -1,4 +1,4 @@
-"""What the agent of one host works with."""
+"""The dependencies of one host's agent."""
 
 from __future__ import annotations
 
@@ -123,7 +123,7 @@ class AgentHost:
     def library(
         self, context: RequestContext | None, what: str, server: str | None = None, **essentials: str
     ) -> AbstractContextManager[Crossing]:
-        """Around a call of the hypervisor."""
+        """Trace a call to the hypervisor."""
         return self.seams.crossing(
             Seam.LIBRARY,
             self.source,
@@ -151,5 +151,5 @@ class AgentHost:
 
 
 def about(context: RequestContext | None, server: str | None = None) -> dict[str, str | None]:
-    """``extra`` of a log line: the request and the server it is about."""
+    """Return the ``extra`` fields of a log record."""
     return {"request_id": context.request_id if context else None, "server": server}

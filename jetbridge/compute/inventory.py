@@ -1,4 +1,4 @@
-"""One inventory pass: what the host is and has, into its rows. A probe that fails changes nothing but that it failed."""
+"""Discovers a host's hardware and stores it. A failed discovery records only the failure."""
 
 from __future__ import annotations
 
@@ -43,8 +43,7 @@ Reports = Sequence[Mapping[str, Any]]
 
 @dataclass(frozen=True)
 class Probe:
-    """What a host says of itself. ``reports`` None: discovery failed, ``error`` says why, and its devices are unknown. ``documents``
-    are what the reports were made from."""
+    """The result of discovery. If it failed, ``reports`` is None and ``error`` says why."""
 
     node: ComputeNode
     networks: tuple[HostNetwork, ...]
@@ -62,11 +61,9 @@ class _Changes:
 
 
 def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
-    """Bring the host's rows up to what the host says now; answers its row.
+    """Discover and store the host, and return its row. With ``starting``, create the row and repeat all warnings.
 
-    ``starting``: the first pass of a process; device_spec mistakes are told, and warnings about devices in use repeated.
-    Raises the errors of ``parse_device_specs``; a failed probe is recorded and raises nothing. ``HostNotFound``: the host was removed
-    meanwhile; only a start makes its row.
+    Raises the errors of ``parse_device_specs``, and ``HostNotFound`` if the host was removed.
     """
     specs = host.specs.read()
     if starting:
@@ -110,7 +107,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
 
 
 def probe_host(host: AgentHost) -> Probe:
-    """Ask the hypervisor. Changes nothing."""
+    """Query the hypervisor. Change nothing."""
     try:
         node = _described(host)
         names = tuple(HostNetwork(found.name, found.kind) for found in host.connection.networks() if found.active)
@@ -144,8 +141,7 @@ def _dotted(version: int) -> str:
 
 
 def offered(capabilities: str, settings: Settings) -> HostResources:
-    """What a host with these capabilities (libvirt's document) has for servers. Raises ``InvalidConfiguration`` when the options name CPUs
-    or NUMA nodes that it has not."""
+    """Return the resources for servers, from libvirt's capabilities. Raises ``InvalidConfiguration`` for unknown CPUs or NUMA nodes."""
     resources = host_resources(capabilities, settings.cpu_dedicated_set, settings.cpu_shared_set)
     topology = with_networks(
         resources.topology,
@@ -177,7 +173,7 @@ def _described(host: AgentHost) -> ComputeNode:
 
 
 def _undescribed(host: AgentHost) -> ComputeNode:
-    """A host of which nothing but its options is known: nothing fits on it."""
+    """Return a host with its options and no capacity."""
     settings = host.settings
     return ComputeNode(
         uuid=host.new_id(),
@@ -198,7 +194,7 @@ def _undescribed(host: AgentHost) -> ComputeNode:
 
 
 def _wanted(probe: Probe, stored: ComputeNode | None) -> ComputeNode:
-    """The row as it should be. A host that doesn't answer keeps what was known of it."""
+    """Return the row to store. An unreachable host keeps its last description."""
     if stored is None:
         return replace(probe.node, probe_error=probe.error)
     described = stored if probe.node.vcpus == 0 else probe.node
@@ -232,8 +228,7 @@ def _synchronised(
 
 
 def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tuple[ComputeNode, _Changes] | None:
-    """The stored row when a pass would change nothing, and what there is to warn about: a generation that moves for nothing
-    makes every scheduler look again. None: there is something to store."""
+    """Return the stored row and the warnings if nothing changed, else None. A needless write makes every scheduler reload the host."""
     with host.database.read() as conn:
         try:
             stored = compute_nodes.of_host(conn, host.name)

@@ -190,7 +190,7 @@ def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
 
 
 def _follow_domains(host: AgentHost, view: HostView) -> None:
-    """Servers follow what their domains do; one whose domain is gone is stopped, not deleted."""
+    """Update each server's state from its domain. A missing domain counts as stopped."""
     for seen in view.servers.values():
         info = view.domains.get(seen.uuid)
         states = observed(seen, info.state if info else None, task_ended=False)

@@ -1,4 +1,4 @@
-"""What is written down about an operation on a server while it runs: action events, faults."""
+"""Records the action events and faults of an operation."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 @contextmanager
 def action_event(host: AgentHost, context: RequestContext, server_uuid: str, event: str) -> Iterator[None]:
-    """Around the host's part of an action, which is its last: the action ends with it."""
+    """Record an event around the host's work, and end the action with it."""
     host.database.write(lambda conn: event_begins(host, conn, context, server_uuid, event))
     try:
         yield
@@ -35,7 +35,7 @@ def event_begins(host: AgentHost, conn: Connection, context: RequestContext, ser
 
 
 def event_ends(host: AgentHost, conn: Connection, context: RequestContext, server_uuid: str, event: str) -> None:
-    """And the action with it."""
+    """End the event and its action."""
     actions.finish_event(conn, server_uuid, context.request_id, event, now=host.now())
     actions.finish(conn, server_uuid, context.request_id, now=host.now())
 
@@ -43,7 +43,7 @@ def event_ends(host: AgentHost, conn: Connection, context: RequestContext, serve
 def event_failed(
     host: AgentHost, conn: Connection, context: RequestContext, server_uuid: str, event: str, text: str
 ) -> None:
-    """And the action with it."""
+    """Fail the event and its action."""
     actions.finish_event(conn, server_uuid, context.request_id, event, result="Error", details=text, now=host.now())
     actions.finish(conn, server_uuid, context.request_id, error=text, now=host.now())
 
@@ -57,8 +57,7 @@ def operation_failed(
     to_error: bool,
     of_delete: bool = False,
 ) -> None:
-    """Record the fault and end the task; ``to_error``: the server is in ERROR from now on, else it stays as it was. A server that somebody
-    began to delete meanwhile keeps that task, unless the delete is what failed."""
+    """Record the fault and end the task. With ``to_error``, set ERROR. A delete's task ends only with ``of_delete``."""
     message = in_words(error)
     code = error.http_status if isinstance(error, JetbridgeError) else 500
 
@@ -82,7 +81,7 @@ def operation_failed(
 
 
 def recovery_context(server: Server) -> RequestContext:
-    """Reconciliation acts for the owner, under the request that made the server."""
+    """Return a context for the owner, with the ID of the request that created the server."""
     return RequestContext(
         user=server.user_id,
         project=server.project_id or ADMIN_ID,

@@ -1,4 +1,4 @@
-"""The device_spec lines of a host, read anew for each use: interfaces and SR-IOV capability belong to the lines."""
+"""Parses a host's device_spec for each use, because the result depends on its interfaces."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""What happens next to a server: build, reschedule, delete."""
+"""The conductor: coordinates operations between the scheduler and the hosts."""

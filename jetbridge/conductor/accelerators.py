@@ -1,4 +1,4 @@
-"""A build's accelerator requests, between the choice of its host and the message to it: created, then bound there."""
+"""Creates and binds a build's accelerator requests after its host is chosen."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Requests that wait for a host that doesn't come back: they get an answer, and nothing is freed.
+"""Ends the requests that wait for a host whose heartbeat has timed out.
 
-What such a host holds nobody can see. Its guests may run, so devices, CPUs and disks stay as they are, and a half-made build stays
-recorded with its step: its host undoes it by that when it is back (``compute.reconcile``).
+Its guests may still run, so nothing is freed. The host undoes an unfinished build when it returns.
 """
 
 from __future__ import annotations

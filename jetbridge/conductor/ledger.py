@@ -1,7 +1,6 @@
-"""Taking allocations back in Placement from servers that have no right to them any more.
+"""Removes orphaned allocations from Placement.
 
-A server is noted before anything is allocated for it, with its build, and forgotten once its allocation is gone: so whatever dies in
-between, the next pass finds it. Only what was noted is looked at: other services' consumers are theirs.
+A consumer is recorded before its allocation is written, and forgotten after it is removed. Other consumers are never touched.
 """
 
 from __future__ import annotations

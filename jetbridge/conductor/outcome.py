@@ -1,4 +1,4 @@
-"""What the tables say at the beginning and at the bad end of a build."""
+"""Records the start and the failure of builds."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Builds that no host has and whose process is gone: their owners get an answer. What a host has begun, the host ends."""
+"""Ends the builds and deletes that never reached a host and whose process died."""
 
 from __future__ import annotations
 

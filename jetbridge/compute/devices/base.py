@@ -119,9 +119,11 @@ class Finding:
 
 @dataclass(frozen=True)
 class Contribution:
-    """``children`` of the host's root, whose names begin with the host's and are nobody else's. ``heal``: allocations that servers
-    must have because they hold what a child stands for (consumer, child's name, class, amount). ``root_traits``: what the model makes
-    the host itself capable of. ``warnings``: sentences that name what is wrong and what to do."""
+    """A driver's part of the host's provider tree.
+
+    ``children`` have unique names that start with the host's. ``heal`` lists the allocations that device owners must have,
+    as (consumer, provider name, class, amount). ``root_traits`` go on the host's own provider.
+    """
 
     children: tuple[Provider, ...] = ()
     heal: tuple[tuple[str, str, str, int], ...] = ()

@@ -127,8 +127,7 @@ def _stop(build: BuildContext) -> None:
 
 
 def _activate(build: BuildContext) -> BuildContext:
-    """Its devices are allocated, the server is ACTIVE and the build done, in one transaction. Whoever began to delete it meanwhile comes
-    first."""
+    """Activate the claim, set the server ACTIVE and end the build, in one transaction. A concurrent delete wins."""
     host, uuid, now = build.host, build.server.uuid, build.host.now()
 
     def write(conn: Connection) -> None:
@@ -170,7 +169,7 @@ def build_steps(device_steps: Iterable[str | None]) -> tuple[Step[BuildContext],
 
 @dataclass(frozen=True)
 class Sent:
-    """What a conductor sent: a build, the server it is of, and why this host."""
+    """The conductor's build message."""
 
     build_id: int
     server: str
@@ -211,7 +210,7 @@ def build_server(
 
 
 def failure_kind(cause: Exception) -> str:
-    """What a failure means for the other hosts: see the messages of ``rpc.bus``."""
+    """Classify a failure: ``claim_lost`` reschedules, ``host_failed`` excludes this host, and ``aborted`` ends the build."""
     if isinstance(cause, ClaimLost):
         return "claim_lost"
     if isinstance(cause, HostNotFound):
@@ -222,8 +221,7 @@ def failure_kind(cause: Exception) -> str:
 
 
 def _begin(host: AgentHost, context: RequestContext, build_id: int, uuid: str) -> tuple[bool, Server | None]:
-    """Whether the build is this host's from now on, and its server. A server that was deleted on the way left what the conductor got for it
-    since then, which only the conductor can give back: its accelerators and its allocation."""
+    """Accept the build. Return whether that succeeded, and the server unless it was deleted."""
 
     def write(conn: Connection) -> tuple[bool, Server | None]:
         # With its first step: from here on the build is this host's to end, whatever happens to this process.
@@ -241,7 +239,7 @@ def _begin(host: AgentHost, context: RequestContext, build_id: int, uuid: str) -
 
 
 def _record(host: AgentHost, build_id: int, uuid: str, step: str) -> None:
-    """In one transaction with the question whether anybody still wants the server."""
+    """Record the step, unless the server was deleted or given up."""
 
     def write(conn: Connection) -> None:
         if not operations.go_on(conn, build_id, step, now=host.now()):
@@ -331,7 +329,7 @@ def _return_to_conductor(
 
 
 def end_build(host: AgentHost, context: RequestContext, build_id: int, uuid: str, message: str) -> bool:
-    """A build that nobody goes on with: the server is in ERROR and says why. False: it was over already."""
+    """Fail the build and set the server to ERROR. Return False if the build had ended already."""
 
     def write(conn: Connection) -> bool:
         if not operations.fail(conn, build_id, message, now=host.now()):
@@ -346,7 +344,7 @@ def end_build(host: AgentHost, context: RequestContext, build_id: int, uuid: str
 
 
 def _set_error(host: AgentHost, conn: Connection, context: RequestContext, uuid: str, message: str) -> None:
-    """The server is in ERROR, unless somebody deletes it. One that was given up while this host was silent has its reason."""
+    """Set the server to ERROR, unless it is being deleted or is in ERROR already."""
     faults.end_building(conn, uuid, message, host=host.name, now=host.now())
     actions.finish(conn, uuid, context.request_id, error=message, now=host.now())
 

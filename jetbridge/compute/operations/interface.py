@@ -1,7 +1,6 @@
-"""A NIC put into a server that exists, and taken out: the steps, their undo, and what is left to do after a crash.
+"""Attaches and detaches the NICs of an existing server.
 
-The NIC's row is the record: it says ``attach`` or ``detach`` until the last step, so that whoever finds it so can take the NIC out by
-the same three actions, each of which may find its work done already.
+The NIC's row has a task until the last step. Recovery detaches every such NIC with the same three idempotent steps.
 """
 
 from __future__ import annotations
@@ -59,7 +58,7 @@ _LOOK_AGAIN = 0.2  # libvirt tells by no event that we get
 
 @dataclass(frozen=True)
 class NicContext:
-    """What the steps know. After a crash it is made again from the NIC's row alone."""
+    """The state of the steps. Recovery rebuilds it from the NIC's row."""
 
     host: AgentHost
     context: RequestContext | None
@@ -78,7 +77,7 @@ class NicContext:
 
 
 def _unplug(work: NicContext) -> None:
-    """The guest doesn't have the NIC afterwards. Raises ``PciDeviceDetachFailed`` where it doesn't let go in time."""
+    """Remove the NIC from the guest. Raises ``PciDeviceDetachFailed`` if the guest does not release it in time."""
     deadline = time.monotonic() + UNPLUG_SECONDS
     _take_out(work)
     while _element(work) is not None:
@@ -92,7 +91,7 @@ def _unplug(work: NicContext) -> None:
 
 
 def _take_out(work: NicContext, *, defined: bool = False) -> None:
-    """Of the guest, or of its definition; a NIC that isn't there: nothing happens."""
+    """Detach the NIC from the running guest or from its definition, if it is there."""
     host, element = work.host, _element(work, defined=defined)
     if element is not None:
         name = ownership.own_domain(host, work.server)
@@ -193,12 +192,7 @@ ATTACH_STEPS: tuple[Step[NicContext], ...] = (
 
 
 def attach_interface(host: AgentHost, context: RequestContext, server: Server, wish: Wish | None) -> NetworkRequest:
-    """Put a NIC into the server; ``wish`` None: on the one network there is. Answers when it is in, with full undo otherwise. The server's lock is
-    held by the caller.
-
-    Raises ``InterfaceAttachPciClaimFailed``, ``InterfaceAttachFailed``, ``AttachInterfaceNotSupported``, ``ForbiddenPortsWithAccelerator``,
-    ``ServerInvalidState``, ``Invalid``, and what ``choose`` raises.
-    """
+    """Attach a NIC under the server's lock, or undo everything and raise. With ``wish`` None, use the only network."""
     (chosen,) = choose(host.ports, context, "auto" if wish is None else [wish])
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(
@@ -233,7 +227,7 @@ def attach_interface(host: AgentHost, context: RequestContext, server: Server, w
 
 
 def detach_interface(host: AgentHost, context: RequestContext, server: Server, port_id: str) -> None:
-    """Take a NIC out of the server. A guest that doesn't let go keeps it. The server's lock is held by the caller."""
+    """Detach a NIC under the server's lock. A guest that does not release it keeps it."""
     nic, build = _note_detach(host, server, port_id)
     work = NicContext(host, context, server, nic)
     try:
@@ -261,7 +255,7 @@ def detach_interface(host: AgentHost, context: RequestContext, server: Server, p
 
 
 def recover(host: AgentHost, build: Operation) -> None:
-    """A NIC was being put in or taken out: what is left to do stands in its row."""
+    """Fail an interrupted attach or detach. ``finish_interrupted`` removes the NIC."""
     message = f"The {build.kind} of a NIC stopped in step {build.step}: the process that worked on it is gone."
 
     def write(conn: Connection) -> None:
@@ -289,8 +283,7 @@ def finish_interrupted(host: AgentHost, view: HostView) -> bool:
 
 
 def take_out_lost(host: AgentHost, server: Server) -> bool:
-    """Finish what processes that are gone left of NICs being put in or taken out: they are out afterwards. Answers whether there was
-    any. The server's lock is held by the caller."""
+    """Detach the server's NICs that have an unfinished task, under its lock. Return whether there were any."""
     with host.database.read() as conn:
         lost = [nic for nic in interfaces.of_server(conn, server.uuid) if nic.task is not None]
     for nic in lost:
@@ -354,7 +347,7 @@ def _record(host: AgentHost, build_id: int, step: str) -> None:
 
 
 def _as_asked(server: Server, failed: StepFailed) -> JetbridgeError:
-    """The error for the caller, who waits for it."""
+    """Translate a failure into the error for the API's caller."""
     cause = failed.cause
     reason = in_words(cause)
     if isinstance(cause, ComputeResourcesUnavailable):
@@ -374,13 +367,13 @@ def _device(work: NicContext) -> PciDevice | None:
 
 
 def _row(work: NicContext) -> NetworkRequest | None:
-    """The NIC as it stands in the table now."""
+    """Read the NIC's row again."""
     with work.host.database.read() as conn:
         return next((nic for nic in interfaces.of_server(conn, work.server.uuid) if nic.id == work.nic.id), None)
 
 
 def _element(work: NicContext, *, defined: bool = False) -> str | None:
-    """The NIC in the domain's XML, or in its definition; None: it isn't there."""
+    """Return the NIC's XML in the running or the defined domain, or None."""
     row, device = _row(work) or work.nic, _device(work)
     try:
         xml = work.host.connection.domain_xml(ownership.own_domain(work.host, work.server), defined=defined)
@@ -390,6 +383,6 @@ def _element(work: NicContext, *, defined: bool = False) -> str | None:
 
 
 def _check_unplugged(work: NicContext) -> None:
-    """What a guest still has is not given to others."""
+    """Refuse to free a device that the guest still has."""
     if _element(work) is not None or _element(work, defined=True) is not None:
         raise PciDeviceDetachFailed(device=f"{work.nic.vnic_type} NIC {work.nic.mac}", reason="the guest still has it")

@@ -1,4 +1,4 @@
-"""Stop, start and reboot of a server. Its devices stay its own while it is stopped."""
+"""Stops, starts, pauses and reboots a server. It keeps its devices throughout."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ START_TRIES = 2
 
 
 class StopWaits:
-    """Who waits for which domain to stop: events of the hypervisor wake them."""
+    """Lets operations wait for the hypervisor's event that a domain has stopped."""
 
     def __init__(self) -> None:
         self._guard = threading.Lock()
@@ -50,7 +50,7 @@ class StopWaits:
 
 
 def stop_server(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
-    """Ask the guest to power off; pull the plug when it doesn't in time."""
+    """Shut the guest down, and power it off after a timeout."""
 
     def stop() -> None:
         shut_down(host, context, server, waits)
@@ -59,7 +59,7 @@ def stop_server(host: AgentHost, context: RequestContext, server: Server, waits:
 
 
 def start_server(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Start a stopped server on the devices it owns, if they still are what it owns."""
+    """Verify the server's devices and start its guest."""
 
     def start() -> None:
         if _state_of(host, server) != "running":
@@ -82,7 +82,7 @@ def set_paused(host: AgentHost, context: RequestContext, server: Server, *, paus
 
 
 def reboot_server(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits, *, hard: bool) -> None:
-    """Soft: the guest restarts itself. Hard, or a guest that doesn't run: plug pulled, started anew."""
+    """Ask the guest to reboot. With ``hard``, or if it is not running, power it off and start it."""
 
     def reboot() -> None:
         claim = store.current_claim(host, server.uuid)
@@ -142,8 +142,10 @@ def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> Non
 
 
 def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, task_ended: bool) -> bool:
-    """Write the states that fit the domain; whether that was news. ``task_ended``: the server's task ends with it; otherwise a server
-    on which somebody has begun a task is left alone. One that is being deleted always is: who died then would forget the delete."""
+    """Store the states that follow from the domain, and return whether they changed.
+
+    A server with a task is changed only if ``task_ended`` is set. One that is being deleted is never changed.
+    """
     vm_state, power_state = states.observed(server, info.state if info else None, task_ended=task_ended)
     if (server.vm_state, server.power_state) == (vm_state, power_state) and not (task_ended and server.task_state):
         return False
@@ -172,7 +174,7 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, ta
 
 
 def info_of(host: AgentHost, server: Server) -> DomainInfo | None:
-    """The server's domain as the hypervisor has it now; None: there is none."""
+    """Return the server's domain, or None."""
     return host.connection.domain_by_uuid(server.uuid)
 
 

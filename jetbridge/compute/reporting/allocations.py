@@ -1,8 +1,4 @@
-"""Allocations on this host against the servers on it: what nobody has a right to is taken back, what a server lacks is given.
-
-Only servers that our tables know are judged: an allocation of a consumer that we never heard of is somebody else's word, which the
-audit tells.
-"""
+"""Reconciles a host's allocations with its claims. Unknown consumers are left alone; the audit reports them."""
 
 from __future__ import annotations
 
@@ -25,8 +21,7 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Consumers:
-    """Those of a host's providers. ``strays``: servers of ours that have no right to anything here; ``unknown``: none of ours;
-    ``moving``: servers of ours of which that can't be said now; ``lacking``: servers on the host that have nothing."""
+    """``strays`` have an orphaned allocation, ``unknown`` are not ours, ``moving`` are in an operation, and ``lacking`` have none."""
 
     strays: frozenset[str]
     unknown: frozenset[str]
@@ -84,7 +79,7 @@ def reconcile_allocations(host: AgentHost) -> None:
 
 @dataclass(frozen=True)
 class TakenBack:
-    """``consumers`` have nothing of the host any more. ``complete``: of all others it is known what they are."""
+    """The ``consumers`` whose allocations were removed. ``complete`` is False if some must be checked again."""
 
     consumers: frozenset[str] = frozenset()
     complete: bool = True
@@ -93,8 +88,7 @@ class TakenBack:
 def take_back_strays(
     host: AgentHost, client: PlacementClient, node: ComputeNode, consumers: Collection[str]
 ) -> TakenBack:
-    """Take from ``consumers`` of the host's providers what they have no right to: also of those that have something of a device alone,
-    which ``reconcile_allocations`` doesn't see. Not on a host whose discovery failed."""
+    """Remove orphaned allocations, including those of a device alone. Do nothing after a failed discovery."""
     if node.probe_error is not None or not consumers:
         return TakenBack()
     found = judge(host, node, consumers)
@@ -105,7 +99,7 @@ def take_back_strays(
 def _take_back_all(
     host: AgentHost, client: PlacementClient, node: ComputeNode, strays: Collection[str]
 ) -> frozenset[str]:
-    """Those that have nothing of the host any more; the others are worked on."""
+    """Remove the allocations of the consumers that are not busy, and return those consumers."""
     if not strays:
         return frozenset()
     with host.database.read() as conn:
@@ -119,7 +113,7 @@ def _take_back_all(
 
 
 def _settled(server: Server, node_id: int) -> bool:
-    """Whether it is known where the server lives, and that is not this host."""
+    """Return whether the server certainly does not live on this host."""
     if server.deleted:
         return True
     if server.compute_node_id == node_id or server.task_state is not None:
@@ -128,7 +122,7 @@ def _settled(server: Server, node_id: int) -> bool:
 
 
 def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], uuid: str) -> bool:
-    """False: somebody changed them meanwhile."""
+    """Remove the consumer's allocations on this host. Return False after a concurrent change."""
     held = client.allocations(uuid)
     elsewhere = {provider: amounts for provider, amounts in held.by_provider.items() if provider not in ours}
     if len(elsewhere) == len(held.by_provider):

@@ -1,4 +1,4 @@
-"""What Placement gave and the host doesn't have: Placement is told at once what there is, so that the server finds its place elsewhere."""
+"""Corrects Placement at once when it has allocated a device that the host lacks."""
 
 from __future__ import annotations
 
@@ -20,8 +20,7 @@ Renew = Callable[[], None]
 def is_put_right(
     host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection, renew: Renew
 ) -> bool:
-    """Whether Placement, once told, knows better than to give the server the same again, as it would for ever. The server has its allocation
-    still: with it, more is given of a provider than there is."""
+    """Report the host again. Return whether a chosen provider is now over capacity, so that it will not be chosen again."""
     if host.placement is None:
         return False
     client = host.placement.by(host.source, context, server_uuid)

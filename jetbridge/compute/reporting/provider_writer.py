@@ -1,4 +1,4 @@
-"""One provider after the other is brought to what is wanted, and nothing is written that is so already."""
+"""Writes resource providers to Placement, skipping what is unchanged."""
 
 from __future__ import annotations
 

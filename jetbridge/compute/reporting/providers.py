@@ -1,7 +1,7 @@
-"""A host's providers in Placement: what its agent writes there, and how it knows without reading that nothing has changed.
+"""Reports a host's resource providers to Placement.
 
-What we made is known by record (``placement_providers``): a provider that isn't in it is never touched, nor are traits, aggregates
-and ``reserved`` that others set on ours. A record is written before what it stands for is made.
+Each is recorded in ``placement_providers`` before it is created. Other providers are never touched, nor are the traits,
+aggregates and reservations that operators set.
 """
 
 from __future__ import annotations

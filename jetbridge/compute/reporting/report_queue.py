@@ -1,5 +1,4 @@
-"""Work that hosts want done in the background, a few at a time: a fleet that reports itself for the first time takes minutes, and
-must leave the process's threads to servers meanwhile."""
+"""Runs the hosts' reports a few at a time, so that a starting fleet leaves threads for servers."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""What servers of this host must have in Placement, when they lack it: servers that were there before their devices were reported, or
-whose allocation somebody took away."""
+"""Rebuilds the allocations that claims lack, for example after devices are first reported."""
 
 from __future__ import annotations
 
@@ -22,8 +21,7 @@ def healed_allocations(
     heal: Iterable[tuple[str, str, str, int]],
     uuids: Mapping[str, str],
 ) -> dict[str, ConsumerAllocations]:
-    """By server, all that it must have: what it has, its CPUs, memory and disk of this host, and the devices of ``heal`` (consumer,
-    provider's name, class, amount). ``uuids``: of the providers by name. Servers that don't live here are left out."""
+    """Return the full allocation of each consumer in ``heal`` that has a claim here. ``uuids`` maps provider names."""
     healed: dict[str, ConsumerAllocations] = {}
     for consumer, name, resource_class, amount in heal:
         if consumer not in healed:

@@ -50,8 +50,7 @@ class Builds(ConductorOperations):
             self._send(context, one.build, selections, accelerated=one.accelerated, first=True)
 
     def send_again(self) -> int:
-        """Builds of this process that were sent to a host and not begun there for ``service_down_time``: their messages were lost, or their
-        hosts are. Schedule them again; how many there were."""
+        """Reschedule the builds that their host has not begun within ``service_down_time``. Return their number."""
         silent = self.now() - timedelta(seconds=self.settings.service_down_time)
         with self.database.read() as conn:
             quiet = [build for build in operations.quiet(conn, self.owner, silent) if build.step is None and build.host]
@@ -74,8 +73,7 @@ class Builds(ConductorOperations):
         return sent
 
     def _end_unsent(self) -> None:
-        """Builds that this process was to send to a host, and whose handler died of an error that nobody foresaw. One that still runs
-        after that long finds its build over, and sends nothing."""
+        """Fail the builds whose handler died before it sent them to a host."""
         limit = self.now() - timedelta(seconds=2 * self.settings.service_down_time)
         with self.database.read() as conn:
             unsent = [
@@ -93,8 +91,7 @@ class Builds(ConductorOperations):
                 self._fail(context_of(found.get(build.instance_uuid)), build.instance_uuid, build, error)
 
     def build_failed(self, context: RequestContext, payload: Payload) -> None:
-        """A host gave a build back: another host, the same question again, or the end of it. A message that comes twice finds the
-        build taken."""
+        """Reschedule or fail a build that its host returned. A duplicate message does nothing."""
         host, now = payload["host"], self.now()
         build = self.database.write(
             lambda conn: operations.accept_back(conn, payload["build_id"], host, self.owner, now=now)
@@ -147,7 +144,7 @@ class Builds(ConductorOperations):
         of_builds: Mapping[str, Operation],
         failure: str | None = None,
     ) -> list[list[Selection]] | None:
-        """Ask the scheduler; when it finds no host the servers are in ERROR and the answer is None."""
+        """Call the scheduler. If it finds no host, set the servers to ERROR and return None."""
         try:
             answer = self.bus.call(
                 context,
@@ -186,9 +183,7 @@ class Builds(ConductorOperations):
         accelerated: bool = True,
         first: bool = False,
     ) -> None:
-        """Send a build to the first of ``selections``; the others are kept as alternates. A host whose agent is gone has failed; when
-        nothing can be sent to anybody the server is in ERROR. ``accelerated``: its server may want accelerators. ``first``: the
-        request's event ends with it."""
+        """Send the build to the first selection. With ``accelerated``, bind its ARQs before. With ``first``, end the conductor's event."""
         attempts = build.attempts if attempts is None else attempts
         tried = build.tried_hosts if tried is None else tried
         uuid, chosen = build.instance_uuid, selections[0]
@@ -221,7 +216,7 @@ class Builds(ConductorOperations):
             self._fail(context, uuid, build, error)
 
     def _accelerate(self, context: RequestContext, build: Operation, selection: Selection) -> bool:
-        """Bind what the server asks of accelerators. False: it can't be, and only this server is in ERROR."""
+        """Bind the server's ARQs. On failure, set this server to ERROR and return False."""
         uuid = build.instance_uuid
         with self.database.read() as conn:
             spec = request_specs.get_many(conn, [uuid]).get(uuid)
@@ -246,7 +241,7 @@ class Builds(ConductorOperations):
 
 
 def _why_over(server: Server | None) -> str | None:
-    """Why nobody waits for a server's build any more; None: its owner does."""
+    """Return why the build is no longer wanted, or None."""
     if server is None or server.task_state is TaskState.DELETING:
         return "the server is being deleted"
     if server.vm_state is VmState.ERROR:
@@ -255,7 +250,7 @@ def _why_over(server: Server | None) -> str | None:
 
 
 def _after(failure: str, error: JetbridgeError) -> JetbridgeError:
-    """No other host for a build that failed on one: the failure first, for the message of a fault is short."""
+    """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault's message is cut."""
     if not isinstance(error, NoValidHost):
         return JetbridgeError(f"{error.message} Last failure: {failure}")
     others = error.message.removeprefix(NoValidHost.template.format(reason=""))

@@ -16,7 +16,7 @@ logger = logging.getLogger(__name__)
 
 class Deletes(ConductorOperations):
     def delete_server(self, context: RequestContext, payload: Payload) -> None:
-        """Delete on the server's host, or here when it is on none. A host that has it no more knows what to do."""
+        """Delete the server on its host, or here if it has none. A former host forwards the message."""
         uuid = payload["server_uuid"]
         host = payload.get("host") or self._delete_unplaced(context, uuid)
         if host is None:
@@ -27,8 +27,7 @@ class Deletes(ConductorOperations):
             self._delete_without_host(context, uuid, host)
 
     def _delete_unplaced(self, context: RequestContext, uuid: str) -> str | None:
-        """Delete a server that is on no host; answers the host of one that is. A claim in flight sees in its own
-        transaction that the server is being deleted, so it can't be placed after this one has looked."""
+        """Delete a server without a host, or return its host. A concurrent claim sees the delete and aborts."""
 
         def write(conn: Connection) -> str | None:
             try:
@@ -49,7 +48,7 @@ class Deletes(ConductorOperations):
         return host
 
     def _delete_without_host(self, context: RequestContext, uuid: str, host: str) -> None:
-        """The host's agent is gone. Its devices stay as they are until it returns and cleans up: the guest may run."""
+        """Delete in the database only. The guest may still run, so its devices stay assigned until the agent returns."""
 
         def write(conn: Connection) -> None:
             servers.soft_delete(conn, uuid, now=self.now())

@@ -37,8 +37,10 @@ def check_owners(
 
 
 def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | None) -> None:
-    """Bring the host's accelerators up to what it says now. ``reports`` None: discovery failed, so that none is given away until one
-    succeeds, and none is freed. Raises ``InvalidConfiguration`` when the lines contradict the hardware: nothing is changed then."""
+    """Store the host's accelerators. With ``reports`` None, discovery failed: none is offered or freed.
+
+    Raises ``InvalidConfiguration``, and changes nothing, if device_spec contradicts the hardware.
+    """
     lines = read_lines(host)
     held: Holders = {}
     if lines and reports is not None:
@@ -101,8 +103,7 @@ def _renumbered(conn: Connection, node: ComputeNode, reports: Reports) -> set[st
 def follow_accelerators(
     host: AgentHost, node: ComputeNode, pci_specs: Sequence[DeviceSpec], reports: Reports | None, *, starting: bool
 ) -> None:
-    """As ``take_accelerators``; on a host that runs already, lines that the hardware contradicts by now are told, and its accelerators
-    stay as they are."""
+    """Run ``take_accelerators``. After the start, log a configuration error instead of raising it."""
     try:
         if reports is not None and not starting:  # a start has looked, at the vGPUs' lines too
             check_owners(host, pci_specs, reports)

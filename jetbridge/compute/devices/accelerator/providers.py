@@ -25,7 +25,7 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
 
 
 def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-    """Writes which provider stands for each: binding finds them by it."""
+    """Store each accelerator's provider, by which binding finds it."""
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, node.id)
@@ -40,8 +40,7 @@ def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen:
 
 
 def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provider:
-    """What can't be given away now, though nobody has it, is reserved: it is disabled, unknown, or a guest has something of its card in
-    another way."""
+    """Return the provider. A free handle is reserved if it is disabled or unknown, or if its card is passed through."""
     total = len(accelerator.handles)
     free = [handle for handle in accelerator.handles if handle.arq_uuid is None]
     held_back = [
@@ -65,7 +64,7 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
 def _heal(
     conn: Connection, found: Sequence[Accelerator], node: ComputeNode, seen: Mapping[str, Seen]
 ) -> tuple[tuple[str, str, str, int], ...]:
-    """The allocations that servers of this host lack of what they have."""
+    """Return the allocations that this host's servers lack for their accelerators."""
     here = {server.uuid for server in servers.of_node(conn, node.id)}
     owners = arqs.servers_of(conn, [handle.arq_uuid for each in found for handle in each.handles if handle.arq_uuid])
     held: dict[tuple[str, str, str], int] = {}

@@ -41,11 +41,9 @@ Report = Mapping[str, Any]
 def attach_accelerators(
     host: AgentHost, context: RequestContext, server: Server, still_wanted: Callable[[], None]
 ) -> None:
-    """Wait until the server's requests are bound, and write down what its guest gets for each; mediated devices of ours are made.
-    ``still_wanted`` is asked while it waits, and ends it by raising.
+    """Wait until the server's ARQs are bound, record their devices, and create our mdevs. ``still_wanted`` may raise to cancel.
 
-    Raises ``PlacementOutdated`` for a request that its service found nothing free for where Placement had, ``BuildAborted`` naming the
-    requests that are not bound in time or are gone, or what can't be given to a guest.
+    Raises ``PlacementOutdated`` if a binding failed, and ``BuildAborted`` on a timeout, a deleted ARQ or an unusable device.
     """
     rows = _rows(host, server.uuid)
     _check_complete(server, rows)
@@ -69,8 +67,7 @@ def attach_accelerators(
 
 
 def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uuid: str) -> bool:
-    """Give all of a server's accelerators back: mediated devices of ours go, then its requests. Its guest must be gone. False: not all
-    could be, and reconciliation does it."""
+    """Delete the mdevs and ARQs of a server whose guest is stopped. Return False if reconciliation must retry."""
     rows = _rows(host, server_uuid)
     if not rows:
         return True
@@ -80,8 +77,7 @@ def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uu
 
 
 def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], domains: frozenset[str]) -> bool:
-    """Give back what servers have here that are not here (any more): ``placed`` are, of ``domains`` the guests exist. Answers whether
-    there was any."""
+    """Delete the ARQs of servers that are neither in ``placed`` nor in ``domains``. Return whether there were any."""
     with host.database.read() as conn:
         rows = server_arqs.of_host(conn, node)
         if not rows:
@@ -113,7 +109,7 @@ def _resolved(
     rows: Sequence[ServerArq],
     still_wanted: Callable[[], None],
 ) -> dict[str, BoundArq]:
-    """The server's requests by UUID, when the binding of all has ended or the time is over."""
+    """Wait until all bindings have ended, and return the server's ARQs by UUID."""
     client = host.bindings.asking().by(host.source, context, server.uuid)
     wanted = {str(row.arq_uuid) for row in rows}
     seen = host.events.expect(server.uuid)  # before the question: what is told after it counts
@@ -150,7 +146,7 @@ def _resolved(
 
 
 def _note_attached(host: AgentHost, server: Server, arq: BoundArq, identity: str | None) -> None:
-    """From here on our own service takes the handle from nobody. Raises ``BuildAborted`` where it has done so since it was asked."""
+    """Record that a guest uses the handle. Raises ``BuildAborted`` if it was unbound meanwhile."""
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, compute_nodes.of_host(conn, host.name).id)
@@ -210,7 +206,7 @@ def _identity(server: Server, arq: BoundArq, reports: Mapping[str, Report]) -> s
 
 
 def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Only those that our tables have as attach handles: another service makes its own, and has made them by now."""
+    """Create the missing mdevs of the embedded service. An external service creates its own."""
     existing = {uuid for uuid, _ in _mdevs(host)}
     for row in _rows(host, server.uuid):
         if row.attach_type != AttachType.MDEV or row.handle_uuid is None or row.handle_uuid in existing:
@@ -239,7 +235,7 @@ def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequenc
 
 
 def _mdevs(host: AgentHost) -> list[tuple[str, str]]:
-    """UUID and node device name of each."""
+    """Return the UUID and node device name of each mdev."""
     return [found for document in host.connection.node_devices() if (found := mdev_name_of(document)) is not None]
 
 

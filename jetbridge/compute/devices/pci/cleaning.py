@@ -1,7 +1,6 @@
-"""The operator's cleaner: what is run on a device between two servers, and what is known of how it went.
+"""Schedules the cleaner for released devices, and records its results.
 
-A device that waits for it has the condition ``cleaning``. The record is written before the command starts, so that a process that
-dies in the middle leaves a trace: the next one ends what is left of the command and runs it again.
+The record is written before the command starts. After a crash, the next process kills the command and runs it again.
 """
 
 from __future__ import annotations
@@ -30,8 +29,7 @@ NOT_WAITING = "not waiting"
 def clean_waiting(
     host: AgentHost, background: Callable[[Callable[[], None]], None], changed: Callable[[], None]
 ) -> None:
-    """Start the cleaner for each device that waits for it and for which it hasn't failed. ``changed`` is called when a device may be
-    given again."""
+    """Start the cleaner for each waiting device that it has not failed on. Call ``changed`` when a device is clean."""
     if host.settings.pci_cleaner is None:
         return
     with host.database.read() as conn:
@@ -51,8 +49,10 @@ def clean(
     *,
     by_hand: bool,
 ) -> str:
-    """An operator wants the device to be given again: the cleaner is started once more, or, ``by_hand`` or without a cleaner, the
-    operator's word counts. Answers the state of the cleaning, ``NOT_WAITING`` of a device that waits for none. Raises ``NotFound``, ``Conflict``."""
+    """Run the cleaner again, or mark the device clean if ``by_hand`` is set or there is no cleaner.
+
+    Return the cleaning's state, or ``NOT_WAITING``. Raises ``NotFound`` or ``Conflict``.
+    """
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
     if host.settings.pci_cleaner is not None and not by_hand:
@@ -84,8 +84,7 @@ def clean(
 
 
 def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> None:
-    """Cleanings whose process is gone, or could not write how they ended: what is left of the command is ended, and the device waits for
-    the next run. ``starting``: this host's agent has just begun, so that none of its own runs."""
+    """Kill and requeue the cleanings whose process died or whose result was not stored. With ``starting``, that is all of them."""
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
         running = [each for each in cleanings.last_of_host(conn, node.id).values() if each.state == RUNNING]
@@ -120,7 +119,7 @@ def _begin(
     background: Callable[[Callable[[], None]], None],
     changed: Callable[[], None],
 ) -> bool:
-    """False: it is under way already."""
+    """Start the cleaner. Return False if it is running already."""
     command = host.settings.pci_cleaner
     assert command is not None
 

@@ -138,8 +138,7 @@ def _warn_of_unknown_node(context: RequestContext | None, claim: Claim, device: 
 
 
 def _group_members(host: AgentHost, context: RequestContext, server: Server, mine: Collection[str]) -> list[str]:
-    """Who shares an IOMMU group with the server's devices and keeps it from being given: all of a group has to be on vfio-pci, or
-    on no driver (https://docs.kernel.org/driver-api/vfio.html)."""
+    """Name the functions that block the devices' IOMMU groups (https://docs.kernel.org/driver-api/vfio.html)."""
     reports = device_reports(host, context, server.uuid)
     sentences = []
     for address in sorted(reports.keys() & mine):

@@ -20,8 +20,7 @@ logger = logging.getLogger(__name__)
 
 
 def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> None:
-    """Devices that run in a guest which isn't their owner's get the condition ``held``: they are offered to nobody until that guest
-    has let go of them, and freed by nobody. ``starting``: say again what was known before."""
+    """Mark devices that another guest uses as ``held``, so that they are not offered. With ``starting``, log known ones again."""
     with host.database.read() as conn:
         generation = compute_nodes.get(conn, node_id).generation
         devices = pci_devices.of_host(conn, node_id)
@@ -54,7 +53,7 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
 
 
 def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
-    """The devices whose condition changes. A PF can't be given while a foreign guest runs with one of its VFs, nor the reverse."""
+    """Return the devices whose condition changes. A held VF also holds its PF, and the reverse."""
     foreign = {device.address for device in devices if _is_foreign(device, held)}
     cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
     in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
@@ -95,7 +94,7 @@ def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
 
 
 def _tell_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
-    """A guest of ours that runs without a device it was given: somebody took it out. A VF behind a forwarder never is in the guest."""
+    """Log the guests that run without one of their devices. A VF behind a virtio forwarder is never in the guest."""
     running = {info.uuid: info for info in domains if info.state in RUNNING}
     missing = [
         device

@@ -1,8 +1,7 @@
-"""One-time-use devices, and others that are cleaned between two servers: what a claim, a release, a report and a cleaning change on
-their rows. Pure.
+"""The state changes of devices that must be cleaned between servers. Pure.
 
-The mark in ``extra_info``: ``used`` from the claim on, ``reserved`` once Placement has set the device apart, ``cleaned`` when it may be
-given again and Placement doesn't know yet.
+The mark in ``extra_info`` is ``used`` after the claim, ``reserved`` once Placement has reserved the device, and
+``cleaned`` until Placement has lifted that reservation.
 """
 
 from __future__ import annotations
@@ -21,10 +20,9 @@ def after_claim(device: PciDevice) -> PciDevice:
 
 
 def after_release(device: PciDevice, *, cleaner: bool, in_placement: bool, server: str | None = None) -> PciDevice:
-    """``server`` had it, which the record of the cleaning names. ``cleaner``: the host has one; ``in_placement``: devices are chosen by their providers.
+    """Return the device that ``server`` released, in condition ``cleaning`` if it needs that.
 
-    Without a cleaner, a device that Placement has set apart is Placement's to give again, at once when an operator lowers what is
-    reserved. One that Placement doesn't keep from others is kept by its condition.
+    Without a cleaner, a device that Placement has reserved needs no condition: the operator lowers the reservation.
     """
     if device.owned or device.status in GONE or device.condition is not Condition.OK:
         return device
@@ -38,8 +36,7 @@ def after_release(device: PciDevice, *, cleaner: bool, in_placement: bool, serve
 def after_report(
     device: PciDevice, reserved: int, *, one_time_use: bool, cleaner: bool, in_placement: bool
 ) -> PciDevice:
-    """``reserved``: of its provider, as Placement has it now. ``one_time_use``: as its line says now, the row of a device in use may be
-    older."""
+    """Apply the provider's ``reserved`` count. ``one_time_use`` comes from device_spec, which may be newer than the row."""
     mark = device.extra_info.get(MARK)
     if reserved > 0 and (mark == USED or (one_time_use and device.owned and mark != RESERVED)):
         waits = not device.owned and device.condition is Condition.CLEANING and in_placement and not cleaner
@@ -57,7 +54,7 @@ def after_renumbering(device: PciDevice) -> PciDevice:
 
 
 def returned(device: PciDevice, before: PciDevice, *, cleaner: bool) -> PciDevice:
-    """A device that was gone for a while, or that no line matched. ``before``: its row then. Being away made it no cleaner."""
+    """Carry a pending cleaning over from ``before``, the row of a device that was absent for a while."""
     if (device.vendor_id, device.product_id, device.serial) != (before.vendor_id, before.product_id, before.serial):
         return device  # another card in its place
     if device.one_time_use and before.extra_info.get(MARK) in (USED, RESERVED):
@@ -69,7 +66,7 @@ def returned(device: PciDevice, before: PciDevice, *, cleaner: bool) -> PciDevic
 
 
 def cleaned(device: PciDevice, *, reported: bool = False) -> PciDevice:
-    """It may be given again. ``reported``: Placement knows."""
+    """Mark the device clean. With ``reported``, Placement has lifted its reservation already."""
     has_mark = MARK in device.extra_info and not reported
     condition = Condition.OK if device.condition is Condition.CLEANING else device.condition
     marked = _marked(device, CLEANED if has_mark else None)
@@ -78,7 +75,7 @@ def cleaned(device: PciDevice, *, reported: bool = False) -> PciDevice:
 
 
 def waits(device: PciDevice) -> bool:
-    """Whether a free device has to be cleaned before it is given again: by its condition, or kept by Placement."""
+    """Return whether a free device must be cleaned before its next use."""
     return device.condition is Condition.CLEANING or device.extra_info.get(MARK) in (USED, RESERVED)
 
 

@@ -46,7 +46,7 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
 
 
 def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-    """Writes on the rows of devices which provider stands for them, and what became of one-time-use devices."""
+    """Store each device's provider and its one-time-use state."""
     if not host.settings.pci_report_in_placement:
         with host.database.read() as conn:
             count = len(pci_devices.of_host(conn, node.id))
@@ -81,8 +81,7 @@ def _tree(host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], seen
 
 
 def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]) -> dict[str, Seen]:
-    """The providers as our own tables have them: enough to see, before Placement is asked, that a change of device_spec takes away
-    what a server uses."""
+    """Return the providers as the database knows them, to detect a harmful device_spec change without Placement."""
     owned = [device for device in devices if device.owned and device.instance_uuid is not None]
     seen = {}
     for record in records:
@@ -99,7 +98,7 @@ def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
 def _linked(
     host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], uuids: Mapping[str, str], seen: Mapping[str, Seen]
 ) -> list[PciDevice]:
-    """The devices whose rows change."""
+    """Return the devices whose rows change."""
     devices = list(devices)
     tree = _tree(host, node, devices, seen)
     once = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}

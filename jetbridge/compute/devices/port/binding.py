@@ -32,8 +32,7 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Function:
-    """The function that a port got, whoever gave it. ``profile`` is what the port's binding says of it; ``mac`` that of a whole card,
-    which the port takes over."""
+    """The PCI function behind a port. ``profile`` goes into the binding. ``mac`` is a PF's own address, which the port adopts."""
 
     address: str
     identity: str
@@ -59,15 +58,14 @@ def nics_of(host: AgentHost, claim: Claim) -> Iterator[tuple[NetworkRequest, Fun
 
 
 def function_of(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> Function:
-    """The one of a device that was claimed for the NIC's port."""
+    """Describe the PCI device that was claimed for the NIC."""
     return Function(
         device.address, device.identity, binding_profile(device), device.managed, _pf_mac(host, nic, device)
     )
 
 
 def _accelerated(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Function:
-    """The one that an accelerator request gave for the NIC's port. Raises ``PortBindingFailed`` for one that is wired to another network:
-    an accelerator service knows nothing of ports."""
+    """Describe the ARQ's device. Raises ``PortBindingFailed`` if it is on another physical network, which Cyborg does not check."""
     address = address_of(arq.attach_info)
     assert address is not None
     assert arq.arq_uuid is not None
@@ -86,7 +84,7 @@ def _accelerated(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Functi
 def bind_port(
     host: AgentHost, context: RequestContext | None, server: Server, nic: NetworkRequest, function: Function | None
 ) -> GuestNic:
-    """Bind one; ``function`` None: for a port that takes none. Noted first: whoever comes after a crash knows what to release."""
+    """Bind one port. The host is recorded first, so that a crash cannot leak the binding."""
     if function is None and nic.vnic_type in DEVICE_VNICS | ACCELERATOR_VNICS:
         raise PciDeviceNotFound(
             f"Server {server.uuid} has no device for port {nic.port_id} (request {nic.request_id or 'to an accelerator service'})."
@@ -124,8 +122,7 @@ def bind_port(
 def release_ports(
     host: AgentHost, context: RequestContext | None, server_uuid: str, nics: Iterable[NetworkRequest] | None = None
 ) -> None:
-    """The server's ports, or those of ``nics``, as far as this host has them, are nobody's afterwards; ports that were made for the server
-    are gone. Again: nothing happens."""
+    """Release the ports that this host has bound, and delete those that were created for the server. Idempotent."""
     if nics is None:
         with host.database.read() as conn:
             nics = interfaces.of_server(conn, server_uuid)
@@ -172,7 +169,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
 
 
 def _unnoted(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | None:
-    """A port that was made for a NIC by a process that died before it wrote down which."""
+    """Find a port whose creator died before recording its ID."""
     for port in host.ports.ports_of(server_uuid):
         if (port.network_id, port.mac) == (nic.network_id, nic.mac):
             return port.id
@@ -180,8 +177,7 @@ def _unnoted(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | No
 
 
 def tell_changed_ports(host: AgentHost) -> None:
-    """Log which ports are of another VNIC type by now than when their servers got them. Those servers run on with what they have: an agent
-    that refused to start would let the owner of one port stop a whole host."""
+    """Log the ports whose VNIC type changed while bound. Refusing to start would let one port's owner stop the host."""
     with host.database.read() as conn:
         bound = interfaces.of_host(conn, host.name)
     if not bound:
@@ -208,7 +204,7 @@ def tell_changed_ports(host: AgentHost) -> None:
 
 
 def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, function: Function | None) -> GuestNic:
-    """What of the host a bound port takes. Raises ``HypervisorError`` where the host doesn't have it."""
+    """Return the guest's NIC for a bound port. Raises ``HypervisorError`` if the host lacks its network or interface."""
     vlan = str(port.vif_details.get("vlan") or "")
     made = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
     if function is not None:
@@ -243,7 +239,7 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
 
 
 def _pf_mac(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> str | None:
-    """A whole card's own address, which can't be set: the port takes it over."""
+    """Return a PF's own MAC address. It cannot be changed, so the port adopts it."""
     if device.dev_type is not DeviceType.PF:
         return None
     mac = netdev_of(host.files, device.address)[1]

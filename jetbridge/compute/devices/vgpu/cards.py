@@ -31,12 +31,12 @@ def read_vgpu_config(host: AgentHost) -> VgpuConfig:
 
 
 def vgpu_claims(host: AgentHost) -> Claims:
-    """The functions that the options give to vGPUs by their address."""
+    """Return the addresses that the options reserve for vGPUs."""
     return {address: f"[mdev_{kind}]device_addresses" for address, kind in read_vgpu_config(host).by_address.items()}
 
 
 def look(host: AgentHost, context: RequestContext | None = None, server: str | None = None) -> HostVgpus:
-    """What there is now. Raises ``ProbeFailed`` when the host doesn't say, or says only half."""
+    """Read the host's vGPUs and their parents. Raises ``ProbeFailed`` if the list is incomplete."""
     with host.library(context, "node_devices", server):
         documents = host.connection.node_devices()
     check_complete(documents, host.files, host=host.name)
@@ -44,7 +44,7 @@ def look(host: AgentHost, context: RequestContext | None = None, server: str | N
 
 
 def current_shares(host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus) -> tuple[Share, ...]:
-    """What the cards carry, by what was seen and by what the tables say now."""
+    """Return each card's capacity, from the scan and the database."""
     given = {device.address for device in pci_devices.of_host(conn, node_id)}
     given |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
     given |= device_health.problems(conn, node_id).keys()
@@ -52,10 +52,9 @@ def current_shares(host: AgentHost, conn: Connection, node_id: int, seen: HostVg
 
 
 def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
-    """Bring the rows of the host's cards up to what it says now. ``documents`` None: discovery failed, and nothing changes.
+    """Store the host's cards, unless discovery failed and ``documents`` is None.
 
-    On a host that runs already, options that the hardware contradicts by now are told, and the rows stay; at the start they raise
-    ``InvalidLibvirtMdevConfig``.
+    Options that contradict the hardware raise ``InvalidLibvirtMdevConfig`` at start, and are logged later.
     """
     try:
         config = read_vgpu_config(host)

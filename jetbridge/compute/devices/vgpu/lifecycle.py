@@ -32,8 +32,7 @@ ALIVE = (State.RESERVED, State.READY)
 
 
 def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, selection: Selection) -> tuple[Wanted, ...]:
-    """The server's allocation of cards of this host, by card and class. Raises ``ComputeResourcesUnavailable`` when something that is
-    no card is to serve a vGPU: its guest would run without one."""
+    """Return the claim's allocation by card and class. Raises ``ComputeResourcesUnavailable`` if its provider is not a card."""
     chosen = {uuid for uuids in selection.providers.values() for uuid in uuids}
     if not chosen or host.placement is None:
         return ()
@@ -67,7 +66,7 @@ def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, sele
 
 
 def _asked(host: AgentHost, groups: Iterable[RequestGroup], selection: Selection) -> dict[str, frozenset[str]]:
-    """The classes of vGPUs that the flavor asks for, by the provider that was chosen for them."""
+    """Return the requested vGPU classes by chosen provider."""
     options = host.settings.mdev_types
     kinds = {DEFAULT_CLASS, *(options[name].mdev_class for name in host.settings.enabled_mdev_types if name in options)}
     asked: dict[str, frozenset[str]] = {}
@@ -79,9 +78,9 @@ def _asked(host: AgentHost, groups: Iterable[RequestGroup], selection: Selection
 
 
 def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple[Vgpu, ...]:
-    """The server's vGPUs exist from now on, whether they never did or got lost, and are answered in the guest's order.
+    """Create the claim's missing vGPUs, and return all in the guest's order.
 
-    Raises ``ProbeFailed`` and ``HypervisorError``; ``InvalidLibvirtMdevConfig`` when several things have the UUID of one.
+    Raises ``HypervisorError``, or ``InvalidLibvirtMdevConfig`` for a duplicate UUID.
     """
     with host.database.read() as conn:
         mine = vgpus.of_claim(conn, claim)
@@ -94,8 +93,7 @@ def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple
 
 
 def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """As ``make``, for a server that is being built. Raises ``PlacementOutdated`` where its card turns out to be full: what fits on some is
-    told by nothing but their drivers' refusal, and others may have been promised the last place as well."""
+    """Run ``make``. Raises ``PlacementOutdated`` if the card is full, which some drivers reveal only by refusing."""
     try:
         make(host, context, claim)
     except HypervisorError as error:
@@ -109,14 +107,14 @@ def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
 
 
 def _have_room(seen: HostVgpus, mine: Iterable[Vgpu]) -> bool:
-    """Whether the cards of these vGPUs take more of their types."""
+    """Return whether the cards can create more vGPUs of these types."""
     wanted = {(vgpu.card, vgpu.type) for vgpu in mine}
     open_now = {(parent.card, offer.type) for parent in seen.parents for offer in parent.offers if offer.available > 0}
     return wanted <= open_now
 
 
 def unmake(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
-    """Take the vendor's types from the server's VFs, whose guest is gone. Mediated devices stay for the next server."""
+    """Clear the vendor types of the claim's VFs. Mediated devices are kept for reuse."""
     with host.database.read() as conn:
         mine = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
     for vgpu in mine:
@@ -130,7 +128,7 @@ def free(host: AgentHost, node_id: int, server_uuid: str, claim_uuid: str | None
 
 
 def guest_vgpus(host: AgentHost, mine: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
-    """As the guest's document names them."""
+    """Describe the vGPUs for the domain XML."""
     options = host.settings.mdev_types
     return tuple(
         GuestVgpu(address=vgpu.address)
@@ -208,7 +206,7 @@ def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> No
 
 
 def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
-    """Only what carries our type: a VF that was given another one meanwhile is somebody else's."""
+    """Clear the VF's type, unless another program has changed it or uses it."""
     address = _vf(host, vgpu)
     if current_type(address, host.files) == vgpu.type and address not in unknown_holders(host):
         with host.library(context, "clear_vgpu_type", vgpu.server, device=address):
@@ -231,7 +229,7 @@ def _note(host: AgentHost, mine: Iterable[Vgpu], state: State, *, before: Sequen
 
 
 def take_down(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
-    """One of ours that nobody has and nobody is to have."""
+    """Remove an unassigned vGPU that Jetbridge created."""
     if vgpu.kind is Kind.VFIO:
         _clear(host, None, vgpu)
         return

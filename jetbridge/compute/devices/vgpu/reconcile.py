@@ -27,8 +27,7 @@ logger = logging.getLogger(__name__)
 
 
 def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
-    """One pass. What can't be put right is told, and tried again in the next pass. Raises ``HypervisorError`` when the host
-    doesn't say what there is: then nothing is concluded."""
+    """Run one pass. A failed repair is logged and retried later. Raises ``HypervisorError`` if the host cannot be read."""
     with host.database.read() as conn:
         ours = vgpus.of_node(conn, node_id)
     if not ours:
@@ -124,7 +123,7 @@ def _tidy(
     vgpu: Vgpu,
     held: Holders,
 ) -> None:
-    """One that no server has: kept for the next one where that may come, else taken down."""
+    """Keep an unassigned vGPU if its type is still offered, and otherwise remove it."""
     if (runs := held.get(vgpu.held_as)) is not None:
         _leave_to(host, node_id, vgpu, runs)
         return
@@ -151,7 +150,7 @@ def _tidy(
 
 
 def _leave_to(host: AgentHost, node_id: int, vgpu: Vgpu, runs: DomainInfo) -> None:
-    """Somebody took one that is kept for the next server: no server gets it until that guest has let go."""
+    """Mark an unassigned vGPU that a foreign guest uses as held."""
     if vgpu.state is State.HELD or (vgpu.state in life.ALIVE and not _mark(host, node_id, vgpu, State.HELD)):
         return
     logger.error(
@@ -165,7 +164,7 @@ def _leave_to(host: AgentHost, node_id: int, vgpu: Vgpu, runs: DomainInfo) -> No
 
 
 def _mark(host: AgentHost, node_id: int, vgpu: Vgpu, state: State) -> bool:
-    """Whether still no server has it, and the state is written."""
+    """Store the state if the vGPU is still unassigned. Return whether it is."""
 
     def write(conn: Connection) -> bool:
         compute_nodes.lock(conn, node_id)
