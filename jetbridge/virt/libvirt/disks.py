@@ -17,6 +17,7 @@ from jetbridge.virt.disks import GIB, DiskExport, Disks, ScratchKind, publish
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.transfer import Progress, Remote, copy_verified
+from jetbridge.virt.xml import parse_xml
 
 _POLL_SECONDS = 0.2
 # cloud-init mounts the file system with this label on /mnt.
@@ -116,8 +117,10 @@ class QcowDisks(Disks):
         # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its random name.
         target.parent.chmod(0o711)
         target.chmod(0o666)
+        document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
+        device = str(document.xpath("string(devices/disk[source/@file=$path]/target/@dev)", path=str(disk)))
         job = etree.Element("domainbackup", mode="push")
-        entry = etree.SubElement(etree.SubElement(job, "disks"), "disk", name=str(disk), type="file")
+        entry = etree.SubElement(etree.SubElement(job, "disks"), "disk", name=device, type="file")
         etree.SubElement(entry, "target", file=str(target))
         etree.SubElement(entry, "driver", type="qcow2")
         xml = etree.tostring(job, encoding="unicode")
