@@ -1,0 +1,107 @@
+"""Pure rules for blame, pairing, renumbering and the NVLink options."""
+
+import ctypes
+import shutil
+import subprocess
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.errors import InvalidConfiguration
+from jetbridge.pci.device import DeviceType, PciDevice
+from jetbridge.pci.fit import fit, pick_devices
+from jetbridge.pci.health import HealthRecord, blamed
+from jetbridge.pci.nvlink import parse_groups, parse_module_ids
+from jetbridge.pci.pool import pools_of
+from jetbridge.pci.renumber import find_moves, new_address
+from jetbridge.pci.request import PciRequest
+
+GPU = "0000:10:00.0"
+OPTION = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"{GPU}","bus":"pci.4"}}: '
+
+
+@pytest.mark.parametrize(
+    ("error", "guilty"),
+    [
+        (f"internal error: Unknown PCI header type '127' for device '{GPU}'", True),
+        (f"{OPTION}vfio {GPU}: error getting device from group 7: Input/output error", True),
+        (f"{OPTION}vfio {GPU}: failed to setup container for group 7: Cannot allocate memory", False),
+        (f"{OPTION}Bus 'pci.4' not found", False),
+        (f"PCI device {GPU} is in use by driver QEMU, domain other", False),
+        (f"vfio: Cannot reset device {GPU}, no available reset mechanism.\nqemu: could not load kernel", False),
+    ],
+)
+def test_only_errors_of_the_device_are_blamed_on_it(error, guilty):
+    assert blamed(error, [GPU, "0000:11:00.0"]) == [GPU] * guilty
+
+
+def below(switch, product, count, **extra):
+    parent = f"0000:{switch}{product}:00.0" if product == "b" else None
+    kind = DeviceType.VF if parent else DeviceType.PCI
+    return [
+        PciDevice(
+            1,
+            f"0000:{switch}{product}:0{n + 1}.0",
+            "10de",
+            product,
+            kind,
+            parent_addr=parent,
+            extra_info={"switch": switch, **extra},
+        )
+        for n in range(count)
+    ]
+
+
+def switches(devices, **counts):
+    requests = [PciRequest(name, count, ({"product_id": name},), name) for name, count in counts.items()]
+    picked = pick_devices(devices, fit(pools_of(devices), requests))
+    return [Counter(device.extra_info["switch"] for device in picked[name]) for name in counts]
+
+
+def test_vfs_are_spread_over_the_switches_of_the_gpus():
+    devices = [each for switch in "123" for each in (*below(switch, "a", 1), *below(switch, "b", 4))]
+    gpus, vfs = switches(devices, a=2, b=2)
+    assert gpus == vfs
+
+
+def test_nvlink_counts_more_than_a_shared_switch():
+    devices = [*below("1", "a", 2, fabric="pair"), *below("2", "a", 2), *below("2", "b", 1)]
+    assert switches(devices, a=2, b=1) == [{"1": 2}, {"2": 1}]
+
+
+def test_cards_with_the_same_serial_are_not_followed():
+    report = {"vendor_id": "10de", "product_id": "1eb8", "serial": "0000"}
+    records = {GPU: HealthRecord("10de:1eb8", "0000")}
+    assert find_moves(records, [], dict.fromkeys(("0000:20:00.0", "0000:21:00.0"), report)) == {}
+    moves = find_moves(records, [], {"0000:20:00.0": report})
+    assert new_address("0000:11:02.4", GPU, moves) == "0000:21:02.4"
+
+
+@pytest.mark.parametrize(
+    ("parse", "texts", "message"),
+    [
+        (parse_groups, ["{"], "nvlink_group"),
+        (parse_groups, ['{"name": "a", "gpus": []}'], "a list of gpus"),
+        (parse_groups, [f'{{"name": "a", "gpus": ["{GPU}"], "switch": []}}'], "list of switches"),
+        (parse_groups, ['{"name": "a", "gpus": [3]}'], "3 is not a PCI address"),
+        (parse_groups, [f'{{"name": "{name}", "gpus": ["{GPU}"]}}' for name in "ab"], f"{GPU} is listed twice"),
+        (parse_module_ids, [GPU], "not ID=ADDRESS"),
+        (parse_module_ids, [f"1={GPU}", f"2={GPU}"], "listed twice"),
+    ],
+)
+def test_bad_nvlink_options_are_named(parse, texts, message):
+    with pytest.raises(InvalidConfiguration, match=message):
+        parse(texts)
+
+
+@pytest.mark.skipif(shutil.which("cc") is None, reason="needs a C compiler")
+def test_scan_prints_nvlink_options_from_nvml(tmp_path, capsys):
+    library, source = tmp_path / "libnvidia-ml.so.1", Path(__file__).parents[2] / "data/nvml.c"
+    subprocess.run(["cc", "-shared", "-fPIC", f"-Wl,-soname,{library.name}", "-o", library, source], check=True)
+    ctypes.CDLL(str(library))  # the binding now finds it by its soname
+    assert run(["scan", "--nvlink"]) == 0
+    *groups, _, modules = (line.split(" = ")[1] for line in capsys.readouterr().out.splitlines() if " = " in line)
+    assert [[gpu[5:7] for gpu in group.gpus] for group in parse_groups(groups)] == [["a1", "a3"], ["a2", "a4"]]
+    assert parse_module_ids(modules.split(","))[1] == "0000:a4:00.0"
