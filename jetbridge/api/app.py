@@ -71,8 +71,8 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     authenticator.tokens = StoredTokens(services.database)
     errors.install(app)
     openapi.install(app)
+    compute_routes.install(app)
     for door in (
-        compute_routes,
         identity,
         image,
         network,

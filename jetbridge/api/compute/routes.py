@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
+from fastapi import APIRouter, FastAPI
 
 from jetbridge.api.compute import (
     aggregates,
@@ -59,7 +59,12 @@ _NOUNS = (
 
 def router(services: ApiServices) -> APIRouter:
     routes = APIRouter()
+    install(routes)
+    return routes
+
+
+def install(routes: APIRouter | FastAPI) -> None:
+    """Add the routes. Adding them to the application directly saves FastAPI one pass over all of them at start-up."""
     for noun in _NOUNS:
         routes.include_router(noun.router, prefix=compute_versions.VERSION_PREFIX)
     routes.include_router(compute_versions.router)
-    return routes

@@ -75,11 +75,12 @@ class QcowDisks(Disks):
 
     def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
         self._require_space(folder, source.size)
-        shared = source.storage_id == self.storage_id()
+        path = Path(source.path)
+        local = self.root / path.parent.name / path.name
+        shared = source.storage_id == self.storage_id() and local.exists()  # cloned hosts also have equal IDs
         origin = None if shared else remote
         copy = folder / "disk"
-        path = Path(source.path)
-        copy_verified(str(self.root / path.parent.name / path.name if shared else path), origin, copy, progress)
+        copy_verified(str(local if shared else path), origin, copy, progress)
         if path.suffix != ".qcow2":
             return copy
         info = self._info(copy)
