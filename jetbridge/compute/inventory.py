@@ -14,7 +14,7 @@ from jetbridge.compute.devices.base import Scan
 from jetbridge.compute.devices.pci.one_time_use import returned
 from jetbridge.compute.devices.vgpu.cards import vgpu_claims
 from jetbridge.compute.host import AgentHost, about
-from jetbridge.compute.survey import follow_renumbering, log_health, survey_host
+from jetbridge.compute.survey import follow_renumbering, log_health, survey_host, warn_of_absent_nvlink_devices
 from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, compute_nodes, device_health, networks, pci_devices
@@ -74,6 +74,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     if starting and probe.reports is not None:
         check_owners(host, specs, probe.reports, [vgpu_claims(host)])
         _tell_lint(host, specs, probe.reports)
+        warn_of_absent_nvlink_devices(host, probe.reports)
     if probe.reports is None:
         logger.error(
             "Discovery on host %s failed: %s. Its devices are unknown: none is offered, none is freed, until a pass succeeds",

@@ -12,6 +12,7 @@ from jetbridge.compute.devices.accelerator.inventory import read_lines
 from jetbridge.compute.devices.pci import partitions
 from jetbridge.compute.devices.pci.one_time_use import after_renumbering
 from jetbridge.compute.host import AgentHost
+from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.db import compute_nodes, device_health, pci_devices, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, InvalidConfiguration
@@ -19,7 +20,7 @@ from jetbridge.mdev.values import address_of
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import allowed_by
 from jetbridge.pci.iommu import Report, Reports, is_gpu
-from jetbridge.pci.renumber import Moves, find_moves, new_address, renumbered
+from jetbridge.pci.renumber import Moves, find_moves, new_address, renumbered, renumbered_records
 from jetbridge.pci.survey import Records, Survey
 from jetbridge.virt.capabilities import nearest_cpu_nodes
 from jetbridge.virt.device_state import device_state
@@ -85,14 +86,23 @@ def follow_renumbering(host: AgentHost, reports: Reports) -> None:
 
 def _move_rows(host: AgentHost, conn: Connection, node_id: int, moves: Moves, reports: Reports) -> None:
     devices = pci_devices.of_host(conn, node_id)
-    parents = {device.address: device.parent_addr for device in devices}
-    records = device_health.of_node(conn, node_id).items()
-    device_health.replace(conn, node_id, {new_address(old, parents.get(old), moves): record for old, record in records})
+    device_health.replace(conn, node_id, renumbered_records(device_health.of_node(conn, node_id), devices, moves))
     pci_devices.save_renumbered(conn, list(map(after_renumbering, renumbered(devices, moves, reports))), now=host.now())
     for vgpu in vgpus.of_node(conn, node_id):
         if vgpu.address and (card := address_of(vgpu.card)):
             new_card, parent = (pci_node_name(new_address(each, card, moves)) for each in (card, vgpu.address))
             vgpus.save(conn, node_id, [replace(vgpu, card=new_card, parent=parent)], now=host.now())
+
+
+def warn_of_absent_nvlink_devices(host: AgentHost, reports: Sequence[Report]) -> None:
+    groups, modules = read_nvlink_options(host.settings)
+    named = {*modules.values(), *(address for group in groups for address in (*group.gpus, *group.switches))}
+    if absent := named - {report["address"] for report in reports}:
+        logger.warning(
+            "Host %s has no device at %s. Correct [pci]nvlink_group or [pci]nvlink_module_ids",
+            host.name,
+            ", ".join(sorted(absent)),
+        )
 
 
 def log_health(host: AgentHost, before: Records, after: Records) -> None:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from jetbridge.pci.device import PciDevice
+from jetbridge.pci.device import PciDevice, Status
 from jetbridge.pci.health import HealthRecord, ids_of
 from jetbridge.pci.iommu import Reports, slot_of
+from jetbridge.pci.problem import Problem
 
 Moves = Mapping[str, str]
 """The new slot of each old slot. It is a permutation: a record whose slot is taken gets one that was vacated."""
@@ -79,4 +80,20 @@ def renumbered(devices: Collection[PciDevice], moves: Moves, reports: Reports) -
                 extra_info={key: value for key, value in extra.items() if value is not None},
             )
         )
+    # VFs can reach beyond the slots that are exchanged. A free row there is outdated; an owned one is kept.
+    staying = {device.address: device for device in devices if device.uuid not in {each.uuid for each in moved}}
+    obstacles = [staying[each.address] for each in moved if each.address in staying]
+    kept = {each.address for each in obstacles if each.owned}
+    removed = (replace(each, status=Status.REMOVED) for each in obstacles if not each.owned)
+    return [*(each for each in moved if each.address not in kept), *removed]
+
+
+def renumbered_records(
+    records: Mapping[str, HealthRecord], devices: Collection[PciDevice], moves: Moves
+) -> dict[str, HealthRecord]:
+    parents = {device.address: device.parent_addr for device in devices}
+    moved = {}
+    for old, record in records.items():
+        new = new_address(old, parents.get(old), moves)
+        moved[new] = replace(record, hold=record.hold and Problem(*(text.replace(old, new) for text in record.hold)))
     return moved

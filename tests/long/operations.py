@@ -35,7 +35,7 @@ _CARD = {
     "driver": "mlx5_core",
     "pf": {"vfs": 2, "vf_product_id": "1018"},
 }
-_GPUS = [gpu(bus) for bus in (1, 2, 3)]
+_GPUS = [gpu(1), gpu(2), gpu(3, iommu_group=103), gpu(5, iommu_group=103)]
 
 HARDWARE: dict[str, dict[str, Any]] = {
     "whole": {"devices": [*_GPUS, _CARD]},

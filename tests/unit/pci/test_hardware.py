@@ -12,7 +12,7 @@ from jetbridge.cli.main import run
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.fit import fit, pick_devices
-from jetbridge.pci.health import HealthRecord, blamed
+from jetbridge.pci.health import DeviceState, HealthRecord, blamed, next_record
 from jetbridge.pci.nvlink import parse_groups, parse_module_ids
 from jetbridge.pci.pool import pools_of
 from jetbridge.pci.renumber import find_moves, new_address
@@ -69,6 +69,11 @@ def test_vfs_are_spread_over_the_switches_of_the_gpus():
 def test_nvlink_counts_more_than_a_shared_switch():
     devices = [*below("1", "a", 2, fabric="pair"), *below("2", "a", 2), *below("2", "b", 1)]
     assert switches(devices, a=2, b=1) == [{"1": 2}, {"2": 1}]
+
+
+def test_a_vf_outside_the_slot_of_its_pf_is_no_move():
+    vf = {"address": "0000:10:02.0", "parent_addr": GPU, "vendor_id": "15b3", "product_id": "101e", "serial": "A"}
+    assert find_moves({vf["address"]: next_record(None, vf, DeviceState(), "h1")}, [], {vf["address"]: vf}) == {}
 
 
 def test_cards_with_the_same_serial_are_not_followed():
