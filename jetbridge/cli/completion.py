@@ -11,7 +11,7 @@ from jetbridge.cli.failures import CliError
 STATUSES = ("available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted")
 """Of a device, in the order of its life."""
 
-CONDITIONS = ("ok", "cleaning", "held", "accelerator", "unknown", "lost")
+CONDITIONS = ("ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable")
 """What ``devices --status`` knows besides."""
 
 _PATIENCE_SECONDS = 1.0

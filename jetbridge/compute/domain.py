@@ -8,6 +8,7 @@ import time
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
+from itertools import count
 from pathlib import Path
 
 from jetbridge.compute import ownership, quarantine, store
@@ -207,7 +208,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
     server = claim.server
     if ownership.owns_folder(host, server):
         reset_console_log(host.connection.console_log_path(server.folder))
-    for left in reversed(range(tries)):
+    for attempt in count(1):
         try:
             with host.library(context, "start_domain", server.uuid, domain=server.domain_name):
                 host.connection.start_domain(ownership.own_domain(host, server))
@@ -219,7 +220,9 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 # First what a person can do something about: the message of a fault is short.
                 reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error
-            if not left or not still_held(error.message):
+            # A device that its previous guest has not released yet must not be quarantined at the first attempt.
+            suspected = attempt == 1 and any(key in error.message for key in host.functions_of(claim))
+            if (attempt >= tries and not suspected) or not still_held(error.message):
                 raise
             logger.warning(
                 "Server %s could not be started on host %s, and is tried again: %s",

@@ -176,7 +176,7 @@
   changes: [Add -> Sub, 1 -> 2]
   reason: it ends trying in vain a little sooner or later
 - file: jetbridge/pci/fit.py
-  line: "usable = sum([pool.count for pool in pools if pool.dev_type not in VIRTUAL and eligible.could_serve(pool, request)])"
+  line: "if pool.dev_type not in VIRTUAL and not pool.wiring and eligible.could_serve(pool, request)"
   changes: [NotIn -> In]
   reason: of a card that could be given whole and in parts the parts are kept, so that enough of them are enough, too
 - file: jetbridge/pci/fit.py

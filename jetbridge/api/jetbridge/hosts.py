@@ -86,8 +86,8 @@ def _state(device: PciDevice) -> str:
     """Return the status, or the reason why an unowned device cannot be assigned."""
     if device.status is not Status.AVAILABLE:
         return device.status.value
-    if device.condition is not Condition.OK:
-        return device.condition.value
+    if device.shown_condition is not Condition.OK:
+        return device.shown_condition.value
     return Condition.CLEANING.value if device.extra_info.get(MARK) in (USED, RESERVED) else device.status.value
 
 
