@@ -69,6 +69,7 @@ KEYS: tuple[Key, ...] = (
            "Hide the hypervisor's signature from GPU drivers.", Conflict.EITHER),
     _guest(*_hw("viommu_model"), one_of("intel smmuv3 virtio auto"), "Virtual IOMMU. `auto` is virtio."),
     _guest("", "hw_time_hpet", BOOLEAN, "HPET timer on x86."),
+    _guest("", "os_shutdown_timeout", integer(0, 600), "Seconds that a stop waits for the guest. Default: 60."),
     # CPU and memory
     *(_guest(*_hw(f"cpu_{part}"), _POSITIVE, f"Number of CPU {part}.", Conflict.IMAGE) for part in CPU_PARTS),
     *(_guest(*_hw(f"cpu_max_{part}"), _POSITIVE, f"Maximum number of CPU {part}.", Conflict.LOWER) for part in CPU_PARTS),

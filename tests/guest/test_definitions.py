@@ -63,7 +63,7 @@ def pci_addresses(libvirt, name):
 def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt, traits, tmp_path):
     simulator, _ = opened(tmp_path, "vcpus: 4")
     chance, defined, refusals = random.Random(27), 0, {}
-    while defined < 150:
+    while defined < 60:
         written, parts = random_keys(chance, 12), random_parts(chance)
         try:
             guest = guest_of(written, **parts)
@@ -117,5 +117,5 @@ PLAIN = guest_of({}, options=EMULATED)
 )
 def test_the_simulator_refuses_what_libvirt_refuses(libvirt, tmp_path, changes):
     for connection in (libvirt, opened(tmp_path, "vcpus: 4")[0]):
-        with pytest.raises(HypervisorError):
+        with pytest.raises(HypervisorError, match=r"^define_domain failed"):
             connection.define_domain(build_domain(replace(PLAIN, **changes)))

@@ -210,11 +210,13 @@ def test_an_iso_image_boots_on_a_network_that_was_just_started(machine, host):
     iso.add_file(str(host.folder / "boot"), "/BOOT.;1")
     iso.add_eltorito("/BOOT.;1", boot_load_size=1)
     iso.write(str(host.folder / "live.iso"))
-    image = machine.image(host.folder / "live.iso", "iso")
+    image = machine.image(host.folder / "live.iso", "iso", os_shutdown_timeout="1")
     host.run("echo '<network><name>late</name></network>' | virsh net-create /dev/stdin")
     until(lambda: '"late"' in machine.request("GET", "/network/v2.0/networks").text, 15)
     guest = machine.boot("live", "small", image, networks=[{"uuid": "late"}])
     until(lambda: tiny.MESSAGE.decode() in guest.log(), 120)
+    guest.act("os-stop")  # this guest ignores the power button
+    guest.wait("SHUTOFF", seconds=40)
     guest.delete()
 
 

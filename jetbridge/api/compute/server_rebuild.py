@@ -95,6 +95,8 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
         changes["display_description"] = wanted.description
     if "user_data" in given:
         changes["user_data"] = wanted.user_data
+    if image.properties.get("img_config_drive") == "mandatory":
+        changes["config_drive"] = True
     rebuilt = replace(server, task_state=states.REBUILD.task, image_ref=image.id, **changes)
     if "key_name" in given:
         changes["keypair"] = requested_keypair(call, wanted.key_name)
@@ -127,7 +129,7 @@ def _with_image(call: Call, server: Server, spec: RequestSpec, image: Image) -> 
         raise refusal(f"more than {flavor.root_disk_gb} GiB of disk")
     if numa(image.properties) != numa(spec.image_properties):
         raise refusal("another NUMA topology")
-    traits = host_traits(flavor, image.properties, ()) - host_traits(flavor, spec.image_properties, ())
+    traits = host_traits(flavor, image.properties, ()).difference(*(group.required for group in spec.groups))
     if traits and server.host is not None and call.services.placement is not None:
         with call.services.database.read() as conn:
             root = compute_nodes.of_host(conn, server.host).uuid

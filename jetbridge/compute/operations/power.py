@@ -12,9 +12,10 @@ from jetbridge.compute import claims, domain, ownership, store
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.operations.regenerate import regenerate_and_start
 from jetbridge.compute.record import action_event, operation_failed
-from jetbridge.db import servers
+from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DeviceIdentityMismatch, HypervisorError
+from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -204,20 +205,28 @@ def shut_down(host: AgentHost, context: RequestContext, server: Server, waits: S
     if _state_of(host, server) != "running":
         ownership.destroy_domain(host, context, server.uuid)
         return
+    seconds = _shutdown_seconds(host, server)
     stopped = waits.expect(server.domain_name)
     try:
         with host.library(context, "shutdown_domain", server.uuid, domain=server.domain_name):
             host.connection.shutdown_domain(ownership.own_domain(host, server))
-        if _state_of(host, server) == "running" and not stopped.wait(host.shutdown_seconds):
+        if _state_of(host, server) == "running" and not stopped.wait(seconds):
             logger.info(
                 "Server %s did not power off within %g s: the plug is pulled",
                 server.uuid,
-                host.shutdown_seconds,
+                seconds,
                 extra=about(context, server.uuid),
             )
     finally:
         waits.forget(server.domain_name)
     ownership.destroy_domain(host, context, server.uuid)
+
+
+def _shutdown_seconds(host: AgentHost, server: Server) -> float:
+    with host.database.read() as conn:
+        properties = request_specs.get(conn, server.uuid).image_properties
+    entry = stored_settings(server.flavor, properties).entries.get("os_shutdown_timeout")
+    return float(entry.text) if entry else host.shutdown_seconds
 
 
 def _state_of(host: AgentHost, server: Server) -> str | None:

@@ -16,6 +16,8 @@ from jetbridge.virt.guest import GuestOptions, build_domain, guest_spec
 from tests.unit.extra_specs.samples import GUEST_KEYS, PREREQUISITES, guest_of, random_keys, split, values_of
 from tests.unit.virt.guests import FILES, HOST, SERVER
 
+OUTSIDE_XML = ("img_config_drive", "os_shutdown_timeout")
+"""Covered by tests/system/test_guests.py and tests/guest/test_gpu_machine.py."""
 LIMITS = ("hw:cpu_max_threads", "hw_video:ram_max_mb")
 """Keys whose only effect is to permit or refuse another key."""
 
@@ -27,8 +29,7 @@ def xml_or_refusal(written):
         return None
 
 
-# The API turns img_config_drive into the server's config_drive: see tests/system/test_guests.py.
-@pytest.mark.parametrize("key", [key for key in GUEST_KEYS if key.name != "img_config_drive"], ids=lambda key: key.name)
+@pytest.mark.parametrize("key", [key for key in GUEST_KEYS if key.name not in OUTSIDE_XML], ids=lambda key: key.name)
 def test_each_spelling_of_an_honoured_key_changes_the_xml(key):
     base = PREREQUISITES.get(key.name, {})
     for spelling in key.flavor + key.image:
