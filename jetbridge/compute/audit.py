@@ -14,6 +14,7 @@ from jetbridge.compute.reporting.allocations import judge
 from jetbridge.db import providers
 from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.claim import Claim, Role
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import Resources
 from jetbridge.placement.sizes import server_resources
@@ -34,6 +35,7 @@ def _findings(host: AgentHost) -> list[Finding]:
     findings = [finding for driver in host.drivers for finding in driver.audit(view)]
     findings += _domains(placed, view.busy, domains, stray_domains(host, domains, view.claimants, view.busy))
     findings += _unknown_guests(host, domains, placed)
+    findings += [_retained_disk(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:
         findings += _allocations(host, host.placement.by(host.source), view)
     return findings
@@ -52,6 +54,12 @@ def _domains(
         for uuid, name in placed.items()
         if uuid not in there and uuid not in busy
     ]
+
+
+def _retained_disk(host: AgentHost, claim: Claim) -> Finding:
+    path = host.connection.folders.path(claim.server.folder)
+    text = f"is an earlier disk of server {claim.server.uuid}. It stays in {path} until the server is deleted"
+    return Finding("domains", claim.server.folder, text, notice=True)
 
 
 def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[Finding]:

@@ -17,7 +17,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import Timer
-from jetbridge.model.workflow import RELEASE
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 
@@ -69,7 +68,7 @@ def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) 
         if action.user_id == USER and action.message and now - (action.finish_time or now) < RETRY_AFTER:
             return None
     if server.vm_state is VmState.RESIZED:  # the next pass judges the new flavor
-        return workflows.proceed(conn, context, server, states.CONFIRM, RELEASE)
+        return workflows.proceed(conn, context, server, states.CONFIRM)
     if server.vm_state is VmState.ERROR:  # it holds its devices all the same
         server = replace(server, vm_state=VmState.STOPPED)
     return workflows.begin(conn, context, server, "shelve")

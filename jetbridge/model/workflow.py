@@ -117,7 +117,8 @@ _MOVE = {
     "copy-disks": _step(_T, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
     "allocate": _step(_C, "verify"),
-    "verify": _step(Site.USER),  # confirm continues with RELEASE, revert with HALT
+    "verify": _step(Site.USER),
+    "check-disk": _step(_T, RELEASE, on_error="verify", if_down="verify"),
     **_HALT,
     "switch-back": _step(_S, "restore", if_down=RELEASE, fenced=True),
     **_RESTORE,
@@ -127,7 +128,7 @@ _EVACUATE = {
     **_SCHEDULE,
     "reserve": _step(_T, "shut-down", on_error="schedule", if_down="schedule"),
     # The agent of a host that is forced down may still be running, and so may the guest.
-    "shut-down": _step(_S, "recover-disks", on_error=RELEASE, if_down="recover-disks"),
+    "shut-down": _step(_S, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True),
     "recover-disks": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
@@ -165,6 +166,9 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "rebuild": Workflow(states.REBUILD, _REBUILD),
 }
 """By the operation's kind."""
+
+DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: HALT}
+"""The step that follows ``verify``, by the user's action."""
 
 MIGRATION_KINDS = ("resize", "migration", "evacuation")
 

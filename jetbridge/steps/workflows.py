@@ -20,7 +20,7 @@ from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.states import NOT_DELETING, Transition, settled
-from jetbridge.model.workflow import CLEANUP, RELEASE, WORKFLOWS, Details, Site
+from jetbridge.model.workflow import CLEANUP, DECISIONS, RELEASE, WORKFLOWS, Details, Site
 from jetbridge.rpc.bus import Bus
 
 logger = logging.getLogger(__name__)
@@ -53,11 +53,11 @@ def begin(conn: Connection, context: RequestContext, server: Server, kind: str, 
     return _start_action(conn, context, operation, workflow.transition, next(iter(workflow.steps)))
 
 
-def proceed(conn: Connection, context: RequestContext, server: Server, transition: Transition, step: str) -> Operation:
-    """Continue the workflow that waits for the user, at ``step``."""
+def proceed(conn: Connection, context: RequestContext, server: Server, transition: Transition) -> Operation:
+    """Continue the workflow that waits for the user to confirm or revert."""
     transition.check(server)
     (operation,) = operations.unfinished(conn, instance_uuid=server.uuid)
-    return _start_action(conn, context, operation, transition, step)
+    return _start_action(conn, context, operation, transition, DECISIONS[transition.name])
 
 
 def require_idle(conn: Connection, server: Server) -> None:
@@ -94,7 +94,7 @@ def _start_action(
     servers.update(conn, uuid, task_state=transition.task)
     actions.start(conn, uuid, transition.name, context.request_id, user_id=context.user, project_id=context.project)
     actions.start_event(conn, uuid, context.request_id, f"compute_{transition.name}")
-    details = Details(**operation.details)
+    details = replace(Details(**operation.details), error=None)
     details.context, details.action = replace(context, token=None).to_message(), transition.name
     return go_to(conn, operation, details, step)
 

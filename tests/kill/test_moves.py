@@ -16,7 +16,7 @@ from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, e
 # name: workflow, actions (the last one is killed), first step, host that cannot start a guest, final status and host
 CASES = {
     "migrate": ("migration", ["migrate"], "schedule", None, ("VERIFY_RESIZE", "h2")),
-    "confirm": ("migration", ["migrate", "confirmResize"], "release", None, ("ACTIVE", "h2")),
+    "confirm": ("migration", ["migrate", "confirmResize"], "check-disk", None, ("ACTIVE", "h2")),
     "revert": ("migration", ["migrate", "revertResize"], "halt", None, ("ACTIVE", "h1")),
     "resize": ("resize", ["resize"], "schedule", None, ("VERIFY_RESIZE", "h1")),
     "revert-resize": ("resize", ["resize", "revertResize"], "halt", None, ("ACTIVE", "h1")),

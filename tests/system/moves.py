@@ -37,7 +37,8 @@ def every_kind(*, in_placement=True, fail=None):
     def machine(name, bus):
         card = gpu(bus + 6, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 2}})
         devices = [*(gpu(bus + number) for number in range(4)), gpu(bus + 5, **V100), card, VF_CARD, SMART_NIC]
-        failing = {fail[name]: {"error": "No space left on device", "times": 1}} if name in (fail or {}) else {}
+        error = f"No space left on device ({uuid4().hex[:4]})"  # the simulator counts equal failures across reloads
+        failing = {fail[name]: {"error": error, "times": 1}} if name in (fail or {}) else {}
         return host(name, devices, simulate={"fail": failing})
 
     nic = {"vendor_id": "15b3", "product_id": "101f", "type": "NIC", "physical_network": "n1"}

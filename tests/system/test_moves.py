@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 
 import pytest
 
@@ -250,6 +251,7 @@ def test_a_start_after_a_failed_rollback_uses_the_servers_own_devices(cloud):
     guest.resize(gpus(4))
     cloud.reload(every_kind(fail={"h1": "define_domain"}))
     assert guest.attempt("revertResize") == "SHUTOFF"
+    assert "is an earlier disk" in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").text
     cloud.reload(every_kind())
     assert (guest.do("os-start"), guest.devices, guest.read()) == ("ACTIVE", first, guest.id)
 
@@ -318,7 +320,17 @@ def test_a_move_has_one_journey_across_both_hosts(cloud):
     guest.do("migrate")
     requests = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/journey").json()["requests"]
     [move] = [text for each in requests if "select_move" in (text := json.dumps(each))]
-    assert all(word in move for word in ("compute:h1", "compute:h2", "copy-disks", "fetch_disk", "start_domain"))
+    expected = ("compute:h1", "compute:h2", "copy-disks", "fetch_disk", "start_domain")
+    assert [word for word in expected if word not in move] == []
+
+
+@pytest.mark.slow
+def test_a_confirmation_keeps_the_old_disk_when_the_new_one_is_gone(cloud):
+    guest = Guest.boot(cloud, gpus(1))
+    guest.do("migrate")
+    shutil.rmtree(guest.disk.parent)
+    assert (guest.attempt("confirmResize"), "is missing" in guest.message) == ("VERIFY_RESIZE", True)
+    assert (guest.do("revertResize"), guest.read()) == ("ACTIVE", guest.id)
 
 
 @pytest.mark.slow

@@ -25,7 +25,6 @@ from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound
 from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.model.workflow import HALT, RELEASE
 from jetbridge.steps import workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
@@ -98,21 +97,21 @@ def evacuate(call: Call, server_id: str, argument: Any) -> Response:
 
 def confirm(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("confirmResize", argument)
-    _decide(call, server_id, states.CONFIRM, RELEASE)
+    _decide(call, server_id, states.CONFIRM)
     return Response(status_code=204)
 
 
 def revert(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("revertResize", argument)
-    _decide(call, server_id, states.REVERT, HALT)
+    _decide(call, server_id, states.REVERT)
     return Response(status_code=202)
 
 
-def _decide(call: Call, server_id: str, transition: states.Transition, step: str) -> None:
+def _decide(call: Call, server_id: str, transition: states.Transition) -> None:
     def write(conn: Connection) -> Operation:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
-        operation = workflows.proceed(conn, call.context, server, transition, step)
+        operation = workflows.proceed(conn, call.context, server, transition)
         # The other copy is deleted, so the one that stays must be reachable.
         require_up(
             call, conn, server, operation.details["source_host" if transition is states.REVERT else "target_host"]

@@ -67,6 +67,11 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
     )
 
 
+def check_disk(host: AgentHost, job: Job) -> None:
+    """Fail a confirmation that would delete the only copy of the disk."""
+    ownership.require_folder(host, job.server)
+
+
 def switch(host: AgentHost, job: Job) -> None:
     _make_current(host, job, job.target)
 

@@ -41,6 +41,7 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits) -> Runner:
         "shut-down": partial(guest.shut_down, waits=waits),
         "copy-disks": move.copy_disks,
         "recover-disks": move.recover_disks,
+        "check-disk": move.check_disk,
         "switch": move.switch,
         "switch-back": move.switch_back,
         "upload": shelve.upload,

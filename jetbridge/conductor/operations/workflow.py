@@ -22,7 +22,7 @@ from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.workflow import RELEASE, WORKFLOWS, Allocation, surplus
+from jetbridge.model.workflow import WORKFLOWS, Allocation, surplus
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Payload
@@ -86,7 +86,7 @@ class Workflows:
             ):
                 with suppress(ServerInvalidState):
                     workflows.proceed(
-                        conn, replace(context_of(server), request_id=f"req-{uuid4()}"), server, states.CONFIRM, RELEASE
+                        conn, replace(context_of(server), request_id=f"req-{uuid4()}"), server, states.CONFIRM
                     )
 
     def divert(self, server_uuid: str | None = None) -> None:
@@ -208,9 +208,10 @@ class Workflows:
         if not spare:
             return
         claim = min(spare, key=lambda each: each.host == job.server.host)  # a delete cleans the server's own host
-        has_old_disk = claim.uuid == details.source or details.swapped
-        replaced = details.error is None and not details.disk_left_behind and details.action != states.REVERT.name
-        keep_disk = has_old_disk and not replaced and not workflows.is_deleting(job.server)
+        # A disk that the user may have written to is deleted only when the operation has succeeded.
+        used = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
+        replaced = details.error is None and not details.disk_left_behind
+        keep_disk = used and not replaced and not workflows.is_deleting(job.server)
 
         def write(conn: Connection) -> None:
             compute_nodes.lock(conn, claim.compute_node_id)

@@ -97,7 +97,7 @@ def test_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
     ("query", "said"),
     [
         ("SELECT * FROM nova.pci_device", "no such table: pci_device; did you mean pci_devices"),
-        ("SELECT * FROM zzz", "the tables are .*builds, commits, compute_nodes"),
+        ("SELECT * FROM zzz", "the tables are .*builds, claims, commits, compute_nodes"),
         ("SELECT adress FROM pci_devices", "no such column: adress; did you mean address"),
         (
             "SELECT adress FROM nova.PCI_devices p",
