@@ -36,6 +36,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
 from jetbridge.network.nics import Wish
+from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.scan import scan
@@ -179,12 +180,12 @@ class ComputeAgent:
             "external_event": self._external_event,
         }
 
-    def _external_event(self, context: RequestContext, payload: Payload) -> None:
+    def _external_event(self, context: RequestContext, payload: payloads.ExternalEvent) -> None:
         self.host.events.tell(payload["server_uuid"])
 
     # --- life of a server ---
 
-    def _build_server(self, context: RequestContext, payload: Payload) -> None:
+    def _build_server(self, context: RequestContext, payload: payloads.BuildServer) -> None:
         uuid = payload["server_uuid"]
         with self.host.locks.hold(uuid):
             selection = Selection.from_message(payload["selection"])
@@ -192,7 +193,7 @@ class ComputeAgent:
         self._follow_up()
         self._catch_up(uuid)
 
-    def _delete_server(self, context: RequestContext, payload: Payload) -> None:
+    def _delete_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
         uuid = payload["server_uuid"]
         with self.host.locks.hold(uuid):
             begun = self.host.database.write(lambda conn: self._begin_delete(conn, context, uuid))
@@ -224,31 +225,31 @@ class ComputeAgent:
             with self._guard:
                 self._ended.discard(domain)
 
-    def _stop_server(self, context: RequestContext, payload: Payload) -> None:
+    def _stop_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
         def stop(server: Server) -> None:
             power.stop_server(self.host, context, server, self._waits)
 
         self._operate(context, payload["server_uuid"], {TaskState.POWERING_OFF}, stop)
 
-    def _start_server(self, context: RequestContext, payload: Payload) -> None:
+    def _start_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
         def start(server: Server) -> None:
             power.start_server(self.host, context, server)
 
         self._operate(context, payload["server_uuid"], {TaskState.POWERING_ON}, start)
 
-    def _reboot_server(self, context: RequestContext, payload: Payload) -> None:
+    def _reboot_server(self, context: RequestContext, payload: payloads.RebootServer) -> None:
         def reboot(server: Server) -> None:
             power.reboot_server(self.host, context, server, self._waits, hard=payload["hard"])
 
         self._operate(context, payload["server_uuid"], {TaskState.REBOOTING, TaskState.REBOOTING_HARD}, reboot)
 
-    def _set_paused(self, context: RequestContext, payload: Payload, *, paused: bool) -> None:
+    def _set_paused(self, context: RequestContext, payload: payloads.OneServer, *, paused: bool) -> None:
         task = TaskState.PAUSING if paused else TaskState.UNPAUSING
         self._operate(
             context, payload["server_uuid"], {task}, partial(power.set_paused, self.host, context, paused=paused)
         )
 
-    def _run_operation(self, context: RequestContext, payload: Payload) -> None:
+    def _run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
         self._run_steps(partial(self._workflows.run, context, payload["server_uuid"], payload["operation_id"]))
 
     def resume_workflows(self, gone_owners: Collection[str]) -> None:
@@ -288,7 +289,7 @@ class ComputeAgent:
 
     # --- NICs ---
 
-    def _attach_interface(self, context: RequestContext, payload: Payload) -> Payload:
+    def _attach_interface(self, context: RequestContext, payload: payloads.AttachInterface) -> Payload:
         """Attach synchronously, so that errors reach the caller."""
         uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
         wish = Wish(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
@@ -298,7 +299,7 @@ class ComputeAgent:
         self._catch_up(uuid)
         return {"port_id": nic.port_id}
 
-    def _detach_interface(self, context: RequestContext, payload: Payload) -> None:
+    def _detach_interface(self, context: RequestContext, payload: payloads.DetachInterface) -> None:
         uuid, port = payload["server_uuid"], payload["port_id"]
         try:
             with self._change_nics(context, uuid, interfaces.DETACH_EVENT):
@@ -334,7 +335,7 @@ class ComputeAgent:
 
     # --- questions ---
 
-    def _console_output(self, context: RequestContext, payload: Payload) -> Payload:
+    def _console_output(self, context: RequestContext, payload: payloads.ConsoleOutput) -> Payload:
         server = self._existing(payload["server_uuid"])
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
@@ -345,12 +346,12 @@ class ComputeAgent:
             text = "\n".join(text.removesuffix("\n").split("\n")[-length:]) if length > 0 else ""
         return {"output": text}
 
-    def _domain_xml(self, context: RequestContext, payload: Payload) -> Payload:
+    def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> Payload:
         server = self._existing(payload["server_uuid"])
         with self.host.library(context, "domain_xml", server.uuid, domain=server.domain_name):
             return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
-    def _update_resources(self, context: RequestContext, payload: Payload) -> Payload:
+    def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> Payload:
         self.inventory()
         reconcile(self.host)
         self._clean()
@@ -358,25 +359,25 @@ class ComputeAgent:
             self.report()
         return {}
 
-    def _scan(self, context: RequestContext, payload: Payload) -> Payload:
+    def _scan(self, context: RequestContext, payload: payloads.Empty) -> Payload:
         with self.host.library(context, "node_devices"):
             documents = self.host.connection.node_devices()
         return {"functions": [function.to_json() for function in scan(documents, self.host.files)]}
 
-    def _set_device_enabled(self, context: RequestContext, payload: Payload) -> Payload:
+    def _set_device_enabled(self, context: RequestContext, payload: payloads.SetDeviceEnabled) -> Payload:
         quarantine.set_enabled(self.host, context, payload["address"], payload["reason"], enabled=payload["enabled"])
         self.inventory()
         self._report_providers()
         return {}
 
-    def _replace_devices(self, context: RequestContext, payload: Payload) -> Payload:
+    def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> Payload:
         self.inventory()
         with self.host.locks.hold(payload["server_uuid"]):
             pairs = replace_devices(self.host, context, payload["server_uuid"])
         self._follow_up()
         return {"replaced": [{"old": old, "new": new} for old, new in pairs]}
 
-    def _clean_device(self, context: RequestContext, payload: Payload) -> Payload:
+    def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> Payload:
         state = cleaning.clean(
             self.host, payload["address"], self._cleaning, self._report_providers, by_hand=payload["by_hand"]
         )

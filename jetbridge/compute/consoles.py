@@ -17,6 +17,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
+from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Payload
 from jetbridge.virt.consoles import CHUNK
 
@@ -24,11 +25,11 @@ CONNECT_SECONDS = 30.0
 SECRET_SECONDS = 5.0
 
 
-def list_consoles(host: AgentHost, context: RequestContext, payload: Payload) -> Payload:
+def list_consoles(host: AgentHost, context: RequestContext, payload: payloads.OneServer) -> Payload:
     return {"kinds": [kind.value for kind in host.connection.consoles.kinds(_domain(host, payload))]}
 
 
-def open_console(host: AgentHost, context: RequestContext, payload: Payload) -> Payload:
+def open_console(host: AgentHost, context: RequestContext, payload: payloads.OpenConsole) -> Payload:
     with host.library(context, "open_console", payload["server_uuid"]):
         console = host.connection.consoles.open(_domain(host, payload), ConsoleKind(payload["kind"]))
     address, secret = host.settings.console_relay_address, secrets.token_hex()
@@ -43,7 +44,7 @@ def open_console(host: AgentHost, context: RequestContext, payload: Payload) -> 
     return {"address": address, "port": port, "secret": secret}
 
 
-def _domain(host: AgentHost, payload: Payload) -> str:
+def _domain(host: AgentHost, payload: payloads.OneServer) -> str:
     return ownership.own_domain(host, store.current_claim(host, payload["server_uuid"]).server)
 
 

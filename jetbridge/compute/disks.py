@@ -11,6 +11,7 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
+from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Payload
 from jetbridge.virt.disks import DiskExport
 from jetbridge.virt.transfer import Progress, Remote
@@ -19,7 +20,7 @@ from jetbridge.virt.xml import parse_xml
 logger = logging.getLogger(__name__)
 
 
-def handle_export(host: AgentHost, context: RequestContext, payload: Payload) -> Payload:
+def handle_export(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> Payload:
     """Serve ``export_disks``: describe a stopped guest's files to the host that copies them."""
     _require_owner(host, payload["server_uuid"], payload["storage"])
     with host.library(context, "export_disks", payload["server_uuid"]):
@@ -49,7 +50,7 @@ def copy(
 
     The source is only read. With ``source_host`` None, it is read from shared storage without contacting its host.
     """
-    request = {"server_uuid": server.uuid, "storage": source}
+    request = payloads.ExportDisks(server_uuid=server.uuid, storage=source)
     if source_host in (None, host.name):
         exported = handle_export(host, context, request)
     else:

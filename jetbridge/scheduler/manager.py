@@ -159,7 +159,7 @@ class SchedulerManager:
             "count_capacity": self.handle_count_capacity,
         }
 
-    def handle_dry_run(self, context: RequestContext, payload: Payload) -> Payload:
+    def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> Payload:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
 
         def refine(outcome: Outcome, specs: Sequence[RequestSpec]) -> Outcome:
@@ -179,7 +179,7 @@ class SchedulerManager:
             "findings": [finding.to_message() for finding in result.findings],
         }
 
-    def handle_count_capacity(self, context: RequestContext, payload: Payload) -> Payload:
+    def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> Payload:
         """Return how many more servers fit for each request spec, and the reason if none does."""
         with self._database.read() as conn:
             specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
@@ -198,19 +198,19 @@ class SchedulerManager:
         moves = plan_drain(context, self._snapshot.hosts(), payload["host"], specs, self._choosing, self._placement)
         return {"moves": [move._asdict() for move in moves]}
 
-    def handle_describe_filters(self, context: RequestContext, payload: Payload) -> Payload:
+    def handle_describe_filters(self, context: RequestContext, payload: payloads.Empty) -> Payload:
         """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""
         active = [one.name for one in self._choosing.filters]
         with self._database.read() as conn:
             ignored = ignored_properties(aggregates.metadata_keys(conn), active)
         return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored}
 
-    def handle_select_destinations(self, context: RequestContext, payload: Payload) -> Payload:
-        """Payload and answer as in ``rpc/bus.py``. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
+    def handle_select_destinations(self, context: RequestContext, payload: payloads.SelectDestinations) -> Payload:
+        """Return the host and its alternates for each server. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
         chosen = self.select(context, payload["server_uuids"], payload.get("exclude_hosts", ()))
         return {"selections": [[selection.to_message() for selection in hosts] for hosts in chosen]}
 
-    def handle_select_move(self, context: RequestContext, payload: Payload) -> Payload:
+    def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> Payload:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
         assert self._placement is not None
         uuid, excluded = payload["server_uuid"], frozenset(payload["exclude_hosts"])

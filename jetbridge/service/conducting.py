@@ -23,7 +23,8 @@ from jetbridge.model.context import RequestContext
 from jetbridge.network.ports import Ports
 from jetbridge.placement.aggregates import MirrorRepair
 from jetbridge.placement.client import PlacementClient
-from jetbridge.rpc.bus import Bus, Handler, Payload
+from jetbridge.rpc import payloads
+from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.steps.runtime import Observer
 
 logger = logging.getLogger(__name__)
@@ -79,13 +80,13 @@ class Conducting:
             "delete_server": self._delete_server,
         }
 
-    def _delete_server(self, context: RequestContext, payload: Payload) -> None:
+    def _delete_server(self, context: RequestContext, payload: payloads.DeleteServer) -> None:
         self._workflows.divert(payload["server_uuid"])
         self._manager.delete_server(context, payload)
         if not payload.get("host"):  # it may have been shelved
             self._workflows.remove_leftovers()
 
-    def _retire_hosts(self, context: RequestContext, payload: Payload) -> None:
+    def _retire_hosts(self, context: RequestContext, payload: payloads.Empty) -> None:
         """Take the providers of hosts that were removed out of Placement."""
         self._retire_gone(self._placement.by("conductor", context))
 

@@ -28,6 +28,7 @@ from jetbridge.model.fleet import FleetHost
 from jetbridge.numa.networks import check_physnets
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device_spec import parse_device_specs
+from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Payload
 from jetbridge.service.agents import AgentKit, Agents, naming_host
 from jetbridge.steps.locks import ServerLocks
@@ -98,7 +99,7 @@ class FleetAgents:
     def start(self) -> None:
         self._agents.start([self._open(host) for host in self._fleet.hosts])
 
-    def reload(self, context: RequestContext, payload: Payload) -> Payload:
+    def reload(self, context: RequestContext, payload: payloads.ReloadFleet) -> Payload:
         """Handler of ``compute.reload_fleet``: the file is read and checked whole before anything changes, or with ``check_only`` nothing
         does. ``left_out`` of the answer: its hosts that are not for this process; ``kept``: those of ``removed`` that have servers;
         ``waiting``: options of the whole service (aliases, filters) that the file has otherwise than at the start, and that count from the

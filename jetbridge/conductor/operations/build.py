@@ -25,7 +25,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.rpc.bus import Payload
+from jetbridge.rpc import payloads
 from jetbridge.steps.runtime import StepFailed
 
 logger = logging.getLogger(__name__)
@@ -37,7 +37,7 @@ EVENT = "conductor_schedule_and_build_instances"
 
 
 class Builds(ConductorOperations):
-    def build_servers(self, context: RequestContext, payload: Payload) -> None:
+    def build_servers(self, context: RequestContext, payload: payloads.Servers) -> None:
         """Find hosts for the servers of one request and send each to its own."""
         started = start_builds(self.database, context, payload["server_uuids"], self.owner, self.now(), EVENT)
         if not started:
@@ -90,7 +90,7 @@ class Builds(ConductorOperations):
                 )
                 self._fail(context_of(found.get(build.instance_uuid)), build.instance_uuid, build, error)
 
-    def build_failed(self, context: RequestContext, payload: Payload) -> None:
+    def build_failed(self, context: RequestContext, payload: payloads.BuildFailed) -> None:
         """Reschedule or fail a build that its host returned. A duplicate message does nothing."""
         host, now = payload["host"], self.now()
         build = self.database.write(

@@ -9,13 +9,13 @@ from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import ServerNotFound, UnknownDestination
 from jetbridge.model.context import RequestContext
-from jetbridge.rpc.bus import Payload
+from jetbridge.rpc import payloads
 
 logger = logging.getLogger(__name__)
 
 
 class Deletes(ConductorOperations):
-    def delete_server(self, context: RequestContext, payload: Payload) -> None:
+    def delete_server(self, context: RequestContext, payload: payloads.DeleteServer) -> None:
         """Delete the server on its host, or here if it has none. A former host forwards the message."""
         uuid = payload["server_uuid"]
         host = payload.get("host") or self._delete_unplaced(context, uuid)

@@ -25,7 +25,8 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.workflow import WORKFLOWS, Allocation, surplus
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
-from jetbridge.rpc.bus import Bus, Payload
+from jetbridge.rpc import payloads
+from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runner import Job, Runner
@@ -61,7 +62,7 @@ class Workflows:
             self.database, self.bus, None, self.owner, steps, self.locks, self.settings.service_down_time, self.observe
         )
 
-    def run_operation(self, context: RequestContext, payload: Payload) -> None:
+    def run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
         self._runner.run(context, payload["server_uuid"], payload["operation_id"])
 
     def reconcile(self, gone_owners: Collection[str]) -> None:
