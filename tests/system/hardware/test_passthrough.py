@@ -7,7 +7,7 @@ from tests.system.hardware.conftest import in_both_modes
 from tests.unit.virt.test_guest_topology import above
 
 pytestmark = in_both_modes
-TWO_NODES = {"cells": 2, "cpus_per_cell": 192, "memory_mb_per_cell": 500000}
+TWO_NODES = {"cells": 2, "cpus_per_cell": 520, "memory_mb_per_cell": 500000}
 UNMANAGED = {"pci": {"device_spec": [{"vendor_id": "10de", "managed": "no"}]}}
 RESET_FAILED = {"fail": {"start_domain": {"error": "Unable to reset PCI device 0000:10:00.0", "times": 1}}}
 
@@ -135,7 +135,7 @@ def test_pinned_memory_is_not_overcommitted(rig):
 
 def test_a_large_guest_gets_an_iommu_and_an_expander_per_node(rig):
     rig.set(devices=[gpu(0x10, 0), gpu(0x90, 1)], numa=TWO_NODES)
-    assert "supports 288" in rig.refused("gpu:2", vcpus=300)
+    assert "supports 1024" in rig.refused("gpu:2", vcpus=1030)
     guest = rig.guest(rig.boot("gpu:2", {"hw:numa_nodes": "2"}, vcpus=256))
     assert (guest.iommu.extended_interrupts, guest.ioapic) == (True, "qemu")
     assert [above(guest, each)[-1].node for each in guest.hostdevs] == [0, 1]

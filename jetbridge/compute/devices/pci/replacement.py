@@ -17,6 +17,7 @@ from jetbridge.db import pci_devices
 from jetbridge.errors import Conflict
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.server import VmState
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.eligible import could_serve
 from jetbridge.pci.fit import Refusal, fit
@@ -54,7 +55,7 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
                 f"Host {host.name} has no healthy equivalent for {', '.join(addresses)}: {choice.reasons[0].text}."
                 " Free one, or migrate the server."
             )
-        new = assignment.claim_devices(host, tx, claim, present, choice)
+        new = assignment.claim_devices(host, tx, claim, present, choice, {})
         # An owned device without a provider makes the next report move its allocation, even after a crash.
         pci_devices.save(tx.conn, map(_without_provider, new), now=host.now())
         assignment.allocate(host, tx, claim)
@@ -66,6 +67,8 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
 
 def _require_replaceable(host: AgentHost, claim: Claim) -> None:
     server = claim.server
+    if server.vm_state is VmState.RESIZED:
+        raise Conflict(f"Server {server.uuid} has an open resize or migration. Confirm or revert it first.")
     domain = host.connection.domain_by_uuid(server.uuid)
     if server.task_state or store.is_busy(host, server.uuid) or (domain and domain.state in RUNNING):
         raise Conflict(f"Server {server.uuid} is running or busy. Stop it first: openstack server stop {server.uuid}")
