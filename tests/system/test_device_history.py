@@ -40,6 +40,17 @@ def boot_with_every_kind(cloud):
     return server
 
 
+def check_console_data(cloud, server):
+    def get(path):
+        return cloud.client.get(f"{cloud.url}/jetbridge/v1/console/{path}").raise_for_status().json()
+
+    assert [each["states"]["used"] for each in get("fleet")["models"]] == [1] * 4
+    assert sum(len(each["holders"]) for each in get("hosts/one")["devices"]) == 4
+    assert [each["server"] for each in get("journeys?outcome=succeeded")["requests"]] == [server]
+    assert get(f"journeys/{server}")["models"] == ["Alias passthrough", "vGPU", "Cyborg", "SR-IOV port"]
+    assert 'jetbridge_boots_total{outcome="active",rule=""} 1' in cloud.client.get(f"{cloud.url}/metrics").text
+
+
 def migrate_again(cloud):
     (path,) = Path(versions.__file__).parent.glob("*_device_holdings.py")
     engine = sa.create_engine(cloud.database_url)
@@ -60,6 +71,7 @@ def test_a_holding_lasts_from_claim_to_delete_and_the_upgrade_backfills_the_same
         ("port", "ConnectX Family mlx5Gen Virtual Function", "CUSTOM_PCI_15B3_101E"),
         ("vgpu", "A40-12Q", "VGPU"),
     ]
+    check_console_data(cloud, server)
     cloud.act(server, "os-stop")
     cloud.wait(server, "SHUTOFF")
     assert cloud.sql(OPEN) == recorded
