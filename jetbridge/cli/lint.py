@@ -29,6 +29,7 @@ _REPORTED_BY_SERVICES = (
     "placement.conflict",
     "filter.unknown",
     "vgpu.",
+    "device.",
 )
 """Prefixes of the codes that a starting service logs or fails on by itself."""
 

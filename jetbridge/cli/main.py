@@ -14,6 +14,7 @@ from jetbridge.cli import (
     database,
     deadline,
     devices,
+    doctor,
     fleet,
     helper,
     init,
@@ -73,6 +74,7 @@ app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_LOOK)(audit.audit)
 app.command(rich_help_panel=_LOOK)(database.sql)
 app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
+app.command(rich_help_panel=_DIAGNOSE)(doctor.doctor)
 app.add_typer(nova.nova, name="nova", rich_help_panel=_DIAGNOSE)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)

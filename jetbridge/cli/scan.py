@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
 from typing import Annotated, Any
 
 import typer
 
 from jetbridge.cli import completion
+from jetbridge.cli.doctor import record_this_machine, save_record
 from jetbridge.cli.failures import CliError
-from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.options import ConfigFile, Json, Password, ServiceStateDir, Url, User
 
 
 def scan(
@@ -28,6 +30,13 @@ def scan(
     nvlink: Annotated[
         bool, typer.Option("--nvlink", help="Print this machine's NVLink options instead, read from NVML.")
     ] = False,
+    record: Annotated[
+        Path | None,
+        typer.Option(
+            "--record", metavar="DIR", help="Save the host and its device options as an anonymised fleet file."
+        ),
+    ] = None,
+    config_file: ConfigFile = None,
 ) -> None:
     """Show every PCI function of a host, and the lines to paste to pass it through.
 
@@ -40,10 +49,21 @@ def scan(
 
       jetbridge scan
 
+      jetbridge scan --record gpu001 --config-file /etc/nova/nova.conf
+
       jetbridge scan --host gpu001 --json | jq -r '.[].suggestion.device_spec // empty'
     """
     from jetbridge.cli.output import print_json, print_table
 
+    if record is not None:
+        from jetbridge.cli.client import connect, segment
+
+        if host is None:
+            texts = record_this_machine(config_file)
+        else:
+            texts = connect(url, state_dir, user, password).get(f"/jetbridge/v1/hosts/{segment(host)}/record")["files"]
+        save_record(record, texts, as_json=as_json)
+        return
     if nvlink:
         if host is not None:
             raise typer.BadParameter(

@@ -36,8 +36,8 @@ def outside_services(settings: Settings) -> list[OutsideService]:
     for name, group, names, optional in candidates:
         for option in filter(None, (options.lookup(group, each) for each in names)):
             url = getattr(settings, option.field)
-            if url and not url.startswith("sqlite"):
-                origin = settings.origins.get((group, option.name), "the command line")
+            origin = settings.origins.get((group, option.name))
+            if url and origin and not url.startswith("sqlite"):
                 found.append(OutsideService(name, without_credentials(url), option, origin, optional))
                 break
     return found

@@ -52,7 +52,7 @@ class NovaDatabase:
             target = target.set(database=f"file:{quote(target.database or '')}", query={"mode": "ro", "uri": "true"})
         else:
             target = target.update_query_dict({"connect_timeout": str(CONNECT_SECONDS)})
-        self._engine = sa.create_engine(target, poolclass=sa.NullPool)
+        self._engine = sa.create_engine(target, poolclass=sa.StaticPool)
 
     def cells(self, default_connection: str) -> list[NovaDatabase]:
         """Open the mapped cells on this database's server and account. The credentials in the mappings are not used.

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, parse_accelerator_specs
 from jetbridge.config.ini import Entry
 from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError, PciDeviceRemoteManagedNotPresent
@@ -18,9 +19,12 @@ from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
+from jetbridge.pci.health import accelerator_problems, allowed_by, inherited, undeliverable
+from jetbridge.pci.problem import Problem
 from jetbridge.pci.request import Alias
 from jetbridge.pci.sync import synchronise
 from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.device_state import device_state
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.vgpus import VgpuFacts
@@ -69,6 +73,7 @@ class Machine:
     nova: bool = False
     controller: bool = False
     findings: list[Finding] = field(default_factory=list)
+    holds: Mapping[str, Problem] = field(default_factory=dict)  # disabled and quarantined devices, by address
 
     def sets(self, group: str, name: str) -> bool:
         return (group, name) in self.settings.origins
@@ -152,6 +157,26 @@ class Machine:
     def devices(self) -> Sequence[PciDevice]:
         """The devices that an agent would record."""
         return synchronise((), self.hardware.reports, self.specs, 0, str).created if self.hardware else ()
+
+    @cached_property
+    def accelerator_specs(self) -> Sequence[AcceleratorSpec]:
+        with self.checking("spec.invalid", self.locate("accelerator", "device_spec")):
+            return parse_accelerator_specs(self.settings.accelerator_device_spec, self.facts)
+        return ()
+
+    @cached_property
+    def problems(self) -> dict[str, Problem | None]:
+        """For each function that is selected for passthrough: why a guest could not get it, or None."""
+        if self.hardware is None:
+            return {}
+        reports = {report["address"]: report for report in self.hardware.reports}
+        allowed = allowed_by(self.specs, reports)
+        lines = {address: first_match(self.accelerator_specs, report) for address, report in reports.items()}
+        accelerators = [address for address, line in lines.items() if line and not line.mdev_type]
+        states = {address: device_state(reports[address], self.hardware.files) for address in allowed}
+        found = undeliverable(reports, allowed, states) | accelerator_problems(reports, accelerators, allowed)
+        found = inherited({**found, **self.holds}, reports, allowed)
+        return {address: found.get(address) for address in sorted({*allowed, *accelerators})}
 
 
 class _UnknownHost:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.inventory import offered
 from jetbridge.diagnose.machine import Hardware, Machine
@@ -10,6 +9,7 @@ from jetbridge.diagnose.quirks import check_quirks
 from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.mdev.capacity import shares
 from jetbridge.numa.networks import check_physnets
+from jetbridge.pci.iommu import companions_of, group_members
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from jetbridge.placement.pci_tree import check_specs, pci_tree
 from jetbridge.reasons import counted, some
@@ -26,7 +26,8 @@ def check_options(machine: Machine) -> None:
     for warning in machine.vgpu_config.warnings:
         location = machine.locate("devices", "enabled_mdev_types")
         machine.report_message("vgpu.unused", WARNING, location, warning, "enable the type, or remove its section")
-    if machine.hardware and machine.vgpu_config.types:
+    if machine.hardware:
+        _check_delivery(machine, machine.hardware)
         _check_vgpu_cards(machine, machine.hardware)
 
 
@@ -83,12 +84,22 @@ def _check_topology(machine: Machine) -> None:
 def _check_owners(machine: Machine) -> None:
     reports = machine.hardware.reports if machine.hardware else ()
     vgpus = {address: f"[mdev_{kind}]device_addresses" for address, kind in machine.vgpu_config.by_address.items()}
-    with machine.checking("spec.invalid", machine.locate("accelerator", "device_spec")):
-        lines = parse_accelerator_specs(machine.settings.accelerator_device_spec, machine.facts)
-        with machine.checking("config.conflict", machine.locate("pci", "device_spec")):
-            check_one_owner(
-                machine.name, [pci_claims(machine.specs, reports), accelerator_claims(lines, reports), vgpus]
-            )
+    claims = [pci_claims(machine.specs, reports), accelerator_claims(machine.accelerator_specs, reports), vgpus]
+    with machine.checking("config.conflict", machine.locate("pci", "device_spec")):
+        check_one_owner(machine.name, claims)
+
+
+def _check_delivery(machine: Machine, hardware: Hardware) -> None:
+    reports = {report["address"]: report for report in hardware.reports}
+    for address, problem in machine.problems.items():
+        location = f"{machine.name} {address}"
+        members = [each for each in group_members(address, reports) if each in machine.problems]
+        if problem:
+            code = "device.held" if problem in machine.holds.values() else f"device.{problem.code.replace('_', '-')}"
+            machine.report(code, ERROR, location, problem.cause.rstrip("."), problem.fix)
+        elif set(members).difference(companions_of(address, reports)) and address < min(members):
+            cause = f"it shares an IOMMU group with {some(members)}, so only one server at a time can use them"
+            machine.report("device.group-shared", WARNING, location, cause, "move a card to a slot with its own group")
 
 
 def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:

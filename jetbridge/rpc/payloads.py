@@ -167,6 +167,8 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "export_disks": Method(ExportDisks),
         "update_resources": Method(Empty),
         "scan": Method(Empty),
+        "doctor": Method(Empty),
+        "record_host": Method(Empty),
         "uptime": Method(Empty),
         "audit": Method(Empty),
         "set_device_enabled": Method(SetDeviceEnabled),

@@ -26,6 +26,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.engine import Database
 from jetbridge.db.services import COMPUTE
+from jetbridge.diagnose.handlers import diagnosis_handlers
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.seams import Seams
@@ -110,6 +111,7 @@ class AgentKit:
             stopping=self.stopping,
         )
         cleaning = partial(_submit, self.cleaning)
+        of_process = {**diagnosis_handlers(host), **(of_process or {})}
         return ComputeAgent(host, self._background, of_process, self.reports, cleaning)
 
     @cached_property

@@ -11,7 +11,9 @@ from dataclasses import dataclass, field
 
 from lxml import etree
 
+from jetbridge.virt.children import netdev_of
 from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.vgpus import MDEV_BUS
 
 DEVICES = "/sys/bus/pci/devices"
 PCI_IDS = ("/usr/share/misc/pci.ids", "/usr/share/hwdata/pci.ids")
@@ -32,6 +34,40 @@ def pci_documents(files: HostFiles) -> list[str]:
     ids = {(_id(files, address, "vendor"), _id(files, address, "device")) for address in addresses}
     names = read_names(files, ids)
     return [_document(files, address, names) for address in addresses]
+
+
+def host_documents(files: HostFiles) -> list[str]:
+    """Describe the PCI functions, their network interfaces, and the virtual parents of mediated devices."""
+    others = []
+    for address in files.list_dir(DEVICES):
+        interface, mac = netdev_of(files, address)
+        if interface:
+            others.append(root := etree.Element("device"))
+            _text(root, "name", f"net_{interface}")
+            _text(root, "parent", _name(address))
+            capability = etree.SubElement(root, "capability", type="net")
+            _text(capability, "interface", interface)
+            _text(capability, "address", mac or "")
+    for entry in files.list_dir(MDEV_BUS):
+        if path := (files.read_link(f"{MDEV_BUS}/{entry}") or "").partition("/virtual/")[2]:
+            others.append(root := etree.Element("device"))
+            _text(root, "name", path.replace("/", "_"))
+            _text(root, "path", f"/sys/devices/virtual/{path}")
+            _mdev_types(files, entry, etree.SubElement(root, "capability", type="mdev_types"))
+    return [*pci_documents(files), *(etree.tostring(root, encoding="unicode", pretty_print=True) for root in others)]
+
+
+def _mdev_types(files: HostFiles, entry: str, parent: etree._Element) -> None:
+    folder = f"{MDEV_BUS}/{entry}/mdev_supported_types"
+    if kinds := files.list_dir(folder):
+        capability = etree.SubElement(parent, "capability", type="mdev_types")
+        for kind in kinds:
+            element = etree.SubElement(capability, "type", id=kind)
+            _text(element, "name", (files.read_text(f"{folder}/{kind}/name") or "").strip())
+            _text(element, "deviceAPI", (files.read_text(f"{folder}/{kind}/device_api") or "").strip())
+            _text(
+                element, "availableInstances", (files.read_text(f"{folder}/{kind}/available_instances") or "0").strip()
+            )
 
 
 def read_names(files: HostFiles, wanted: Collection[tuple[str, str]]) -> PciNames:
@@ -77,6 +113,7 @@ def _document(files: HostFiles, address: str, names: PciNames) -> str:
     etree.SubElement(capability, "product", id=f"0x{product}").text = names.products.get((vendor, product))
     etree.SubElement(capability, "vendor", id=f"0x{vendor}").text = names.vendors.get(vendor)
     _sriov(files, folder, capability)
+    _mdev_types(files, address, capability)
     group = _last(files.read_link(f"{folder}/iommu_group"))
     if group:
         element = etree.SubElement(capability, "iommuGroup", number=group)

@@ -70,8 +70,8 @@ def test_explain_names_the_filter_that_the_log_of_nova_names(filled, nova_comman
 
 
 def test_explain_says_when_the_request_would_fit_now(nova_command):
-    code, result = nova_command("explain", "isolated")  # without the prefilter that refused it
-    assert (code, result["hosts"][0]["host"], result["findings"][-1]["code"]) == (0, "typed", "nova.changed")
+    code, result = nova_command("explain", "placed-trait")  # without pci_in_placement, the trait is ignored
+    assert (code, result["hosts"][0]["host"], result["findings"][-1]["code"]) == (0, "pair", "nova.changed")
 
 
 def test_explain_works_without_placement_and_says_so(nova_command):

@@ -11,9 +11,10 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.compute.server_images import boot_image, sized_for
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.hosts import SCAN_SECONDS
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import flavors, request_specs
+from jetbridge.db import compute_nodes, flavors, request_specs
 from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.findings import ERROR, Finding
 from jetbridge.limits import SERVERS
@@ -41,7 +42,21 @@ def router(services: ApiServices) -> APIRouter:
         summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
         return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
 
+    @routes.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
+    def doctor(call: ComputeCall, host: str) -> Any:
+        return _ask_agent(call, host, "doctor")
+
+    @routes.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
+    def record(call: ComputeCall, host: str) -> Any:
+        return _ask_agent(call, host, "record_host")
+
     return routes
+
+
+def _ask_agent(call: Call, host: str, method: str) -> Any:
+    with call.services.database.read() as conn:
+        compute_nodes.of_host(conn, host)
+    return call.services.bus.call(call.context, "compute", method, {}, source="api", server=host, timeout=SCAN_SECONDS)
 
 
 def _schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:

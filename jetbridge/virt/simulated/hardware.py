@@ -27,9 +27,9 @@ from jetbridge.virt.simulated.documents import (
     with_available,
     with_driver,
 )
+from jetbridge.virt.simulated.recorded import SYSFS_DOCUMENT, read_sysfs
+from jetbridge.virt.vgpus import NO_TYPE
 from jetbridge.virt.xml import decode_xml, parse_xml
-
-# "<device>" is the first element, after a declaration and comments at most.
 
 _VF_DRIVERS = {"i40e": "iavf", "ice": "iavf", "igb": "igbvf", "ixgbe": "ixgbevf", "nvidia": None}
 
@@ -51,6 +51,7 @@ class Part:
     vgpu_types: tuple[VgpuTypeSpec, ...] = ()
     off_bus: bool = False
     aer_fatal: int = 0
+    vgpu_type: str = NO_TYPE  # at boot
 
 
 @dataclass(frozen=True)
@@ -96,6 +97,7 @@ class _Dump:
     documents: tuple[tuple[str, str], ...] = ()  # file name, text
     capabilities: str | None = None
     domain_capabilities: str | None = None
+    sysfs: str | None = None
 
 
 def hardware_of(host: FleetHost) -> Hardware:
@@ -148,11 +150,14 @@ def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Dump:
             continue
         text = texts[path.name.lower()] = decode_xml(path.read_bytes())
         try:
-            if text and parse_xml(text).tag == "device":
+            # `virsh domcapabilities` leaves an empty file if the hypervisor has none.
+            if (text or path.name != "domcapabilities.xml") and parse_xml(text).tag == "device":
                 documents.append((path.name, text))
         except ValueError as error:
             raise InvalidFleet(path=path, reason=f"{error}; save the document again, or remove it") from error
-    return _Dump(tuple(documents), texts.get("capabilities.xml"), texts.get("domcapabilities.xml"))
+    return _Dump(
+        tuple(documents), texts.get("capabilities.xml"), texts.get("domcapabilities.xml"), texts.get(SYSFS_DOCUMENT)
+    )
 
 
 def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], bool]:
@@ -165,11 +170,15 @@ def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], b
         if node.name in nodes:
             raise InvalidFleet(path=f"{folder}/{file_name}", reason=f"{node.name} is in two documents; remove one")
         nodes[node.name] = (node, text)
+    try:
+        recorded = read_sysfs(dump.sysfs) if dump.sysfs else {}
+    except ValueError as error:
+        raise InvalidFleet(path=f"{folder}/{SYSFS_DOCUMENT}", reason=f"{error}; record the host again") from error
     parts: dict[str, Part] = {}
     others = []
     for node, text in nodes.values():
         if node.pci:
-            parts[node.pci.address] = Part(node, node.pci, text)
+            parts[node.pci.address] = Part(node, node.pci, text, **recorded.get(node.pci.address, {}))
     by_address = {part.node.name: address for address, part in parts.items()}
     for node, text in nodes.values():
         owner = by_address.get(node.parent or "")

@@ -150,7 +150,7 @@ class SimulatedMachine:
         return self.memory.files.get(path)
 
     def vendor_type(self, address: str) -> str:
-        return vendor_type(self.memory, address)
+        return vendor_type(self.hardware, self.memory, address)
 
     def creatable_types(self, address: str) -> tuple[VgpuTypeSpec, ...]:
         return creatable(self.hardware, self.memory, self.hardware.parts[address])
@@ -165,7 +165,7 @@ class SimulatedMachine:
         with self.changing() as memory:
             if any(address in domain.held for domain in memory.domains.values() if domain.running):
                 raise refused("Device or resource busy")
-            if number != NO_TYPE and vendor_type(memory, address) != NO_TYPE:
+            if number != NO_TYPE and vendor_type(self.hardware, memory, address) != NO_TYPE:
                 raise refused("Device or resource busy")
             if number != NO_TYPE and number not in {kind.number for kind in self.creatable_types(address)}:
                 raise refused("Input/output error")

@@ -39,18 +39,19 @@ def card_of(part: Part) -> str:
     return part.pci.parent_addr or part.pci.address
 
 
-def vendor_type(memory: Memory, address: str) -> str:
+def vendor_type(hardware: Hardware, memory: Memory, address: str) -> str:
     """The number of the type that a VF carries; "0": none."""
-    return memory.files.get(type_file(address), NO_TYPE).strip()
+    part = hardware.parts.get(address)
+    return memory.files.get(type_file(address), part.vgpu_type if part else NO_TYPE).strip()
 
 
 def creatable(hardware: Hardware, memory: Memory, part: Part) -> tuple[VgpuTypeSpec, ...]:
     """The vendor's types that can be given to a VF now."""
-    if part.pci.dev_type is not DeviceType.VF or vendor_type(memory, part.pci.address) != NO_TYPE:
+    if part.pci.dev_type is not DeviceType.VF or vendor_type(hardware, memory, part.pci.address) != NO_TYPE:
         return ()
     card = card_of(part)
     carried = Counter(
-        vendor_type(memory, address)
+        vendor_type(hardware, memory, address)
         for address, other in hardware.parts.items()
         if other.vgpu_types and card_of(other) == card
     )

@@ -1,0 +1,122 @@
+"""jetbridge doctor and jetbridge scan --record: examine or record one host."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import socket
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli import completion
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.findings import exit_on_error, report
+from jetbridge.cli.options import ConfigFile, Json, Password, ServiceStateDir, Url, User, state_dir_or_default
+from jetbridge.cli.output import cell, note, print_json, print_table
+from jetbridge.findings import ERROR, Finding
+
+if TYPE_CHECKING:
+    from jetbridge.diagnose.machine import Machine
+    from jetbridge.diagnose.probe import Probe
+
+DEFAULT_FILES = (Path("/etc/jetbridge/jetbridge.conf"), Path("/etc/nova/nova.conf"))
+
+
+def doctor(
+    host: Annotated[
+        str | None,
+        typer.Option(
+            "--host",
+            help="Ask this host's agent, which uses its own configuration.",
+            autocompletion=completion.hosts,
+            show_default="this machine",
+        ),
+    ] = None,
+    config_file: ConfigFile = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Check whether a host can deliver its devices to guests.
+
+    Checks the IOMMU, VFIO, groups, drivers, processes that hold a card, VFs,
+    vGPU types, firmware, versions and permissions. Needs no service, changes
+    nothing, and exits with 1 if it finds an error. It reads
+    /etc/jetbridge/jetbridge.conf or /etc/nova/nova.conf by default, and checks
+    every GPU if no device is configured.
+
+    [bold]Examples[/bold]
+
+      sudo jetbridge doctor
+
+      jetbridge doctor --host gpu001 --json
+    """
+    if host is None:
+        from jetbridge.diagnose.doctor import examine
+
+        folder = state_dir_or_default(state_dir)
+        machine, probe = _this_machine(config_file, folder)
+        result = examine(machine, probe, folder / "instances" if state_dir or folder.is_dir() else None)
+    else:
+        from jetbridge.cli.client import connect, segment
+
+        result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/hosts/{segment(host)}/doctor")
+    findings = [Finding.from_message(each) for each in result["findings"]]
+    if as_json:
+        print_json(result)
+        exit_on_error(findings)
+        return
+    for name, outcome in result["checks"].items():
+        print(f"{name + ':':16}{cell(outcome)}")
+    keys = ("address", "ids", "driver", "iommu_group", "deliverable")
+    rows = [[device[key] for key in keys] for device in result["devices"]]
+    print_table([key.upper() for key in keys], rows, empty="no device is selected for passthrough")
+    report(findings, as_json=False)
+
+
+def record_this_machine(files: Sequence[Path] | None) -> Mapping[str, str]:
+    from jetbridge.diagnose.record import record
+
+    machine, probe = _this_machine(files, state_dir_or_default(None))
+    if error := next((each for each in machine.findings if each.severity is ERROR), None):
+        raise CliError(str(error))
+    if not probe.hardware.documents:
+        raise CliError("this machine shows no PCI function (a container, or not Linux?)")
+    if probe.error:
+        note(f"recorded from sysfs, so card serials and existing vGPUs are left out: {probe.error}")
+    return record(probe, machine.settings)
+
+
+def save_record(folder: Path, texts: Mapping[str, str], *, as_json: bool) -> None:
+    """Write the files into a new or empty folder."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        if any(folder.iterdir()):
+            raise CliError(f"--record {folder}: the folder is not empty. Name a new one")
+        for name, text in texts.items():
+            (folder / Path(name).name).write_text(text, encoding="utf-8")
+    except OSError as error:
+        raise CliError(f"--record {folder}: {error.strerror}") from None
+    fleet = str(folder / "fleet.yaml")
+    if as_json:
+        print_json({"fleet": fleet, "files": sorted(texts)})
+    else:
+        print(f"Saved {len(texts)} files, with serials, MAC addresses and UUIDs replaced. To replay the host:")
+        print(f"  jetbridge up --fleet {shlex.quote(fleet)} --state-dir {shlex.quote(f'{folder}-state')}")
+
+
+def _this_machine(files: Sequence[Path] | None, state_dir: Path) -> tuple[Machine, Probe]:
+    from jetbridge.diagnose.lint import read_machine
+    from jetbridge.diagnose.probe import probe_this_machine
+
+    if not files and (files := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
+        note(f"using {files[0]}")
+    machine = read_machine(files)
+    name = machine.settings.host or socket.gethostname()
+    return replace(machine, name=name), probe_this_machine(name, machine.settings, state_dir)

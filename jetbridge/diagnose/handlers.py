@@ -1,0 +1,28 @@
+"""The bus methods with which an agent examines and records its host."""
+
+from __future__ import annotations
+
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import compute_nodes, device_health
+from jetbridge.diagnose.doctor import examine
+from jetbridge.diagnose.machine import Machine
+from jetbridge.diagnose.probe import Probe, probe_through
+from jetbridge.diagnose.record import record
+from jetbridge.model.context import RequestContext
+from jetbridge.rpc.bus import Handler, Payload
+
+
+def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
+    def probe() -> Probe:
+        return probe_through(host.connection, host.files, host.settings)
+
+    def doctor(context: RequestContext, payload: Payload) -> Payload:
+        with host.database.read() as conn:
+            records = device_health.of_node(conn, compute_nodes.of_host(conn, host.name).id)
+        holds = {address: each.hold for address, each in records.items() if each.hold}
+        is_real = bool(host.files.list_dir("/proc"))
+        return examine(
+            Machine(host.name, host.settings, holds=holds), probe(), host.connection.folders.root if is_real else None
+        )
+
+    return {"doctor": doctor, "record_host": lambda context, payload: {"files": record(probe(), host.settings)}}

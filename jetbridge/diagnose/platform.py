@@ -1,0 +1,123 @@
+"""Check a host's kernel and hypervisor. Each check reports its problems and returns a short result for display."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from oslo_utils.versionutils import convert_version_to_str as dotted
+
+from jetbridge.compute.inventory import check_live_migratable
+from jetbridge.diagnose.machine import Machine
+from jetbridge.diagnose.probe import Probe
+from jetbridge.findings import ERROR, INFO, WARNING
+from jetbridge.mdev.values import Kind
+from jetbridge.reasons import counted
+from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.files import closed_folder
+from jetbridge.virt.vgpus import host_vgpus
+from jetbridge.virt.xml import parse_xml
+
+NOT_CHECKED = "not checked"
+_VGPU_LIBVIRT = {Kind.MDEV: 7_003_000, Kind.VFIO: 10_000_000}
+_ON_THE_HOST = "run doctor on a real host, outside a container"
+
+
+def check_platform(machine: Machine, probe: Probe, guest_folder: Path | None) -> dict[str, str]:
+    files = probe.hardware.files
+    results = {
+        "IOMMU": _iommu(machine, files),
+        "VFIO": _vfio(machine, files),
+        "KVM": _kvm(machine, files),
+        "Hypervisor": _hypervisor(machine, probe),
+        "Guest firmware": _firmware(machine, probe),
+    }
+    if guest_folder:
+        results["Guest folder"] = _guest_folder(machine, guest_folder)
+    return results
+
+
+def unchecked(machine: Machine, what: str, fix: str) -> str:
+    machine.report("host.unchecked", INFO, machine.name, f"{NOT_CHECKED}: {what}", fix)
+    return NOT_CHECKED
+
+
+def _iommu(machine: Machine, files: HostFiles) -> str:
+    if groups := files.list_dir("/sys/kernel/iommu_groups"):
+        return counted(len(groups), "group")
+    tables = set(files.list_dir("/sys/firmware/acpi/tables"))
+    if option := re.search(r"\b(intel_|amd_)?iommu=off\b", files.read_text("/proc/cmdline") or ""):
+        fix = f"remove {option[0]} from the kernel command line, and reboot"
+    elif "DMAR" in tables:
+        fix = "add intel_iommu=on to the kernel command line, and reboot"
+    elif tables & {"IVRS", "IORT"}:
+        fix = "the firmware has it enabled: look for the cause with `dmesg | grep -i iommu`"
+    else:
+        fix = "enable VT-d or AMD-Vi in the firmware setup; on Intel, also boot with intel_iommu=on"
+    machine.report("host.iommu", ERROR, machine.name, "the IOMMU is off, so no device can be passed through", fix)
+    return "off"
+
+
+def _vfio(machine: Machine, files: HostFiles) -> str:
+    if "vfio-pci" in files.list_dir("/sys/bus/pci/drivers"):
+        return "vfio-pci is loaded"
+    release = (files.read_text("/proc/sys/kernel/osrelease") or "").strip()
+    modules = files.read_text(f"/lib/modules/{release}/modules.dep")
+    if modules is None:
+        return unchecked(machine, f"whether vfio-pci can be loaded (no /lib/modules/{release})", _ON_THE_HOST)
+    if "/vfio-pci.ko" in modules:
+        return "vfio-pci is installed; libvirt loads it when needed"
+    fix = "install the kernel's extra modules, or a kernel with CONFIG_VFIO_PCI"
+    machine.report("host.vfio", ERROR, machine.name, f"kernel {release} has no vfio-pci module", fix)
+    return "missing"
+
+
+def _kvm(machine: Machine, files: HostFiles) -> str:
+    if machine.settings.virt_type != "kvm":
+        return "not used"
+    if not (nodes := files.list_dir("/dev")):
+        return unchecked(machine, "KVM (no /dev)", _ON_THE_HOST)
+    if "kvm" in nodes:
+        return "available"
+    fix = "enable VT-x or SVM in the firmware setup and load kvm_intel or kvm_amd, or set [libvirt]virt_type = qemu"
+    machine.report("host.kvm", ERROR, machine.name, "/dev/kvm does not exist", fix)
+    return "missing"
+
+
+def _hypervisor(machine: Machine, probe: Probe) -> str:
+    version = probe.version
+    if version is None:
+        cause, _, fix = str(probe.error).partition(". ")
+        machine.report("host.libvirt", WARNING, machine.name, cause, fix or "start libvirt, and run doctor as root")
+        return unchecked(machine, "libvirt and QEMU versions, guest firmware and CPU sets", "make libvirt reachable")
+    if probe.error:
+        machine.report("host.libvirt", ERROR, machine.name, probe.error, "restart libvirtd or virtnodedevd")
+    with machine.checking("host.version", machine.locate("pci", "device_spec")):
+        check_live_migratable(machine.specs, lambda: version)
+    parents = host_vgpus(probe.hardware.documents, probe.hardware.files).parents
+    needed = max((_VGPU_LIBVIRT[each.kind] for each in parents if machine.vgpu_config.type_of(each)), default=0)
+    if version.libvirt < needed:
+        cause = f"libvirt {dotted(version.libvirt)} is too old for the vGPUs of this host"
+        machine.report("host.version", ERROR, machine.name, cause, f"upgrade to libvirt {dotted(needed)}")
+    return f"libvirt {dotted(version.libvirt)}, {version.type} {dotted(version.hypervisor)}"
+
+
+def _firmware(machine: Machine, probe: Probe) -> str:
+    if probe.version is None:
+        return NOT_CHECKED
+    if probe.domain_capabilities is None:
+        what = f"guest firmware (libvirt describes no {machine.settings.virt_type} guests)"
+        return unchecked(machine, what, "check that QEMU is installed and that its user can open /dev/kvm")
+    if parse_xml(probe.domain_capabilities).find("os/enum[@name='firmware'][value='efi']") is not None:
+        return "UEFI is available"
+    cause = "libvirt has no UEFI firmware, which GPUs with large BARs need"
+    machine.report("host.firmware", WARNING, machine.name, cause, "install the package ovmf or edk2-ovmf")
+    return "no UEFI"
+
+
+def _guest_folder(machine: Machine, folder: Path) -> str:
+    if "/system" in machine.settings.connection_uri and (closed := closed_folder(folder)):
+        cause = f"unless QEMU runs as root, it cannot enter {closed} to reach the disks in {folder}"
+        fix = f"use --state-dir /var/lib/jetbridge, or run `chmod o+x {closed}`"
+        machine.report("host.permission", WARNING, machine.name, cause, fix)
+    return str(folder)

@@ -1,0 +1,49 @@
+"""Read a host through libvirt, or from sysfs alone if libvirt is not available."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path
+
+from jetbridge.config.settings import Settings
+from jetbridge.diagnose.machine import Hardware
+from jetbridge.errors import JetbridgeError
+from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorVersion
+from jetbridge.virt.nodedev import check_complete
+from jetbridge.virt.sysfs_documents import host_documents
+
+
+@dataclass(frozen=True)
+class Probe:
+    """``error`` says why the devices were read from sysfs instead of libvirt. ``version`` None: libvirt did not respond."""
+
+    hardware: Hardware
+    version: HypervisorVersion | None = None
+    domain_capabilities: str | None = None
+    error: str | None = None
+
+
+def probe_through(connection: HypervisorConnection, files: HostFiles, settings: Settings) -> Probe:
+    version = capabilities = guests = None
+    try:
+        version, capabilities = connection.version(), connection.capabilities()
+        guests = connection.domain_capabilities(settings.virt_type)
+        documents = connection.node_devices()
+        check_complete(documents, files, host=connection.host)
+    except JetbridgeError as error:
+        return Probe(Hardware(host_documents(files), files, capabilities), version, guests, error.message)
+    return Probe(Hardware(documents, files, capabilities), version, guests)
+
+
+def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:
+    from jetbridge.virt.libvirt.connection import LibvirtConnection
+    from jetbridge.virt.libvirt.files import LocalHostFiles
+
+    files = LocalHostFiles()
+    try:
+        connection = LibvirtConnection(settings.connection_uri or Settings.connection_uri, name, state_dir)
+    except JetbridgeError as error:
+        return Probe(Hardware(host_documents(files), files), error=error.message)
+    with closing(connection):
+        return probe_through(connection, files, settings)

@@ -1,0 +1,27 @@
+"""docs/troubleshooting.md lists every finding code."""
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).parents[3]
+SOURCES = (
+    "diagnose/*.py",
+    "config/*.py",
+    "scheduler/findings.py",
+    "scheduler/dry_run.py",
+    "api/jetbridge/diagnosis.py",
+)
+CODE = r"(?:config|spec|alias|placement|filter|vgpu|host|device|request|refused|nova)\.[a-z-]+"
+
+
+def in_files(pattern, *globs):
+    return {each for glob in globs for path in ROOT.glob(glob) for each in re.findall(pattern, path.read_text())}
+
+
+def test_every_code_is_documented():
+    codes = in_files(f'"({CODE})"', *(f"jetbridge/{glob}" for glob in SOURCES))
+    codes |= in_files(rf'Finding\(\s*"({CODE})"', "jetbridge/diagnose/nova/*.py")
+    problems = in_files(r'Problem\(\s*"(\w+)"', "jetbridge/pci/health.py")
+    codes |= {f"device.{code.replace('_', '-')}" for code in problems}
+    assert len(codes) > 50
+    assert codes <= in_files(f"`({CODE})`", "docs/troubleshooting.md")

@@ -1,0 +1,140 @@
+"""Doctor and record, on a folder laid out like /sys and /proc and on simulated hosts."""
+
+import json
+import re
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.cli.doctor import save_record
+from jetbridge.cli.failures import CliError
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.overrides import apply_overrides
+from jetbridge.config.settings import Settings
+from jetbridge.diagnose.doctor import examine
+from jetbridge.diagnose.machine import Hardware, Machine
+from jetbridge.diagnose.probe import Probe, probe_through
+from jetbridge.diagnose.record import record
+from jetbridge.mdev.config import TypeOptions
+from jetbridge.virt.connection import HypervisorVersion
+from jetbridge.virt.libvirt.files import LocalHostFiles
+from jetbridge.virt.simulated import open_fleet_host
+from jetbridge.virt.sysfs_documents import host_documents
+from jetbridge.virt.vgpus import host_vgpus, type_file
+
+ADDRESS = "0000:01:00.0"
+GPU, GROUP = f"sys/bus/pci/devices/{ADDRESS}", f"sys/kernel/iommu_groups/7/devices/{ADDRESS}"
+HEALTHY = {
+    f"{GPU}/vendor": "0x10de",
+    f"{GPU}/device": "0x1eb8",
+    f"{GPU}/class": "0x030200",
+    f"{GPU}/driver": "->nvidia",
+    f"{GPU}/iommu_group": "->7",
+    GROUP: "",
+    "dev/kvm": "",
+    "proc/sys/kernel/osrelease": "6.1",
+    "lib/modules/6.1/modules.dep": "kernel/drivers/vfio/pci/vfio-pci.ko.xz:",
+    f"proc/driver/nvidia/gpus/{ADDRESS}/information": "Model: \t Tesla T4\nDevice Minor: \t 3\n",
+}
+NO_IOMMU = {GROUP: None, f"{GPU}/iommu_group": None}
+MDEV = {f"sys/class/mdev_bus/{ADDRESS}/mdev_supported_types/nvidia-7/available_instances": "2"}
+UEFI = "<domainCapabilities><os><enum name='firmware'><value>efi</value></enum></os></domainCapabilities>"
+
+
+def probe_of(root, changes):
+    for name, text in (HEALTHY | changes).items():
+        if text is not None:
+            (root / name).parent.mkdir(parents=True, exist_ok=True)
+            (root / name).symlink_to(text[2:]) if text.startswith("->") else (root / name).write_text(text)
+    files = LocalHostFiles(root)
+    return Probe(Hardware(host_documents(files), files), HypervisorVersion(9_000_000, 7_002_000, "QEMU"), UEFI)
+
+
+def spec(**keys):
+    return {"pci_device_spec": (json.dumps({"vendor_id": "10de", **keys}),)}
+
+
+def problems(result):
+    return {each["code"] for each in result["findings"] if each["severity"] != "info"}
+
+
+@pytest.mark.parametrize(
+    ("changes", "options", "codes", "text"),
+    [
+        ({}, {}, "", "'deliverable': True"),
+        (
+            NO_IOMMU | {"sys/firmware/acpi/tables/DMAR": ""},
+            {},
+            "host.iommu device.no-iommu-group",
+            "add intel_iommu=on",
+        ),
+        (NO_IOMMU | {"proc/cmdline": "ro amd_iommu=off"}, {}, "host.iommu device.no-iommu-group", "remove amd_iommu"),
+        ({"lib/modules/6.1/modules.dep": "", "dev/kvm": None, "dev/null": ""}, {}, "host.vfio host.kvm", "6.1"),
+        ({"proc/9/fd/4": "->/dev/nvidia3", "proc/9/comm": "python"}, {}, "device.in-use", "python (pid 9)"),
+        ({"proc/9/fd/4": "->/dev/vfio/7", "proc/9/comm": "qemu-system-x86"}, {}, "", "/dev/vfio/7 open"),
+        ({"proc/9/cmdline": "Xorg"}, {}, "", "not checked: whether other users"),
+        ({f"{GPU}/boot_vga": "1"}, {}, "device.boot-display", ""),
+        ({}, spec(managed="no"), "device.wrong-driver", "'deliverable': False"),
+        ({}, spec(live_migratable="no"), "host.version", "libvirt 9.0.0"),
+        (
+            {f"{GPU}/sriov_numvfs": "0", f"{GPU}/sriov_vf_device": "1eb9"},
+            spec(product_id="1eb9"),
+            "device.vfs spec.no-device",
+            "sriov-manage",
+        ),
+        (MDEV, {"enabled_mdev_types": ("nvidia-7",)}, "", "enabled: nvidia-7"),
+        (MDEV, {"enabled_mdev_types": ("nvidia-8",)}, "vgpu.no-type", "enable one of nvidia-7"),
+    ],
+)
+def test_each_problem_of_a_host_is_found_alone(tmp_path, changes, options, codes, text):
+    result = examine(Machine("h", Settings(**options)), probe_of(tmp_path, changes))
+    assert problems(result) == set(codes.split())
+    assert text in str(result)
+
+
+def test_missing_libvirt_firmware_and_permissions_are_reported(tmp_path):
+    probe = probe_of(tmp_path, {})
+    result = examine(Machine("h", Settings()), Probe(probe.hardware, error="Permission denied"))
+    assert (problems(result), result["checks"]["Hypervisor"]) == ({"host.libvirt"}, "not checked")
+    tmp_path.chmod(0o700)
+    result = examine(Machine("h", Settings()), replace(probe, domain_capabilities="<none/>"), tmp_path / "instances")
+    assert problems(result) == {"host.firmware", "host.permission"}
+
+
+def simulate(folder):
+    (host,) = load_fleet(folder / "fleet.yaml").hosts
+    return host, probe_through(*open_fleet_host(host, folder / "state"), Settings())
+
+
+def test_a_recorded_host_replays_with_the_same_devices_and_no_identifiers(tmp_path):
+    (tmp_path / "fleet.yaml").write_text("""
+hosts:
+- name: private
+  hardware: [a100x2-vf]
+  devices:
+  - {address: "f1:00.0", vendor_id: 15b3, product_id: 101d, driver: mlx5_core, interface: enx0c42a1abcdef,
+     mac: "0c:42:a1:ab:cd:ef", vpd: {card_serial_number: private-1}, pf: {vfs: 2, vf_interface: v}}
+  - {address: "f2:00.0", vendor_id: 10de, product_id: 26b9, driver: nvidia, bar_mb: 65536, pf: {vfs: 2}, vgpu_types: {1155: Q}}
+""")
+    _, original = simulate(tmp_path)
+    original.hardware.files.write_text(type_file("0000:f2:00.1"), "1155")
+    settings = Settings(
+        **spec(), mdev_types={"a": TypeOptions((ADDRESS,))}, pci_cleaner="private", neutron_password="private"
+    )
+    texts = record(original, settings)
+    assert not re.search("private|ab.?cd.?ef", str(texts))
+    save_record(tmp_path / "copy", texts, as_json=True)
+    host, replayed = simulate(tmp_path / "copy")
+
+    def facts(hardware):
+        replaced = ("serial", "mac_address", "parent_ifname", "capabilities")
+        rows = [
+            {key: bool(value) if key in replaced else value for key, value in row.items()} for row in hardware.reports
+        ]
+        return rows, host_vgpus(hardware.documents, hardware.files)
+
+    assert facts(replayed.hardware) == facts(original.hardware)
+    restored = apply_overrides(Settings(), host.config, "copy")
+    assert (restored.pci_device_spec, restored.mdev_types) == (settings.pci_device_spec, settings.mdev_types)
+    with pytest.raises(CliError, match="not empty"):
+        save_record(tmp_path / "copy", texts, as_json=True)
