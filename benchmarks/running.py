@@ -151,7 +151,7 @@ class Client:
         """Until every host is in Placement; how many seconds that took."""
         start = time.monotonic()
         while self._ask("GET", "/jetbridge/v1/status")[1]["hosts"]["not_reported"]:
-            time.sleep(1)
+            time.sleep(5)
         return time.monotonic() - start
 
     def image(self) -> str:

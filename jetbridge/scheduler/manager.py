@@ -452,8 +452,9 @@ class SchedulerManager:
         the same, Placement refuses one of them, and else its claim."""
 
         def placed(state: HostState) -> Selection | Reason:
-            self._in_flight.add(state.compute_node_id, spec, of_several=of_several)
+            self._in_flight.forget({spec.instance_uuid})
             offers = self._offers(state) if spec.pci_requests and self._devices_in_placement else ()
+            self._in_flight.add(state.compute_node_id, spec, placing.expected(state, offers), of_several=of_several)
             with self._letting_others():
                 answer = placing.place(state, offers)
             if isinstance(answer, Reason):

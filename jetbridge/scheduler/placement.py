@@ -130,19 +130,28 @@ class Placing:
             self._client.delete_allocations(self._spec.instance_uuid)
         return holds
 
+    def expected(self, state: HostState, offers: Sequence[Offer]) -> Mapping[str, tuple[str, ...]]:
+        """Return the device providers that ``place`` will try first, by requester. Sends no request."""
+        shares = Shares()
+        if offers:
+            with suppress(Refused):
+                self._share_devices(state, *self._offered(offers), shares)
+        return shares.providers
+
+    def _offered(self, offers: Sequence[Offer]) -> tuple[dict[str, list[str]], dict[str, int]]:
+        """Return the eligible providers by requester, and the free devices by provider."""
+        eligible = {
+            group.requester_id: [offer.provider for offer in offers if offer.serves(group)] for group in self._suffixed
+        }
+        return eligible, {offer.provider: offer.free for offer in offers}
+
     def _placed_from(self, offers: Sequence[Offer], state: HostState) -> Selection | None:
         """Allocate devices without a query. Return None if only Placement can decide, or can explain a refusal."""
         if not offers or self._others:
             return None
         for _ in range(TRIES):
-            eligible = {
-                group.requester_id: [offer.provider for offer in offers if offer.serves(group)]
-                for group in self._suffixed
-            }
             try:
-                shares = self._shared(
-                    state, eligible, {offer.provider: offer.free for offer in offers}, loose_first=False
-                )
+                shares = self._shared(state, *self._offered(offers), loose_first=False)
                 self._record(shares)
             except Refused:
                 break
