@@ -109,7 +109,7 @@ def main() -> None:
                 hosts=hosts,
                 aggregates=AGGREGATES,
                 request=request_for_nova(spec),
-                repeat=3,
+                repeat=1,
             )
         if theirs["passed"] != passed:
             raise SystemExit(f"Nova passed {len(theirs['passed'])} hosts, which differ from our {len(passed)}")

@@ -1,7 +1,8 @@
 """Runs in Nova's environment: applies its filters, prefilters and weighers to hosts and requests given as JSON."""
 
-import copy
+import json
 import uuid
+from functools import cache
 
 import nova_side as side
 
@@ -25,6 +26,16 @@ def configure(group, options):
         side.CONF.set_override(name, value, group)
 
 
+@cache
+def topology_of(text):
+    return side.host_topology(json.loads(text))
+
+
+@cache
+def pools_of(text):
+    return side.pci_device_pool.from_pci_stats(json.loads(text))
+
+
 def host_states(hosts, aggregates):
     made = [objects.Aggregate(metadata=metadata) for metadata in aggregates]
     states = []
@@ -35,10 +46,9 @@ def host_states(hosts, aggregates):
         state.instances = dict.fromkeys(host["servers"])
         state.service = {"disabled": False, "forced_down": False, "last_seen_up": timeutils.utcnow()}
         if "devices" in host:
-            pools, cells = host["devices"]
-            state.numa_topology = side.host_topology(cells)
-            stored = side.pci_device_pool.from_pci_stats(copy.deepcopy(pools))
-            state.pci_stats = side.stats.PciDeviceStats(state.numa_topology, stats=stored)
+            pools, cells = map(json.dumps, host["devices"])
+            state.numa_topology = topology_of(cells)
+            state.pci_stats = side.stats.PciDeviceStats(state.numa_topology, stats=pools_of(pools))
         states.append(state)
     return states
 
