@@ -24,12 +24,6 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 _t = compute_nodes.c
 _c = claims.c
 _LIVE = _c.role.in_([role.value for role in LIVE_ROLES])
-_PINS_MEMORY = sa.and_(
-    sa.exists().where(compute_nodes.c.id == _c.compute_node_id, compute_nodes.c.ram_allocation_ratio > 1),
-    sa.or_(
-        *(sa.exists().where(table.c.instance_uuid == _c.instance_uuid) for table in (pci_devices, vgpus, server_arqs))
-    ),
-)
 
 _THIS = _t.id == sa.bindparam("node")
 _NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(generation=_t.generation + 1)
@@ -45,10 +39,18 @@ _USAGE = Narrowed(
         sa.func.sum(_c.disk_gb).label("disk_gb"),
         sa.func.count(_c.instance_uuid.distinct()).label("servers"),
         sa.func.count(_c.numa_topology).label("fitted"),
-        sa.func.sum(sa.case((_PINS_MEMORY, _c.memory_mb), else_=0)).label("pinned_mb"),
+        sa.func.max(_t.ram_allocation_ratio).label("ram_ratio"),
     )
+    .join_from(claims, compute_nodes, _t.id == _c.compute_node_id)
     .where(_LIVE)
     .group_by(_c.compute_node_id),
+    _c.compute_node_id,
+)
+_HAS_DEVICES = sa.or_(
+    *(sa.exists().where(table.c.instance_uuid == _c.instance_uuid) for table in (pci_devices, vgpus, server_arqs))
+)
+_PINNED = Narrowed(
+    sa.select(_c.compute_node_id, sa.func.sum(_c.memory_mb)).where(_LIVE, _HAS_DEVICES).group_by(_c.compute_node_id),
     _c.compute_node_id,
 )
 _GUESTS = Narrowed(
@@ -202,7 +204,14 @@ def delete(conn: Connection, compute_node_id: int, *, now: datetime | None = Non
 
 
 def usage(conn: Connection, compute_node_ids: Collection[int] | None = None) -> dict[int, Usage]:
-    """What servers hold, by one grouped query; hosts without servers are left out."""
+    """Return the usage of the hosts that have claims. Hosts that overcommit memory take a second query."""
+    rows = list(_USAGE.rows(conn, compute_node_ids))
+    overcommitting = {row.compute_node_id for row in rows if row.ram_ratio > 1}
+    pinned = (
+        {node: int(size) for node, size in _PINNED.rows(conn, overcommitting) if node in overcommitting}
+        if overcommitting
+        else {}
+    )
     return {
         row.compute_node_id: Usage(
             int(row.vcpus),
@@ -210,9 +219,9 @@ def usage(conn: Connection, compute_node_ids: Collection[int] | None = None) -> 
             int(row.disk_gb),
             int(row.servers),
             int(row.fitted),
-            pinned_mb=int(row.pinned_mb),
+            pinned_mb=pinned.get(row.compute_node_id, 0),
         )
-        for row in _USAGE.rows(conn, compute_node_ids)
+        for row in rows
         if compute_node_ids is None or row.compute_node_id in compute_node_ids
     }
 

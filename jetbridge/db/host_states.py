@@ -93,6 +93,7 @@ def holdings_without(
         memory_mb=usage.memory_mb - flavor.memory_mb,
         disk_gb=usage.disk_gb - disk_gb(flavor),
         servers=usage.servers - 1,
+        pinned_mb=max(usage.pinned_mb - flavor.memory_mb, 0) if claim.spec.pins_memory else usage.pinned_mb,
     )
     if claim.topology is not None:
         guests.remove(claim.topology)

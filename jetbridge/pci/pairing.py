@@ -35,7 +35,7 @@ def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Ch
         partners = [kind for kind in wanted if kind != leader and any(supply[kind].keys() & supply[leader].keys())]
         if not partners:
             continue
-        served = Counter(
+        served: Counter[str | None] = Counter(
             {
                 switch: min(ceil(supply[kind][switch] * count / wanted[kind]) for kind in partners)
                 for switch in filter(None, supply[leader])

@@ -71,7 +71,7 @@ def test_one_grouped_statement_each_however_many_hosts_moved(cloud: Cloud) -> No
     looked = ["compute_nodes", "services"]  # what has moved, who is well
     moved = [
         *looked,
-        "instances",
+        "claims",
         "host_networks",
         "aggregate_hosts",
         "pci_devices",
