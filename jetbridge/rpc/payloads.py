@@ -53,6 +53,11 @@ class DryRunRequest(TypedDict):
     name_hosts: bool
 
 
+class CheckImage(TypedDict):
+    spec: Any
+    host: str
+
+
 class HostSelection(TypedDict):
     host: str
     compute_node_id: int
@@ -145,6 +150,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "dry_run": Method(DryRunRequest),
         "plan_drain": Method(PlanDrain),
         "count_capacity": Method(RequestSpecs),
+        "check_image": Method(CheckImage),
         "describe_filters": Method(Empty),
     },
     "compute": {

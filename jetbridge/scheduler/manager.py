@@ -48,6 +48,7 @@ from jetbridge.scheduler.drain import plan_drain
 from jetbridge.scheduler.dry_run import DryRunner
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.load import (
+    ON_REBUILD,
     active_filters,
     ignored_properties,
     installed_filters,
@@ -153,6 +154,7 @@ class SchedulerManager:
         return {
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
+            "check_image": self.handle_check_image,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
             "plan_drain": self.handle_plan_drain,
@@ -197,6 +199,13 @@ class SchedulerManager:
             specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
         moves = plan_drain(context, self._snapshot.hosts(), payload["host"], specs, self._choosing, self._placement)
         return {"moves": [move._asdict() for move in moves]}
+
+    def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> Payload:
+        """Return the reasons why a host refuses the image of a rebuild."""
+        spec, fleet = request_specs.from_json(payload["spec"]), self._snapshot.hosts()
+        filters = [one for one in self._choosing.filters if one.name in ON_REBUILD]
+        reasons = (one.check(fleet[place], spec) for place in fleet.named([payload["host"]]) for one in filters)
+        return {"refusals": [reason.text for reason in reasons if reason is not None]}
 
     def handle_describe_filters(self, context: RequestContext, payload: payloads.Empty) -> Payload:
         """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""

@@ -72,6 +72,8 @@ def test_unmet_capabilities_and_architectures_find_no_host(teams):
     image = teams.ok("POST", "/image/v2/images", described, "ana")
     teams.ok("PUT", f"/image{image['file']}", content=bytes(4096), headers={"content-type": "application/octet-stream"})
     assert "hw_architecture=aarch64" in teams.boot("gpu", imageRef=image["id"])["fault"]["message"]
+    rebuild = teams.send("POST", f"/servers/{teams.boot('gpu')['id']}/action", {"rebuild": {"imageRef": image["id"]}})
+    assert "hw_architecture=aarch64" in rebuild.json()["badRequest"]["message"]
 
 
 def test_a_server_stays_in_its_requested_zone(teams):
@@ -177,7 +179,6 @@ def test_concurrent_boots_keep_hard_policies(teams):
     check_concurrent_boots(teams)
 
 
-@pytest.mark.at_length
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 @pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
 def test_two_schedulers_keep_hard_policies(launch):

@@ -207,7 +207,6 @@ def test_fifty_concurrent_requests_get_exactly_four_gpus(teams):
     check_fifty_requests(teams, [teams.cloud.url])
 
 
-@pytest.mark.at_length
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 @pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
 def test_fifty_requests_through_two_api_processes_get_exactly_four_gpus(launch):

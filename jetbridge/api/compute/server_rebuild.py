@@ -19,7 +19,7 @@ from jetbridge.api.compute.server_requests import AccessFields, UserData
 from jetbridge.api.compute.server_workflows import start, subject
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
-from jetbridge.db import compute_nodes
+from jetbridge.db import compute_nodes, request_specs
 from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
@@ -129,6 +129,12 @@ def _with_image(call: Call, server: Server, spec: RequestSpec, image: Image) -> 
         raise refusal(f"more than {flavor.root_disk_gb} GiB of disk")
     if numa(image.properties) != numa(spec.image_properties):
         raise refusal("another NUMA topology")
+    if server.host is not None and image.properties.items() - spec.image_properties.items():
+        payload = {"spec": request_specs.to_json(replace(spec, image_properties=image.properties)), "host": server.host}
+        if reasons := call.services.bus.call(call.context, "scheduler", "check_image", payload, source=SOURCE)[
+            "refusals"
+        ]:
+            raise refusal(f"another host: {reasons[0]}")
     traits = host_traits(flavor, image.properties, ()).difference(*(group.required for group in spec.groups))
     if traits and server.host is not None and call.services.placement is not None:
         with call.services.database.read() as conn:

@@ -51,6 +51,9 @@ OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "Simpl
 BUILT_IN = frozenset({ResourceFilter.name, "RetryFilter", "AllHostsFilter"})
 """Names that change nothing when listed: the scheduler always behaves this way."""
 
+ON_REBUILD = frozenset({"ImagePropertiesFilter", "AggregateImagePropertiesIsolation"})
+"""The filters that must also accept the new image of a server that stays on its host."""
+
 _READERS = {
     TENANT_KEY: ("AggregateMultiTenancyIsolation", "TenantAggregatePrefilter"),
     "instance_type": ("AggregateTypeAffinityFilter",),

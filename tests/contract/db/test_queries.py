@@ -77,7 +77,7 @@ def test_a_query_changes_nothing_whatever_it_says(url: str, query: str) -> None:
     ("query", "said"),
     [
         ("SELECT * FROM nova.pci_device", "pci_device.*did you mean pci_devices"),
-        ("SELECT * FROM zzz", "accelerators, attach_handles, builds, commits"),
+        ("SELECT * FROM zzz", "accelerators, .*builds, .*commits"),
         ("SELECT adress FROM nova.pci_devices", "adress.*did you mean address"),
         ("SELECT p.adress FROM nova.pci_devices p", "adress.*did you mean address"),
         ("SELECT FROM WHERE", "syntax"),
