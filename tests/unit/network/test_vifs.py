@@ -1,3 +1,6 @@
+import subprocess
+import sys
+
 import pytest
 
 from jetbridge.errors import PortBindingFailed
@@ -27,3 +30,8 @@ def test_a_binding_that_would_be_plugged_wrongly_is_refused(port, named):
 
 def test_every_vnic_type_has_a_binding():
     assert set(SUPPORTED) == set(VnicType)
+
+
+@pytest.mark.slow
+def test_the_installed_versions_of_os_vif_and_its_dependencies_load():
+    subprocess.run([sys.executable, "-c", "import vif_plug_ovs.ovs"], check=True, capture_output=True)
