@@ -11,8 +11,8 @@ import typer
 
 from jetbridge.cli import completion
 from jetbridge.cli.doctor import record_this_machine, save_record
-from jetbridge.cli.failures import CliError
-from jetbridge.cli.options import ConfigFile, Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
 
 def scan(
@@ -36,7 +36,9 @@ def scan(
             "--record", metavar="DIR", help="Save the host and its device options as an anonymised fleet file."
         ),
     ] = None,
-    config_file: ConfigFile = None,
+    config_file: Annotated[
+        list[Path] | None, typer.Option("--config-file", help="With --record: the configuration of this machine.")
+    ] = None,
 ) -> None:
     """Show every PCI function of a host, and the lines to paste to pass it through.
 
@@ -55,6 +57,10 @@ def scan(
     """
     from jetbridge.cli.output import print_json, print_table
 
+    if config_file and (record is None or host):
+        raise CliError("--config-file needs --record, and cannot be combined with --host", USAGE)
+    if record and nvlink:
+        raise CliError("use either --record or --nvlink", USAGE)
     if record is not None:
         from jetbridge.cli.client import connect, segment
 

@@ -12,6 +12,8 @@ from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from oslo_config import cfg
+
 from jetbridge.config import options
 from jetbridge.config.dropped import dropped_findings
 from jetbridge.config.ini import OUR_FILES as OUR_FILES
@@ -155,6 +157,8 @@ def _expand(entry: Entry, references: References, findings: list[Finding]) -> En
 
 def _apply(settings: Settings, setting: Setting, entries: Sequence[Entry]) -> Settings:
     """Set one option and record its origin. Raises ``ValueError``."""
+    if not (setting.multi or is_ours(entries[-1].path) or entries[-1].value or isinstance(setting.option, cfg.ListOpt)):
+        return settings  # in nova.conf, an empty value leaves the option unset
     value = parse_value(setting, [entry.value for entry in entries])
     files = dict.fromkeys(str(entry.path) for entry in (entries if setting.multi else entries[-1:]))
     origins = {**settings.origins, (setting.group, setting.name): ", ".join(files)}

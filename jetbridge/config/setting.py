@@ -75,6 +75,8 @@ def parse_value(setting: Setting, texts: Sequence[str]) -> Any:
         if isinstance(value, float) and not math.isfinite(value):
             raise ValueError("not a finite number")
     except ValueError as error:
+        if "\n" in text:  # a wrongly indented line may hold a password
+            raise ValueError(f"{setting.label} is invalid: its value includes the indented line below") from None
         raise ValueError(f"{setting.label} = {text!r}: {error}") from error
     if setting.field in ("http_basic_auth_user_file", "image_dir"):
         return Path(value).expanduser()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.inventory import offered
+from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.quirks import check_quirks
 from jetbridge.findings import ERROR, INFO, WARNING
@@ -23,6 +24,8 @@ def check_options(machine: Machine) -> None:
     _check_placement(machine)
     _check_topology(machine)
     _check_owners(machine)
+    with machine.checking("config.value", machine.locate("pci", "nvlink_group")):
+        read_nvlink_options(machine.settings)
     for warning in machine.vgpu_config.warnings:
         location = machine.locate("devices", "enabled_mdev_types")
         machine.report_message("vgpu.unused", WARNING, location, warning, "enable the type, or remove its section")

@@ -25,7 +25,7 @@ from jetbridge.virt.xml import parse_xml
 FLEET_FILE = "fleet.yaml"
 
 _OPTIONS = re.compile(
-    r"\[(filter_scheduler|devices|neutron_tunnel)\].*|\[(pci|accelerator)\](device_spec|alias|report_in_placement)"
+    r"\[(filter_scheduler|devices|neutron_tunnel)\].*|\[(pci|accelerator)\](device_spec|alias|nvlink_group|report_in_placement)"
     r"|\[compute\](cpu|packing)_.*|\[DEFAULT\](.*_allocation_ratio|reserved_.*)|\[neutron\]physnets|.*\]ignored_filters"
 )
 """The options that are recorded. The others can hold passwords, addresses, or commands that a replay would run."""

@@ -146,3 +146,9 @@
     [mdev_nvidia-1]
     device_addresses = 0000:01:00.0
   findings: [3 vgpu.no-type, 5 vgpu.no-card]
+- name: an indented password is not printed
+  pci: |
+    [neutron]
+    timeout = 5
+      password = secret
+  findings: [3 config.value, 3 config.swallowed]

@@ -7,30 +7,15 @@ from collections.abc import Collection
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.words import nearest
-from jetbridge.scheduler.filters.load import OTHERS, OWN
-from jetbridge.scheduler.filters.resource import ResourceFilter
+from jetbridge.scheduler.filters.load import BUILT_IN, OTHERS, OWN
 
-REQUEST_DRIVEN = frozenset(
-    {
-        "AllHostsFilter",
-        "AvailabilityZoneFilter",
-        "ComputeCapabilitiesFilter",
-        "DifferentHostFilter",
-        "ImagePropertiesFilter",
-        "JsonFilter",
-        "RetryFilter",
-        "SameHostFilter",
-        "ServerGroupAffinityFilter",
-        "ServerGroupAntiAffinityFilter",
-        "SimpleCIDRAffinityFilter",
-    }
-)
+REQUEST_DRIVEN = frozenset({"JsonFilter", "SimpleCIDRAffinityFilter"})
 """Nova's filters that pass every host unless the request asks for something. They enforce no rule of the operator."""
 
 
 def missing_filters(settings: Settings, installed: Collection[str]) -> list[str]:
     """List the enabled filters that Jetbridge lacks and that the operator has not agreed to run without."""
-    accepted = {ResourceFilter.name, "", *OWN, *installed, *REQUEST_DRIVEN, *settings.ignored_filters}
+    accepted = {"", *BUILT_IN, *OWN, *installed, *REQUEST_DRIVEN, *settings.ignored_filters}
     return [name for name in dict.fromkeys(settings.enabled_filters) if name not in accepted]
 
 

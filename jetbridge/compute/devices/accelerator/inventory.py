@@ -6,9 +6,9 @@ import logging
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, parse_accelerator_specs
+from jetbridge.accelerator.device_spec import AcceleratorSpec, parse_accelerator_specs
 from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back, identity_of
-from jetbridge.accelerator.ownership import Claims, check_one_owner
+from jetbridge.accelerator.ownership import Claims, accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.holders import Holders, unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs
@@ -33,7 +33,7 @@ def check_owners(
 ) -> None:
     """Raises ``InvalidConfiguration`` naming a function that the options would give to guests in two ways, and both lines."""
     lines = read_lines(host)
-    check_one_owner(host.name, [_pci_claims(pci_specs, reports), _accelerator_claims(lines, reports), *others])
+    check_one_owner(host.name, [pci_claims(pci_specs, reports), accelerator_claims(lines, reports), *others])
 
 
 def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | None) -> None:
@@ -112,15 +112,3 @@ def follow_accelerators(
         if starting:
             raise
         logger.error("Accelerators of host %s stay as they are: %s", host.name, error.message)
-
-
-def _pci_claims(specs: Sequence[DeviceSpec], reports: Reports) -> Claims:
-    return {
-        str(report["address"]): f"[pci]device_spec line {spec.position} {spec.text}"
-        for report in reports
-        if (spec := next((each for each in specs if each.gives(report)), None)) is not None
-    }
-
-
-def _accelerator_claims(specs: Sequence[AcceleratorSpec], reports: Reports) -> Claims:
-    return {str(report["address"]): spec.text for report in reports if (spec := first_match(specs, report)) is not None}
