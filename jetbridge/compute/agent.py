@@ -372,7 +372,7 @@ class ComputeAgent:
 
     def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> Payload:
         self.inventory()
-        with self.host.locks.hold(payload["server_uuid"]):
+        with self.host.locks.hold(payload["server_uuid"]), self.providers.paused():
             pairs = replace_devices(self.host, context, payload["server_uuid"])
         self._follow_up()
         return {"replaced": [{"old": old, "new": new} for old, new in pairs]}

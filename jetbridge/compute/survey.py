@@ -19,7 +19,7 @@ from jetbridge.errors import HostNotFound, InvalidConfiguration
 from jetbridge.mdev.values import address_of
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import allowed_by
-from jetbridge.pci.iommu import Report, Reports, is_gpu
+from jetbridge.pci.iommu import Report, Reports, is_gpu, slot_of
 from jetbridge.pci.renumber import Moves, find_moves, new_address, renumbered, renumbered_records
 from jetbridge.pci.survey import Records, Survey
 from jetbridge.virt.capabilities import nearest_cpu_nodes
@@ -71,7 +71,8 @@ def follow_renumbering(host: AgentHost, reports: Reports) -> None:
         compute_nodes.lock(conn, node.id)
         found = moves(conn)
         _move_rows(host, conn, node.id, found, reports)
-        return found
+        present = set(map(slot_of, reports))
+        return {old: new for old, new in found.items() if new in present}
 
     if not any(report["serial"] for report in reports.values()):
         return

@@ -10,6 +10,7 @@ import hashlib
 import logging
 import threading
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -99,6 +100,10 @@ class ProviderReport:
                 self.record_failure(error.message)
                 raise
 
+    def paused(self) -> AbstractContextManager[object]:
+        """Keep a pass from seeing a server's devices half exchanged."""
+        return self._lock
+
     # --- one pass ---
 
     def _pass(self, client: PlacementClient, *, after_healing: bool = False) -> None:
@@ -129,6 +134,9 @@ class ProviderReport:
             self._pass(client, after_healing=after_healing)  # the generations have changed
             return
         wanted = self._wanted(facts.node, _seen(placed.values()))
+        if _heals_new_devices(wanted, facts.first):
+            self._pass(client, after_healing=after_healing)  # their old allocations must go first
+            return
         self._tell(wanted.warnings)
         healed = self._write(client, writer, facts, wanted, placed, settled=taken.complete)
         if healed and not after_healing:
@@ -379,6 +387,13 @@ def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int
     for node_id in {record.compute_node_id for record in mine} if complete else ():
         database.write(partial(providers.forget_report, compute_node_id=node_id))
     return complete
+
+
+def _heals_new_devices(wanted: _Wanted, before: _Wanted) -> bool:
+    """Return whether a consumer that had devices when the pass began now lacks the allocation of another."""
+    old, new = (frozenset[tuple[str, str]]().union(*each.owned.values()) for each in (before, wanted))
+    moved = {consumer for consumer, _ in old - new}
+    return any(consumer in moved for consumer, *_ in wanted.tree.heal)
 
 
 def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, Seen]]:
