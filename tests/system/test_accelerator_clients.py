@@ -10,6 +10,8 @@ import pytest
 from tests.system.clients import OpenStack, openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 
+pytestmark = pytest.mark.slow
+
 GROUPS = [{"resources:PGPU": "1", "trait:CUSTOM_FAST": "required"}]
 
 

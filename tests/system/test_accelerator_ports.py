@@ -14,6 +14,8 @@ from tests.system.cloud import T4, Cloud, gpu, host
 from tests.system.conftest import deployed
 from tests.system.invariants import check_at_rest
 
+pytestmark = pytest.mark.slow
+
 SCHEMA = Path("/usr/share/libvirt/schemas/domain.rng")
 PF, VF = "101d", "101e"
 MELLANOX = {"vendor_id": "15b3"}

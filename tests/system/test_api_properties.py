@@ -27,6 +27,8 @@ from tests.long.operations import BLIND, FLAVORS, content
 from tests.system.cloud import Cloud
 from tests.system.invariants import Journals, check_always, check_at_rest, holdings
 
+pytestmark = pytest.mark.slow
+
 HOSTS = ("h1", "h2", "h3")
 HARDWARE = ("whole", "a card less", "no network card", "another card", "one more", "no start", "blind", "half blind")
 WANTED = {

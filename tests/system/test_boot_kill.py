@@ -17,6 +17,8 @@ from tests.system.child import SENT, Death, MortalCloud, dying
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_at_rest
 
+pytestmark = pytest.mark.slow
+
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 

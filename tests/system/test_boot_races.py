@@ -10,6 +10,8 @@ import pytest
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch, on_every_database_at_length
 
+pytestmark = pytest.mark.slow
+
 
 def boot_at_once(cloud: Cloud, flavor: str, count: int) -> list[dict[str, object]]:
     with ThreadPoolExecutor(count) as pool:

@@ -18,7 +18,7 @@ from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 FOREIGN = "11111111-2222-3333-4444-555555555555"
 

@@ -12,6 +12,8 @@ from tests.long.operations import Kill, operations
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
 
+pytestmark = pytest.mark.slow
+
 SEED = 1
 OPERATIONS = 80
 INPUTS = 2000

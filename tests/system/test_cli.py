@@ -23,6 +23,8 @@ from tests.system.conftest import Launch
 from tests.system.forked_services import ForkedService
 from tests.system.ledger import books
 
+pytestmark = pytest.mark.slow
+
 JETBRIDGE = [sys.executable, "-m", "jetbridge.cli.main"]
 SECONDS = 60
 

@@ -14,7 +14,7 @@ from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.ledger import client_of, consumers
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 @pytest.mark.parametrize("failing", [False, True], ids=["the reboot ends well", "the reboot fails"])

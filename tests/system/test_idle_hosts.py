@@ -20,7 +20,7 @@ from tests.system.placement_bench import (
     write_allocation,
 )
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 @pytest.fixture(scope="module")

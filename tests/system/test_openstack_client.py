@@ -12,6 +12,8 @@ import yaml
 from tests.system.clients import OpenStack, openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 
+pytestmark = pytest.mark.slow
+
 VERSIONS = ["2.1", "2.37", "2.47", "2.79", "2.96"]
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f someone@here\n"
 

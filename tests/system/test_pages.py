@@ -15,6 +15,8 @@ import pytest
 from tests.system.forked_commands import folder_with_commands
 from tests.system.transcript import Shell, commands_of, matches
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 FIRST = "how-to/trace-a-request.md"
 PAGES = sorted(

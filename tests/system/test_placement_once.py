@@ -12,6 +12,8 @@ from jetbridge.cli.devices import cleaning_note, shown_status
 from tests.system.cloud import T4, gpu
 from tests.system.placement_bench import MANAGED, T4_CLASS, Bench, open_bench
 
+pytestmark = pytest.mark.slow
+
 ONCE = [{**T4, "one_time_use": True}]
 
 

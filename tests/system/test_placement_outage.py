@@ -18,6 +18,8 @@ from tests.system.invariants import check_at_rest
 from tests.system.ledger import consumers
 from tests.system.test_placement_boot import in_placement
 
+pytestmark = pytest.mark.slow
+
 DEVICES = [gpu(1), gpu(2)]
 
 

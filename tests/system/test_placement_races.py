@@ -22,6 +22,8 @@ from tests.system.ledger import allocation, check_allocations
 from tests.system.test_boot_races import boot_at_once
 from tests.system.test_placement_boot import in_placement
 
+pytestmark = pytest.mark.slow
+
 EMBEDDED = "embedded"
 
 External = Callable[[str], ExternalPlacement]

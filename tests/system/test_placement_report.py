@@ -29,6 +29,8 @@ from tests.system.placement_bench import (
     write_allocation,
 )
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:

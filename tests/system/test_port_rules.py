@@ -14,6 +14,8 @@ from tests.system.conftest import deployed
 from tests.system.invariants import check_at_rest
 from tests.system.placement import Providers
 
+pytestmark = pytest.mark.slow
+
 PF, VF = "101d", "101e"
 CELLS = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192, "sockets": 2}
 

@@ -19,6 +19,8 @@ from tests.system.cloud import T4, T4_ALIAS, Cloud, gpu, host
 from tests.system.conftest import deployed
 from tests.system.invariants import check_at_rest as at_rest
 
+pytestmark = pytest.mark.slow
+
 SCHEMA = Path("/usr/share/libvirt/schemas/domain.rng")
 PF, VF = "101d", "101e"
 CARD = {"vendor_id": "15b3", "product_id": PF, "driver": "mlx5_core", "vpd": {"card_serial_number": "MT-C1"}}

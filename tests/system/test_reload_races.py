@@ -13,7 +13,7 @@ from jetbridge.steps.runtime import Moment
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 

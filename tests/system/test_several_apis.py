@@ -4,12 +4,15 @@ import itertools
 from dataclasses import replace
 
 import httpx
+import pytest
 
 from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host
 from tests.system.separate import SeparateCloud
 from tests.system.test_administration import log_in
 from tests.unit.api.doors import PasswordFile
+
+pytestmark = pytest.mark.slow
 
 PUBLIC = "https://gpu.example.org"
 

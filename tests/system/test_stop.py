@@ -17,7 +17,7 @@ from jetbridge.cli.up import DRAIN_SECONDS, stopping
 from jetbridge.rpc import inprocess
 from tests.system.cloud import fleet, gpu, host
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def test_what_is_said() -> None:
