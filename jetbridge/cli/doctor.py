@@ -117,6 +117,6 @@ def _this_machine(files: Sequence[Path] | None, state_dir: Path) -> tuple[Machin
 
     if not files and (files := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
         note(f"using {files[0]}")
-    machine = read_machine(files)
+    machine = read_machine(files or [])
     name = machine.settings.host or socket.gethostname()
     return replace(machine, name=name), probe_this_machine(name, machine.settings, state_dir)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -81,7 +82,7 @@ def _assume_gpus(machine: Machine, reports: Reports) -> None:
         )
 
 
-def _check_processes(machine: Machine, selected: list[Report], files: HostFiles) -> set[str]:
+def _check_processes(machine: Machine, selected: Sequence[Report], files: HostFiles) -> set[str]:
     """Report the processes that hold a device. Return the addresses held by a process other than a guest."""
     opened, hidden = open_devices(selected, files)
     if hidden or not files.list_dir("/proc"):

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from keystoneauth1 import adapter, exceptions, loading, session, token_endpoint
 
@@ -65,7 +66,7 @@ class NovaConf:
         section = self.get("placement", "auth_section").lower() or "placement"
         try:
             if kind := self.get(section, "auth_type"):
-                loader = loading.get_plugin_loader(kind)
+                loader: loading.BaseLoader[Any] = loading.get_plugin_loader(kind)
                 auth = loader.load_from_options_getter(lambda option: self.get(section, option.dest) or None)
             elif url:
                 auth = token_endpoint.Token(url, "admin")  # Placement's noauth2 strategy
