@@ -384,11 +384,11 @@ class InvalidFleet(Invalid):
 
 
 class MessageTimeout(ServiceUnavailable):
-    template = "No answer from {topic} to {method} within {seconds} s"
+    template = "No answer from {topic} to {method} within {seconds} s (RPC timeout)"
 
 
 class UnknownDestination(ServiceUnavailable):
-    template = "Nobody serves {topic}: its service is stopped or gone, `openstack compute service list` shows which run"
+    template = "No service consumes {topic}: start it. `openstack compute service list` shows which services are up"
 
 
 # --- Placement --------------------------------------------------------------------------------
@@ -448,15 +448,15 @@ class DatabaseUnusable(JetbridgeError):
 class DatabaseAway(ServiceUnavailable):
     """The database server has not answered for long. Whether the last change was made shows when it is back."""
 
-    template = "Database {url} has not answered for {seconds} s: {reason}. See that it runs; ask again then"
+    template = "Database {url} has not answered for {seconds} s: {reason}. Check that it is running, then retry"
 
 
 class DatabaseOutOfOrder(ServiceUnavailable):
     """The database takes no change now: its disk is full or broken, or another program holds it. Nothing was changed."""
 
     template = (
-        "Database {url} can't be written: {reason}. See that its disk has room and that no other program holds it; ask"
-        " again then"
+        "Database {url} can't be written: {reason}. Check its free disk space and that no other program locks it,"
+        " then retry"
     )
 
 

@@ -111,7 +111,7 @@ class ServerBindings:
             return True
         if any(row.attach_type is not None for row in rows):
             logger.warning(
-                "Accelerator requests of server %s stay: its guest may run with what they gave",
+                "Accelerator requests of server %s are kept: its guest may still use their devices",
                 server,
                 extra={"server": server},
             )
@@ -164,7 +164,7 @@ class ServerBindings:
         owner, made = _owner(client, unknown[0].profile)
         lost = [*made, *(arq.uuid for arq in unknown if owner is not None and arq.project_id == owner)]
         if lost:
-            logger.warning("Deleting accelerator requests that nobody waits for any more: %s", ", ".join(lost))
+            logger.warning("Deleting orphaned accelerator requests: %s", ", ".join(lost))
             client.delete(lost)
         return True
 

@@ -108,7 +108,7 @@ class AcceleratorClient:
         except _Refused as refused:
             raise AcceleratorRequestOpFailed(op="create", reason=refused.why) from refused
         if not made:
-            raise AcceleratorRequestOpFailed(op="create", reason=f"device profile {profile!r} gave none")
+            raise AcceleratorRequestOpFailed(op="create", reason=f"device profile {profile!r} produced no requests")
         return _arqs("create", made)
 
     def bind(self, bindings: Mapping[str, Binding]) -> None:
@@ -252,7 +252,7 @@ def _arqs(op: str, content: Iterable[Mapping[str, Any]]) -> tuple[BoundArq, ...]
     try:
         return tuple(_arq(each) for each in content)
     except (KeyError, TypeError, ValueError) as error:
-        raise AcceleratorRequestOpFailed(op=op, reason=f"the answer makes no sense: {error!r}") from error
+        raise AcceleratorRequestOpFailed(op=op, reason=f"the response is malformed: {error!r}") from error
 
 
 def _arq(content: Mapping[str, Any]) -> BoundArq:

@@ -99,10 +99,10 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     traits = trait_names(tags.get("traits"))
     for trait in sorted(traits):
         if not is_trait(trait):
-            raise wrong("traits", f"{trait} is no trait: write standard ones or CUSTOM_ ones, separated by commas")
+            raise wrong("traits", f"{trait} is not a trait: write standard ones or CUSTOM_ ones, separated by commas")
     physical_network = tags.get("physical_network") or None
     if mdev_type is not None and physical_network is not None:
-        raise wrong("physical_network", "a mediated device is no NIC: take out this key, or mdev_type")
+        raise wrong("physical_network", "a mediated device is not a NIC: remove this key or mdev_type")
     return AcceleratorSpec(
         selector,
         device_type,

@@ -19,7 +19,7 @@ def check_one_owner(host: str, ways: Sequence[Claims]) -> None:
         for address, line in sorted(claims.items()):
             if address in seen:
                 raise InvalidConfiguration(
-                    f"Function {address} of host {host} would be given to guests twice: by {seen[address]}, and by {line}. Take it out of"
+                    f"Function {address} of host {host} is exposed to guests twice: by {seen[address]}, and by {line}. Take it out of"
                     " one of the two, for example by an address that is more exact"
                 )
         seen.update(claims)

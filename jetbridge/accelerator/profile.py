@@ -50,9 +50,7 @@ def request_groups(
             elif kind == "resources" and is_resource_class(name) and _AMOUNT.fullmatch(str(value)):
                 resources[name] = resources.get(name, 0) + int(value)
             else:
-                warnings.append(
-                    f"group {index}: {key}={value} is left out: it names no class, trait or amount there is"
-                )
+                warnings.append(f"group {index}: {key}={value} is ignored: it names no valid class, trait or amount")
         found.append(
             RequestGroup(
                 requester_of(index, port_id), resources, frozenset(traits["required"]), frozenset(traits["forbidden"])
@@ -91,7 +89,7 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
         if kind == "resources":
             if not is_resource_class(name):
                 raise Invalid(
-                    f"{where} {name!r} in {key!r} is no resource class: use a standard one such as PGPU or FPGA, or CUSTOM_ followed by"
+                    f"{where} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA, or CUSTOM_ followed by"
                     " A to Z, 0 to 9 and underscores."
                 )
             if isinstance(value, bool) or not _AMOUNT.fullmatch(text) or int(text) == 0:
@@ -99,7 +97,7 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
         elif kind == "trait":
             if not is_trait(name):
                 raise Invalid(
-                    f"{where} {name!r} in {key!r} is no trait: use a standard one, or one that begins with CUSTOM_."
+                    f"{where} {name!r} in {key!r} is not a trait: use a standard one, or one that begins with CUSTOM_."
                 )
             if text not in ("required", "forbidden"):
                 raise Invalid(f"{where} value {value!r} of {key}: write required or forbidden.")

@@ -285,7 +285,7 @@ def _take(conn: Connection, uuid: str) -> str | None:
     accelerator = accelerators.by_provider(conn, arq.device_rp_uuid)
     if accelerator is None or accelerator.hostname != arq.hostname:
         arqs.change(conn, uuid, ArqState.BIND_FAILED)
-        return f"resource provider {arq.device_rp_uuid} is no accelerator of host {arq.hostname}"
+        return f"resource provider {arq.device_rp_uuid} is not an accelerator of host {arq.hostname}"
     try:
         compute_nodes.lock(conn, accelerator.compute_node_id)
     except HostNotFound:

@@ -57,7 +57,7 @@ def _sendable(value: Any) -> Any:
     if isinstance(value, str):
         _storable(value)
     elif isinstance(value, float) and not math.isfinite(value):
-        raise ValueError(f"The number {value} is none that JSON has")
+        raise ValueError(f"The number {value} is not valid in JSON")
     elif isinstance(value, dict):
         for each in (*value, *value.values()):
             _sendable(each)

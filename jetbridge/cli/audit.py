@@ -50,4 +50,4 @@ def agreement(hosts: int, unseen: int) -> str:
     """What is said when no drift was found: nothing of hosts that could not be asked."""
     if unseen:
         return f"{hosts - unseen} of {hosts} hosts agree, {unseen} can't be asked:"
-    return f"{counted(hosts, 'host')}: all ledgers agree"
+    return f"{counted(hosts, 'host')}: the database, Placement and libvirt agree"

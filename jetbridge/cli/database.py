@@ -9,7 +9,7 @@ import typer
 from jetbridge.cli.failures import NOT_FOUND, CliError
 from jetbridge.cli.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_asked
 
-db = typer.Typer(no_args_is_help=True, help="Look after the database.")
+db = typer.Typer(no_args_is_help=True, help="Manage the database schema.")
 
 
 def sql(
@@ -40,8 +40,8 @@ def sql(
     url = database_url(settings, folder)
     if url == StateDir(folder).database_url and not (folder / "jetbridge.sqlite3").is_file():
         raise CliError(
-            f"there is no database in {folder}: `jetbridge up` makes one, --state-dir names another folder. That of services as processes of"
-            " their own is named by their options: give their --config-file",
+            f"there is no database in {folder}: `jetbridge up` makes one, --state-dir names another folder. For separate services,"
+            " pass their --config-file",
             NOT_FOUND,
         )
     result = run_query(url, query)

@@ -103,7 +103,7 @@ def deleted_note(has: Mapping[str, Any]) -> str | None:
     """Why a device or a vGPU has an owner that is no more."""
     if not has["server_deleted"]:
         return None
-    return f"its server {has['instance_uuid']} is deleted; it can be given again when host {has['host']} is back"
+    return f"its server {has['instance_uuid']} is deleted; it is released when host {has['host']} is back"
 
 
 def health_note(device: Mapping[str, Any]) -> str | None:
@@ -165,8 +165,8 @@ def clean(
     if as_json:
         print_json(answer)
     elif answer["state"] == "running":
-        typer.echo("its cleaner runs: `jetbridge devices` tells how it goes")
+        typer.echo("the cleaner is running: `jetbridge devices` shows its progress")
     elif answer["state"] == "not waiting":
-        typer.echo("it waits for no cleaning: nothing was done, `jetbridge devices` shows how it stands")
+        typer.echo("the device needs no cleaning, so nothing changed: `jetbridge devices` shows its condition")
     else:
-        typer.echo("it can be given to servers again")
+        typer.echo("the device is available again")

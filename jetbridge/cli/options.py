@@ -71,7 +71,7 @@ DatabaseUrl = Annotated[
         "--database",
         envvar="JETBRIDGE_DATABASE",
         metavar="URL",
-        help="Instead of \\[database]connection. With a password better given by the variable: others can read a command line.",
+        help="Instead of \\[database]connection. If it holds a password, use the variable: other users can read command lines.",
         show_default="STATE-DIR/jetbridge.sqlite3",
     ),
 ]
@@ -103,7 +103,7 @@ Password = Annotated[
     typer.Option(
         "--password",
         envvar="JETBRIDGE_PASSWORD",
-        help="Password for http_basic (better given by the variable).",
+        help="Password for http_basic (prefer the environment variable).",
         rich_help_panel=_SERVICE,
     ),
 ]

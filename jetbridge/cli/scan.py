@@ -159,7 +159,7 @@ def paste_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
     kinds: dict[str, Mapping[str, Any]] = {}
     lines = [
         "",
-        "# Into the configuration of the host and of the service; leave out what guests shall not have:",
+        "# Add to the configuration of the host and the API. Omit devices that guests must not get:",
         "[pci]",
     ]
     for function in suggested:

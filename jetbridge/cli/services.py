@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 ConfigFile = Annotated[
     list[Path] | None,
     typer.Option(
-        "--config-file", help="Configuration; a jetbridge.conf has to say [DEFAULT]transport_url. Can be repeated."
+        "--config-file", help="Configuration file. A jetbridge.conf must set [DEFAULT]transport_url. Can be repeated."
     ),
 ]
 FleetFile = Annotated[

@@ -26,7 +26,7 @@ DRAIN_SECONDS = 30.0
 def parse_port(text: str | int) -> int:
     # Typer's own message for a wrong number leaves out which one it was.
     if not str(text).isdecimal() or int(text) > 65535:
-        raise typer.BadParameter(f"{text!r} is no port: write a number from 1 to 65535, or 0 for a free one")
+        raise typer.BadParameter(f"{text!r} is not a port: write a number from 1 to 65535, or 0 for a free one")
     return int(text)
 
 

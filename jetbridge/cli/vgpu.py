@@ -7,7 +7,7 @@ import typer
 from jetbridge.cli.devices import Host, deleted_note, shown_server
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
-vgpu = typer.Typer(no_args_is_help=True, help="See which vGPU types cards can carry, and who has which vGPU.")
+vgpu = typer.Typer(no_args_is_help=True, help="List vGPU types, and vGPUs with their servers.")
 
 
 @vgpu.command()

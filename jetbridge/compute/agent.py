@@ -322,7 +322,7 @@ class ComputeAgent:
         with self.host.locks.hold(uuid):
             with self.host.database.read() as conn:
                 if actions.is_answered(conn, uuid, context.request_id):
-                    raise Conflict(f"{event} of server {uuid} comes too late: its request has its answer. Ask again.")
+                    raise Conflict(f"{event} of server {uuid} arrived after its request had ended. Retry the request.")
             with action_event(self.host, context, uuid, event):
                 yield
 

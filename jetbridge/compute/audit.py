@@ -95,7 +95,7 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         return [Finding("allocations", host.name, "is not reported to Placement yet")]
     live = {provider.uuid for provider in client.in_tree(node.uuid)}
     findings = [
-        Finding("allocations", record.name, "is a provider of ours that Placement does not have")
+        Finding("allocations", record.name, "is recorded as a provider but is missing from Placement")
         for record in records
         if record.uuid not in live
     ]
@@ -112,7 +112,7 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         for uuid in sorted(found.strays)
     ]
     findings += [
-        Finding("allocations", uuid, "has an allocation of the host, and is no server of ours")
+        Finding("allocations", uuid, "has an allocation on the host but is not a known server")
         for uuid in sorted(found.unknown)
     ]
     findings += [

@@ -165,7 +165,7 @@ def _resume_tasks(host: AgentHost, view: HostView, starting: bool) -> bool:
 
 
 def _end_actions(host: AgentHost, server: Server) -> None:
-    message = f"The process that worked on task {server.task_state} is gone: ask again."
+    message = f"Task {server.task_state} was interrupted because its process stopped. Retry it."
     host.database.write(lambda conn: actions.finish_all(conn, server.uuid, error=message, now=host.now()))
 
 

@@ -62,12 +62,12 @@ def _is_gone(agents: Mapping[str, Service], host: str | None, silent: datetime) 
 def _end_build(database: Database, known: Operation, silent: datetime, now: Callable[[], datetime]) -> int:
     uuid, host = known.instance_uuid, known.host
     message = (
-        f"The build stopped in step {known.step} on host {host}, which does not answer; it is undone there when the host is back."
+        f"The build stopped in step {known.step} on host {host}, whose heartbeat timed out. The host rolls it back when it returns."
         " Delete the server and create it again."
     )
     if known.step == RETURNED:  # all of it is undone: nothing is left for the host
         message = (
-            f"The build failed on host {host}, which does not answer any more. Delete the server and create it again."
+            f"The build failed on host {host}, whose heartbeat then timed out. Delete the server and create it again."
         )
 
     def write(conn: Connection) -> bool:
@@ -110,14 +110,18 @@ def _end_task(database: Database, known: Server, silent: datetime, now: Callable
     ended = database.write(write)
     if ended and task is TaskState.DELETING:
         logger.warning(
-            "Server %s deleted while its host %s does not answer: the guest and its devices are cleaned up when it is back",
+            "Server %s deleted while its host %s is down: the guest and its devices are cleaned up when it is back",
             uuid,
             host,
             extra={"server": uuid},
         )
     elif ended:
         logger.warning(
-            "Task %s of server %s is given up: host %s does not answer", task, uuid, host, extra={"server": uuid}
+            "Task %s of server %s was abandoned: the heartbeat of host %s timed out",
+            task,
+            uuid,
+            host,
+            extra={"server": uuid},
         )
     return int(ended)
 
@@ -137,10 +141,13 @@ def _answer(database: Database, uuid: str, host: str | None, now: Callable[[], d
     answered = database.write(write)
     if answered:
         logger.warning(
-            "A request for server %s is given up: host %s does not answer", uuid, host, extra={"server": uuid}
+            "A request for server %s was abandoned: the heartbeat of host %s timed out",
+            uuid,
+            host,
+            extra={"server": uuid},
         )
     return int(answered)
 
 
 def _ask_again(host: str | None) -> str:
-    return f"Host {host} does not answer: ask again when it is back."
+    return f"Host {host} is down (heartbeat timeout). Retry when it is back."

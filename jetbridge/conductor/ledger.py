@@ -36,7 +36,7 @@ class Ledger:
                 self.placement.by(SOURCE, context, server_uuid).delete_allocations(server_uuid)
             except JetbridgeError as error:
                 logger.warning(
-                    "The allocation of server %s could not be taken back, which is tried again: %s",
+                    "Could not delete the allocation of server %s; will retry: %s",
                     server_uuid,
                     error,
                     extra={"request_id": context.request_id if context else None, "server": server_uuid},

@@ -47,7 +47,7 @@ def reconcile_unplaced(
 
     ended = 0
     for build in unbegun:
-        ended += _fail(database, build.instance_uuid, build.id, "the process that was scheduling it is gone", now)
+        ended += _fail(database, build.instance_uuid, build.id, "the process that was scheduling it has stopped", now)
     with database.read() as conn:  # only now: a build that was just ended must not hold back the delete of its server
         building = servers.find(conn, ServerFilter(vm_states=frozenset({VmState.BUILDING})))
         deleting = servers.find(conn, ServerFilter(task_states=frozenset({TaskState.DELETING})))

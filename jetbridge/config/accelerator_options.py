@@ -37,8 +37,8 @@ SETTINGS: tuple[Setting, ...] = (
         ),
         example="http://controller:6666/v2",
         auth_type=(
-            "How to show who asks. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set, and whose "
-            "token is sent as the service token, too. http_basic: by username and password, of a user with the role service. none: not at all."
+            "Authentication method. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set, and whose "
+            "token is sent as the service token, too. http_basic: by username and password, of a user with the role service. none: no authentication."
         ),
         project_name="For auth_type password: the project of the services, where the user has the roles admin and service.",
     ),

@@ -25,8 +25,8 @@ SETTINGS = (
         cfg.Opt(
             "cleaner",
             type=Command(),
-            help="A command that the host's agent runs after a server has given a device back, with the device's address as its last "
-            "word. The device is given to nobody until the command has ended with exit code 0; if it fails, the device stays out and "
+            help="A command that the host's agent runs after a server releases a device, with the device's address as its last "
+            "argument. The device is withheld until the command exits with 0. If it fails, "
             "`jetbridge devices` says why. For example /usr/local/bin/wipe-gpu --full.",
         ),
         "a command such as /usr/local/bin/wipe-gpu --full",
@@ -37,8 +37,8 @@ SETTINGS = (
         cfg.IntOpt(
             "cleaner_timeout",
             min=1,
-            help="After so many seconds the cleaner is ended with all that it started, and has failed. What a cleaner that ended in "
-            "time leaves running in the background is not waited for.",
+            help="Timeout in seconds, after which the cleaner and its children are killed. Background processes of a cleaner that exits in "
+            "time are not awaited.",
         ),
         "a whole number of at least 1",
     ),

@@ -334,7 +334,7 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
         if device.interface:
             _take(section, interfaces, device.interface, f"the interface of {device.address}", "interface")
         if device.mac and not device.interface:
-            _refuse(section, device, "mac", device.mac, "is an interface's; give the interface too")
+            _refuse(section, device, "mac", device.mac, "needs an interface; set that key too")
         if numa is not None and device.numa_node is not None and device.numa_node >= numa.cells:
             _refuse(section, device, "numa_node", device.numa_node, f"numa has only cells 0 to {numa.cells - 1}")
         if device.pf is None:

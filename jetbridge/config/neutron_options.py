@@ -34,7 +34,7 @@ SETTINGS: tuple[Setting, ...] = (
     Setting(
         GROUP,
         "neutron_timeout",
-        cfg.IntOpt("timeout", min=1, help="Seconds to wait for an answer of the Network service."),
+        cfg.IntOpt("timeout", min=1, help="Timeout in seconds for requests to Neutron."),
         "a whole number of at least 1",
     ),
     Setting(
@@ -42,8 +42,8 @@ SETTINGS: tuple[Setting, ...] = (
         "neutron_physnets",
         cfg.ListOpt(
             "physnets",
-            help="The physical networks of which this host tells the NUMA nodes that have their NICs, each in a section "
-            "[neutron_physnet_PHYSNET]. A server with a guest topology and a port on one of them gets a cell there.",
+            help="Physical networks with NUMA affinity. List each one's nodes in a section "
+            "[neutron_physnet_PHYSNET]. A server with a guest topology and a port on one of them gets a NUMA node there.",
         ),
         "names of physical networks separated by commas, such as physnet0,physnet1",
     ),

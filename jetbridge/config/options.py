@@ -45,7 +45,7 @@ def _pci() -> list[Setting]:
             cfg.MultiStrOpt(
                 "device_spec",
                 deprecated_opts=[_old("passthrough_whitelist", "pci"), _old("pci_passthrough_whitelist", "DEFAULT")],
-                help="Which functions of this host may be given to guests: a JSON object, or a list of them. May be repeated; the first "
+                help="The PCI functions that this host exposes to guests: a JSON object, or a list of them. May be repeated; the first "
                 'that matches a function counts. Example: {"vendor_id": "10de", "product_id": "1eb8"}. `jetbridge scan` prints '
                 "the line for each function of a machine.",
             ),
@@ -99,7 +99,7 @@ def _scheduling() -> list[Setting]:
             "enabled_filters",
             cfg.ListOpt(
                 "enabled_filters",
-                help="What a host has to pass, in this order. Without PciPassthroughFilter and NUMATopologyFilter devices are not looked at "
+                help="The scheduler's filters, in order. Without PciPassthroughFilter and NUMATopologyFilter devices are not checked "
                 "before the claim on the host, so that wrong hosts are tried.",
             ),
             "names separated by commas, such as ComputeFilter,PciPassthroughFilter,NUMATopologyFilter",
@@ -129,8 +129,8 @@ def _scheduling() -> list[Setting]:
             cfg.FloatOpt(
                 "pci_weight_multiplier",
                 min=0.0,
-                help="How much it counts that a server uses up hosts with few free devices of the kind it asks for, and that servers "
-                "without devices keep off hosts that have some. 0: not at all.",
+                help="Weight of packing servers onto hosts with few matching free devices, and of keeping servers "
+                "without devices off hosts that have some. 0 disables it.",
             ),
             "a number of at least 0",
         ),
@@ -202,19 +202,23 @@ def _compute() -> list[Setting]:
         Setting(
             "DEFAULT",
             "cpu_allocation_ratio",
-            cfg.FloatOpt("cpu_allocation_ratio", min=0.01, help="How many virtual CPUs are given out per host CPU."),
+            cfg.FloatOpt("cpu_allocation_ratio", min=0.01, help="CPU overcommit: virtual CPUs per host CPU."),
             ratio,
         ),
         Setting(
             "DEFAULT",
             "ram_allocation_ratio",
-            cfg.FloatOpt("ram_allocation_ratio", min=0.01, help="How much memory is given out per memory of the host."),
+            cfg.FloatOpt(
+                "ram_allocation_ratio", min=0.01, help="Memory overcommit: guest memory divided by host memory."
+            ),
             ratio,
         ),
         Setting(
             "DEFAULT",
             "disk_allocation_ratio",
-            cfg.FloatOpt("disk_allocation_ratio", min=0.01, help="How much disk is given out per disk of the host."),
+            cfg.FloatOpt(
+                "disk_allocation_ratio", min=0.01, help="Disk overcommit: guest disk size divided by host disk size."
+            ),
             ratio,
         ),
         Setting(
@@ -252,13 +256,13 @@ def _compute() -> list[Setting]:
         Setting(
             "DEFAULT",
             "host",
-            cfg.StrOpt("host", help="This machine's name as a compute host. Without it: what the system calls itself."),
+            cfg.StrOpt("host", help="This machine's name as a compute host. Defaults to the system's host name."),
             "a host name",
         ),
         Setting(
             "libvirt",
             "connection_uri",
-            cfg.StrOpt("connection_uri", help="Where libvirt answers, for example qemu:///system."),
+            cfg.StrOpt("connection_uri", help="The libvirt connection URI, for example qemu:///system."),
             "a libvirt URI such as qemu:///system",
         ),
         Setting(

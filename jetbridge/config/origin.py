@@ -19,5 +19,5 @@ def naming_origin(settings: Settings, group: str, name: str) -> Iterator[None]:
         if origin is None:
             raise
         raise type(error)(
-            f"{error.message.rstrip('.')}{'' if error.message.endswith('?') else '.'} [{group}]{name} stands in {origin}"
+            f"{error.message.rstrip('.')}{'' if error.message.endswith('?') else '.'} [{group}]{name} is set in {origin}"
         ) from error

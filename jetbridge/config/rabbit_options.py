@@ -11,8 +11,8 @@ SECTION = "oslo_messaging_rabbit"
 
 def _tls() -> tuple[Setting, ...]:
     files = {
-        "ssl_ca_file": "PEM file with the certificate of who signed RabbitMQ's. Without it RabbitMQ's certificate is not checked.",
-        "ssl_cert_file": "PEM file with our own certificate, for a RabbitMQ that asks for one.",
+        "ssl_ca_file": "PEM file with the CA that signed RabbitMQ's certificate. Without it RabbitMQ's certificate is not checked.",
+        "ssl_cert_file": "PEM file with the client certificate, if RabbitMQ requires one.",
         "ssl_key_file": "PEM file with the key of that certificate. Without it: the key is in ssl_cert_file.",
     }
     return (

@@ -10,8 +10,8 @@ from oslo_config import cfg, types
 from jetbridge.config.setting import Setting
 
 AUTH_TYPE = (
-    "How to show who asks. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set. http_basic: "
-    "by username and password. none: not at all."
+    "Authentication method. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set. http_basic: "
+    "by username and password. none: no authentication."
 )
 
 
@@ -93,5 +93,5 @@ def service_settings(
         setting(
             cfg.StrOpt("cafile", help="Certificates to trust, in place of the system's."), "the path of a PEM file"
         ),
-        setting(cfg.BoolOpt("insecure", help="Don't look at the certificate of an https URL."), "true or false"),
+        setting(cfg.BoolOpt("insecure", help="Skip TLS certificate verification."), "true or false"),
     )

@@ -26,7 +26,7 @@ class Changes(TypedDict, total=False):
 def create(conn: Connection, network: Network, *, now: datetime | None = None) -> None:
     """Raises ``Conflict`` when the name is taken."""
     if conn.execute(sa.select(_t.id).where(_t.name == network.name)).first() is not None:
-        raise Conflict(f"There is a network of the name {network.name!r} already: a network is its name here.")
+        raise Conflict(f"There is a network of the name {network.name!r} already: choose another name.")
     conn.execute(
         networks.insert().values(
             id=network.id,

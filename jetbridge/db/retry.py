@@ -128,7 +128,7 @@ class Patience:
         if self._lost_at is None:
             self._lost_at = now
             self._failures = 1
-            logger.warning("Database %s is away, waiting for it: %s", self._shown_url, first_line(error))
+            logger.warning("Database %s is unreachable; retrying: %s", self._shown_url, first_line(error))
         latest = self._latest()
         limit = self._away_seconds if latest is None else max(min(self._away_seconds, latest - self._lost_at), 0)
         if now - self._lost_at >= limit:

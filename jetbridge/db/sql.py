@@ -87,7 +87,7 @@ def prepared(query: str) -> str:
     if any(piece.kind == "code" and re.search(r"\binto\s+(outfile|dumpfile)\b", piece.text, re.I) for piece in code):
         raise InvalidQuery(reason="INTO OUTFILE writes a file; let the shell redirect the output instead")
     if any(piece.kind == "comment" and re.match(r"/\*M?!", piece.text) for piece in pieces):
-        raise InvalidQuery(reason="MariaDB runs what stands in comments like /*! */; write it without")
+        raise InvalidQuery(reason="MariaDB executes comments like /*! */; remove them")
     return _without_prefixes([piece for piece in pieces if piece.kind != "end"])
 
 

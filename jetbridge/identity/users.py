@@ -84,7 +84,7 @@ def read_password_file(path: Path) -> Mapping[str, PasswordEntry]:
             entry = parse_user(line.strip())
             name = entry.principal.user_name
             if name in entries:
-                raise ValueError(f"the user {name!r} stands on line {line_of[name]} already")
+                raise ValueError(f"the user {name!r} is defined on line {line_of[name]} already")
         except ValueError as error:
             raise InvalidConfiguration(
                 reason=f"{path} line {number}: {error}. Write user:bcrypt:project:roles"

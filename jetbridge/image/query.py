@@ -68,7 +68,7 @@ def _page(found: Sequence[Image], marker: str | None, limit: int) -> Listing:
         try:
             start = 1 + [image.id for image in found].index(marker)
         except ValueError:
-            raise Invalid(reason=f"marker={marker!r} is no image of this list") from None
+            raise Invalid(reason=f"marker={marker!r} is not an image in this list") from None
     page = found[start : start + limit]
     return Listing(tuple(page), more=start + limit < len(found))
 

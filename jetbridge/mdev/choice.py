@@ -38,7 +38,7 @@ def choose(
     places = [parent for parent, count in share.room.items() for _ in range(count)]
     new = places[: min(wanted.amount - len(reused), share.creatable)]
     if len(reused) + len(new) < wanted.amount:
-        foreign = f", {share.foreign} made by others" if share.foreign else ""
+        foreign = f", {share.foreign} created outside Jetbridge" if share.foreign else ""
         raise PlacementOutdated(
             reason=f"card {share.card} has {share.free} of {share.total} vGPUs of type {share.type.id} ({wanted.resource_class}) left,"
             f" {wanted.amount} wanted{foreign}"
@@ -54,6 +54,6 @@ def _no_share(wanted: Wanted, found: Sequence[Share]) -> str:
     classes = sorted({share.type.resource_class for share in found if share.card == wanted.card})
     offered = f"it offers {', '.join(classes)}" if classes else "it offers no vGPUs now"
     return (
-        f"card {wanted.card} offers no {wanted.resource_class}: {offered}; see that [devices]enabled_mdev_types and the [mdev_*]"
+        f"card {wanted.card} offers no {wanted.resource_class}: {offered}; check that [devices]enabled_mdev_types and the [mdev_*]"
         " sections fit what the host has (`jetbridge vgpu types`)"
     )

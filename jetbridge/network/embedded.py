@@ -90,7 +90,7 @@ class EmbeddedPorts:
         with self._database.read() as conn:
             if all(made.id != network.id for made in provider_networks.listing(conn)):
                 raise Forbidden(
-                    f"Network {network.name} is that of hosts: it goes with `virsh net-undefine`, or with the bridge."
+                    f"Network {network.name} is defined on hosts: remove it there with `virsh net-undefine`, or delete the bridge."
                 )
         return network
 

@@ -91,7 +91,7 @@ def _counted(alias: str, kinds: Sequence[Existing]) -> str:
     ]
     if cleaning:
         verb = "waits for its cleaning" if cleaning == 1 else "wait for their cleaning"
-        parts.append(f"{cleaning} {verb} (jetbridge devices tells how it goes)")
+        parts.append(f"{cleaning} {verb} (see jetbridge devices)")
     if reserved:
         verb = "is" if reserved == 1 else "are"
         parts.append(
@@ -101,7 +101,7 @@ def _counted(alias: str, kinds: Sequence[Existing]) -> str:
         others = f". {len(notes) - 1} more held back: see jetbridge devices" if len(notes) > 1 else ""
         return f"{', '.join(parts)}. {notes[0]}{others}"
     if not free + cleaning + reserved:
-        parts[-1] += " (jetbridge devices tells who has them or parts of them)"
+        parts[-1] += " (jetbridge devices lists their servers)"
     return ", ".join(parts)
 
 

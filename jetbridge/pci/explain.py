@@ -155,7 +155,7 @@ def allowed(situation: Situation, before: Candidates, after: Candidates) -> Reas
         return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", GIVE_TO_ALIASES)
     hint = (
         "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider inventory list UUID` those"
-        " that somebody reserved, `openstack resource provider show --allocations UUID` who has the others"
+        " that are reserved, and `openstack resource provider show --allocations UUID` the consumers of the others"
     )
     return _reason("placement.eligible", situation, before, after, text, hint)
 
@@ -205,7 +205,7 @@ def numa(situation: Situation, before: Candidates, after: Candidates) -> Reason:
     assert cells is not None  # without cells this step takes nothing away
     guest = _nodes(cells.chosen)
     if request.policy is NumaPolicy.SOCKET and None in cells.sockets.values():
-        rule = f"policy socket needs every host node's socket, and the host doesn't tell it (guest on {guest})"
+        rule = f"policy socket needs every host node's socket, and the host doesn't report it (guest on {guest})"
     elif request.policy is NumaPolicy.SOCKET:
         rule = f"policy socket allows only {_nodes(socket_nodes(cells))}, the sockets of the guest"
     elif request.policy is NumaPolicy.REQUIRED:

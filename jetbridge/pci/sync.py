@@ -75,7 +75,7 @@ def synchronise(
 
     Free devices follow the report at once, in use they keep what they are and note the report as a stale update. A device
     that is gone, or that no line matches any more, is removed when free and held (condition lost) while in use.
-    Raises ``PciDeviceWrongAddressFormat`` when the report holds text that is no PCI address.
+    Raises ``PciDeviceWrongAddressFormat`` when the report holds text that is not a PCI address.
     """
     before = {device.address: device for device in existing if device.status not in life.GONE}
     reported, matched, skipped = _matched(reports, specs)
@@ -202,7 +202,7 @@ def _replaced_warning(device: PciDevice, report: Report) -> SyncWarning | None:
         address=device.address,
         server=device.instance_uuid,
         text=f"server {device.instance_uuid} owns {device.identity}, but the host now has {found}: the record stays "
-        "until the server gives it back; stop the server before it uses the wrong device",
+        "until the server releases it; stop the server before it uses the wrong device",
         new=device.stale_update is None or identity_mismatch(device, device.stale_update) != found,
     )
 
@@ -220,6 +220,6 @@ def _lost_warning(device: PciDevice, report: Report | None) -> SyncWarning:
         address=device.address,
         server=device.instance_uuid,
         text=f"device {device.identity} is {device.status}{' by' if device.owned else ', but its row names'} server "
-        f"{device.instance_uuid}, and {why}, or move the server; the device is removed when the server gives it back",
+        f"{device.instance_uuid}, and {why}, or move the server; the device is removed when the server releases it",
         new=device.condition is not Condition.LOST,
     )

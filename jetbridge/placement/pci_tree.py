@@ -98,7 +98,7 @@ def pci_tree(
         if spec is None:
             warnings.append(
                 f"device {device.identity} is used by server {device.instance_uuid}, and no [pci]device_spec line matches it: restore"
-                f" the line, or delete the server; until then provider {draft.name} stays, and offers the device to nobody"
+                f" the line, or delete the server; until then provider {draft.name} is kept and the device is not offered"
             )
             draft.held.append(device)
         else:
@@ -136,7 +136,7 @@ def _provider_address(device: PciDevice) -> str:
         return device.address
     if device.parent_addr is None:
         raise PlacementPciException(
-            error=f"device {device.address} is of type {device.dev_type}, but the host doesn't tell its physical function: without it"
+            error=f"device {device.address} is of type {device.dev_type}, but the host doesn't report its physical function: without it"
             " the device has no provider; take it out of [pci]device_spec"
         )
     return device.parent_addr

@@ -78,7 +78,7 @@ class Answer:
             raise self.not_understood(self._start)
 
     def not_understood(self, reason: str) -> PlacementUnavailable:
-        return PlacementUnavailable(url=self.url, reason=f"what answers there is no Placement: {reason}")
+        return PlacementUnavailable(url=self.url, reason=f"the endpoint is not a Placement service: {reason}")
 
     @property
     def text(self) -> str:

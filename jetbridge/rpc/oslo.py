@@ -193,7 +193,7 @@ class OsloBus:
             try:
                 envelope = Envelope.received(delivery.context, delivery.message)
             except (KeyError, TypeError, AssertionError):
-                logger.exception("A message in queue %s is none of Jetbridge's: dropped", delivery.queue)
+                logger.exception("A message in queue %s is not a Jetbridge message: dropped", delivery.queue)
             else:
                 self._answer(delivery, envelope, target_name(topic, server), methods)
             delivery.finish()

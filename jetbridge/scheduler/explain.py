@@ -16,7 +16,7 @@ MOST_CHARACTERS = 1200
 TOO_FEW = (OTHER_DEVICES, "pci.count", "placement.eligible")
 """The rules that refuse hosts without enough free devices of the kind."""
 
-OFFER = "[pci]device_spec has to name those to give away (jetbridge scan prints the lines)"
+OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
 
 _Told = tuple[Reason, int]
 """A reason and how many hosts one filter refused with the same rule and text."""
@@ -33,7 +33,7 @@ def summary(
     what else the hosts have. ``beside_others``: the verdicts count devices for servers that don't have them yet, ``in_all`` doesn't.
     """
     if not groups:
-        return "No compute host is known: start an agent, and see that it reports."
+        return "No compute host is known: start an agent and check its log."
     fallen: Counter[str | None] = Counter()
     for group in groups:
         if not group.passed:

@@ -98,8 +98,8 @@ def hint(group: RequestGroup) -> str:
     words += [f"--member-of {uuid}" for uuid in sorted(group.member_of)]
     offers = "jetbridge vgpu types lists the cards and what they offer, " if DEFAULT_CLASS in group.resources else ""
     return (
-        f"{offers}openstack allocation candidate list {' '.join(words)} lists who could serve it now, openstack resource provider show --allocations"
-        " UUID who holds what of a provider"
+        f"{offers}openstack allocation candidate list {' '.join(words)} lists the eligible providers, openstack resource provider show --allocations"
+        " UUID a provider's consumers"
     )
 
 

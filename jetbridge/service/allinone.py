@@ -119,8 +119,8 @@ class AllInOne(Process):
             return
         source = f"the fleet file {self._fleet.path}" if self._fleet else "this machine"
         logger.warning(
-            "Not of %s, but in the database of an earlier start: %s. They count as down and keep their providers in Placement. Remove one"
-            " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or keep what you start"
+            "Serving %s. Hosts in the database but missing from the fleet: %s. They count as down and keep their providers in Placement. Remove one"
+            " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or keep installations"
             " apart by --state-dir",
             source,
             some(left, NAMED),

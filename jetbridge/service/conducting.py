@@ -94,7 +94,7 @@ class Conducting:
         try:
             retire_hosts(self._database, client)
         except JetbridgeError as error:
-            logger.warning("Providers of hosts that are gone stay in Placement, which is tried again: %s", error)
+            logger.warning("Could not delete the providers of removed hosts from Placement; will retry: %s", error)
 
     def reconcile(self, *, starting: bool = False) -> None:
         """``starting``: no other conductor can be at work, so that requests left by an earlier process get an answer at once."""

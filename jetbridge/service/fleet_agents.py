@@ -135,9 +135,7 @@ class FleetAgents:
         if check_only:
             return answer
         if waiting:
-            logger.warning(
-                "%s: what it says of %s counts from the next start of jetbridge on", fleet.path, ", ".join(waiting)
-            )
+            logger.warning("%s: changes to %s take effect after a restart", fleet.path, ", ".join(waiting))
         with ExitStack() as undo:
             for name in changed:
                 before = self._hosts[name]

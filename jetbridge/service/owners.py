@@ -78,7 +78,7 @@ def refuse_served(
     if not first:
         return
     told = some([f"{row.binary} on {row.host}" for row in first.values()], NAMED)
-    logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a sign of life", told, seconds)
+    logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a heartbeat", told, seconds)
     for _ in range(int(seconds / LOOK_SECONDS) + 1):
         pause(LOOK_SECONDS)
         now = others()

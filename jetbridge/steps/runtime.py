@@ -113,7 +113,7 @@ def undo_steps(steps: Sequence[Step[C]], context: C) -> tuple[UndoFailure, ...]:
         try:
             step.undo(context)
         except Exception as error:
-            logger.exception("Undo of step %s failed; reconciliation will return what it left", step.name)
+            logger.exception("Undo of step %s failed; reconciliation will release the orphaned resources", step.name)
             failures.append(UndoFailure(step.name, error))
             if step.holds:
                 break

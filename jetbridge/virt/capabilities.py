@@ -158,7 +158,7 @@ def _read(xml: str) -> _Host:
                 count *= size
             cpus = frozenset(range(count if sizes else 0))
         if not cpus:
-            raise ValueError("it tells no CPUs")
+            raise ValueError("it lists no CPUs")
         info: dict[str, object] = {key: child_text(root, f"host/cpu/{key}") for key in ("arch", "model", "vendor")}
         info["topology"] = sizes
         info["features"] = [feature.get("name") for feature in root.findall("host/cpu/feature")]
@@ -201,7 +201,7 @@ def _siblings(text: str) -> frozenset[int]:
     try:
         return parse_cpu_set(text, "siblings") or frozenset()
     except InvalidConfiguration as error:
-        raise ValueError(f"siblings={text!r} is no CPU list") from error
+        raise ValueError(f"siblings={text!r} is not a CPU list") from error
 
 
 def _number(element: Element, name: str) -> int:

@@ -154,7 +154,7 @@ def _warnings(
     if vfs:
         found.append(
             f"{address} has {vfs} VFs: it can be given whole only while none of them is in use, and not at all when its driver "
-            f"leaves them when it lets go (echo 0 > /sys/bus/pci/devices/{address}/sriov_numvfs removes them)."
+            f"keeps them on unbind (echo 0 > /sys/bus/pci/devices/{address}/sriov_numvfs removes them)."
         )
     if interface:
         found.append(f"{address} is the host's network interface {interface}, which goes away while a guest has it.")

@@ -67,7 +67,7 @@
   parents: ["pci_0000_3b_00_0 t=0"]
   foreign: ["pci_0000_3b_00_0 t"]
   want: pci_0000_3b_00_0 VGPU 1
-  says: ["has 0 of 0 vGPUs", "1 made by others"]
+  says: ["has 0 of 0 vGPUs", "1 created outside Jetbridge"]
 
 - name: an mdev of somebody else is never given
   enabled: [t]

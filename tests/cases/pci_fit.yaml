@@ -437,7 +437,7 @@
   cells: [0]
   sockets: {0: 0, 1: null}
   requests: [{alias: g, policy: socket, want: [{}]}]
-  refused: {rule: pci.numa, before: 1, after: 0, text: "1 device matches, on NUMA node 1, but policy socket needs every host node's socket, and the host doesn't tell it (guest on NUMA node 0): 0 left"}
+  refused: {rule: pci.numa, before: 1, after: 0, text: "1 device matches, on NUMA node 1, but policy socket needs every host node's socket, and the host doesn't report it (guest on NUMA node 0): 0 left"}
 - name: a socket is unknown but the guest's own node has enough
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0"]
   cells: [0]

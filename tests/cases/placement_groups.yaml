@@ -27,7 +27,7 @@
     - ["1", {VGPU: 1}, [], [], [], [66666666-7777-8888-9999-000000000000]]
 - name: an aggregate by its name
   specs: {"member_of:rack7": required}
-  says: "member_of:rack7: 'rack7' is no aggregate: write its UUID"
+  says: "member_of:rack7: 'rack7' is not an aggregate: write its UUID"
 - name: aggregate with another word
   specs: {"member_of:11111111-2222-3333-4444-555555555555": "yes"}
   says: "member_of:11111111-2222-3333-4444-555555555555: write required or forbidden"
@@ -70,13 +70,13 @@
   says: "the suffix of trait has 65 characters"
 - name: unknown class
   specs: {"resources:GPU": "1"}
-  says: "resources:GPU: 'GPU' is no resource class"
+  says: "resources:GPU: 'GPU' is not a resource class"
 - name: class that Placement refuses
   specs: {"resources:CUSTOM_a": "1"}
-  says: "'CUSTOM_a' is no resource class"
+  says: "'CUSTOM_a' is not a resource class"
 - name: unknown trait
   specs: {"trait:FAST": required}
-  says: "trait:FAST: 'FAST' is no trait"
+  says: "trait:FAST: 'FAST' is not a trait"
 - name: trait with another word
   specs: {"resources1:VGPU": "1", "trait1:CUSTOM_A": "yes"}
   says: "Invalid value 'yes' for extra spec trait1:CUSTOM_A: write required or forbidden"

@@ -195,7 +195,7 @@ def test_case_25_other_aliases_count_from_the_next_start_on_and_reload_says_so(l
     changed = fleet(host("h1", [gpu(1), gpu(2)]), pci=other, DEFAULT={"cpu_allocation_ratio": 2})
     for _ in range(2):  # they wait however often the file is read
         assert cloud.reload(changed)["waiting"] == ["[pci]alias"]
-    assert "what it says of [pci]alias counts from the next start" in cloud.log()
+    assert "changes to [pci]alias take effect after a restart" in cloud.log()
     assert cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")["status"] == "ACTIVE"
     restart(cloud)
     body = {"name": "s", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}

@@ -96,7 +96,7 @@ def test_a_device_whose_server_was_deleted_while_its_host_is_away_says_so(
     cloud.wait_gone(server)
     shown = lines(capsys, "devices", "--host", "h1")
     assert sum("left (deleted)" in line for line in shown) == 2
-    assert f"h1 0000:3b:00.0: its server {server} is deleted; it can be given again when host h1 is back" in shown
+    assert f"h1 0000:3b:00.0: its server {server} is deleted; it is released when host h1 is back" in shown
     cloud.reload(whole)
     assert {each["status"] for each in answer(capsys, "devices")} == {"available"}
     assert "deleted" not in " ".join(lines(capsys, "devices"))
@@ -332,13 +332,13 @@ def test_two_services_do_not_share_a_state_folder(tmp_path: Path, small_fleet: P
         pytest.param(
             [],
             {"pci": {"alias": [T4_ALIAS, {**T4_ALIAS, "device_type": "type-PF"}]}},
-            ["GPU", "type-PCI", "type-PF", "stands in", "fleet.yaml"],
+            ["GPU", "type-PCI", "type-PF", "is set in", "fleet.yaml"],
             id="aliases that disagree",
         ),
         pytest.param(
             [],
             {"pci": {"device_spec": [{"vendor_id": "zz"}]}},
-            ["device_spec", "zz", "stands in", "fleet.yaml"],
+            ["device_spec", "zz", "is set in", "fleet.yaml"],
             id="bad device_spec",
         ),
         pytest.param(["--config-file", "/nowhere/nova.conf"], {}, ["/nowhere/nova.conf"], id="no configuration"),

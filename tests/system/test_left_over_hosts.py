@@ -51,10 +51,10 @@ def test_a_host_of_another_fleet_is_named_at_start_and_goes_when_its_service_is_
         cloud.until(lambda: "a2_0000:02:00.0" in str(provider_names(cloud)).lower(), "a2 is reported")
         server_id = cloud.boot(cloud.flavor("two", {"pci_passthrough:alias": "GPU:2"}))
         assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"  # on a2: no other has two
-        assert "in the database of an earlier start" not in cloud.log()
+        assert "in the database but missing from the fleet" not in cloud.log()
 
         restarted(cloud, SECOND)
-        assert "in the database of an earlier start: a1, a2. They count as down" in cloud.log()
+        assert "in the database but missing from the fleet: a1, a2. They count as down" in cloud.log()
         assert removed(cloud, "b1").status_code == 409  # it is up
         refused = removed(cloud, "a2")
         assert (refused.status_code, server_id in refused.text) == (409, True)

@@ -70,7 +70,7 @@ def test_networks_of_a_network_service_count_for_every_kind_of_port(launch: Laun
 @pytest.mark.parametrize(
     ("numa_nodes", "words"),
     [
-        ({}, r"Host h1: .*\[neutron_physnet_n1\]numa_nodes says nothing"),
+        ({}, r"Host h1: .*\[neutron_physnet_n1\]numa_nodes is not set"),
         ({"neutron_physnet_n1": [2]}, r"\[neutron_physnet_n1\]numa_nodes has NUMA node 2, and the host only has 0, 1"),
     ],
 )

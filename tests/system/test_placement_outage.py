@@ -1,4 +1,4 @@
-"""Placement goes away in the middle of a build: the build waits and goes on, or fails and leaves nothing; when it is back all ledgers agree."""
+"""Placement goes away in the middle of a build: the build waits and goes on, or fails and leaves nothing; when it is back the database, Placement and libvirt agree."""
 
 from __future__ import annotations
 

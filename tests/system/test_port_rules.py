@@ -180,7 +180,7 @@ def test_a_guest_that_never_lets_go_keeps_its_port_also_when_it_starts_anew(
         openstack.ok("server", "remove", "port", server["id"], port)
         log = f"Port {port} of server {server['id']} on host net1 is not taken out"
         cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the guest does not let go")  # type: ignore[misc]
-    assert "did not let go of it" in cloud.log()
+    assert "did not release it" in cloud.log()
     cloud.act(server["id"], "reboot", {"type": "HARD"})
     cloud.wait(server["id"], "ACTIVE")
     [domain] = cloud.domains("net1").values()

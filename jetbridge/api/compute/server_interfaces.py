@@ -128,7 +128,7 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     nic = _nic(find(call, server_id), port_id)
     if nic.vnic_type in ACCELERATOR_VNICS:
         raise ForbiddenPortsWithAccelerator(
-            action="detach_interface", server=server_id, port=port_id, fix="the port goes with the server"
+            action="detach_interface", server=server_id, port=port_id, fix="delete the server to release the port"
         )
     server = _begin(call, server_id, "detach_interface")
     payload = {"server_uuid": server.uuid, "port_id": port_id}

@@ -145,7 +145,7 @@ def pci_address(text: str) -> str:
         return str(PciAddress.parse(text))
     except (PciDeviceWrongAddressFormat, PciConfigInvalidSpec):
         raise Invalid(
-            reason=f"{text!r} is no PCI address: write domain:bus:slot.function, such as 0000:3b:00.0"
+            reason=f"{text!r} is not a PCI address: write domain:bus:slot.function, such as 0000:3b:00.0"
         ) from None
 
 
@@ -199,7 +199,7 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, li
                 checked[agent.owner] = host
     if not checked:
         raise NotSupported(
-            reason="no compute that is up serves a fleet file, so there is none to reload (start it with --fleet FILE)"
+            reason="no running compute service uses a fleet file, so there is none to reload (start it with --fleet FILE)"
         )
     answers = [_reload_process(context, services, host, check_only=False) for host in checked.values()]
     told = {

@@ -93,7 +93,7 @@ class _Exchange:
         except ClientDisconnect:
             self.crossing.what = self._what()
             self.crossing.fail("ClientDisconnect")
-            logger.info("[%s] the client of %s %s went away", self.request_id, self.scope["method"], self.path)
+            logger.info("[%s] the client of %s %s disconnected", self.request_id, self.scope["method"], self.path)
         except Exception:
             # The one place where an error that nobody foresaw ends: the caller must get an answer.
             logger.exception("[%s] unexpected error in %s %s", self.request_id, self.scope["method"], self.path)

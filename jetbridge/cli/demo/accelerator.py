@@ -89,7 +89,7 @@ def _wait_for_providers(journey: Journey) -> list[Mapping[str, Any]]:
         if found and all(each["rp_uuid"] for each in found):
             return list(journey.client.get(f"{API}/devices")["devices"])
         time.sleep(_PAUSE_SECONDS)
-    raise CliError("the accelerators were not reported to Placement: the log in the state folder tells why")
+    raise CliError("the accelerators were not reported to Placement: see the log in the state folder")
 
 
 def _states(events: list[SeamEvent]) -> list[tuple[str, str]]:

@@ -70,7 +70,7 @@ def by_placement(journey: Journey, placement: PlacementClient, host: str, tell: 
 
 def _shown(allocations: Mapping[str, Mapping[str, int]]) -> str:
     if not allocations:
-        return "nobody has an allocation of it"
+        return "it has no allocations"
     return "; ".join(
         f"server {consumer} has {', '.join(f'{name}:{amount}' for name, amount in resources.items())}"
         for consumer, resources in allocations.items()

@@ -159,7 +159,7 @@ class Journey:
                 break
             time.sleep(_PAUSE_SECONDS)
         if not hosts:
-            raise CliError("no host of the fleet has reported: the log in the state folder tells why")
+            raise CliError("no host of the fleet has reported: see the log in the state folder")
         self.story.hosts = tuple(sorted(host["host"] for host in hosts))
         return pools_by_host(self.client)
 

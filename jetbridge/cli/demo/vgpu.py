@@ -34,7 +34,7 @@ def boot_and_delete(journey: Journey, kind: Mapping[str, Any]) -> dict[str, Any]
     _until(journey, server, None)
     left = [row for row in journey.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if left:
-        raise CliError(f"the vGPU {left[0]['uuid']} was not given back")
+        raise CliError(f"the vGPU {left[0]['uuid']} was not released")
     return found
 
 

@@ -267,7 +267,7 @@ def _why_unwanted(vm_state: VmState, task_state: TaskState | None) -> str | None
     if task_state is TaskState.DELETING:
         return "it is being deleted"
     if vm_state is VmState.ERROR:
-        return "this host was silent for so long that it was given up"
+        return "the build was abandoned after this host's heartbeat timed out"
     return None
 
 
@@ -279,7 +279,7 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
         # Not to another host: the server would run twice. Its owner's delete tries again.
         kind = "aborted"
         reason = (
-            f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps what it has: {in_words(runs_on)}"
+            f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps its resources: {in_words(runs_on)}"
         )
     elif isinstance(cause, PlacementOutdated) and is_put_right(host, context, uuid, sent.selection, renew):
         kind = "claim_lost"  # the host did nothing wrong, and isn't chosen for this again
@@ -358,7 +358,7 @@ def recover(host: AgentHost, build: Operation) -> None:
     undone = (
         "what it had done is undone" if _undo(host, server, build.step) else "some of what it had done is undone later"
     )
-    why = "the process that worked on it is gone"
+    why = "the process that ran it has stopped"
     if build.owner == host.owner:
         why = "the conductor did not answer" if build.step == operations.RETURNED else "the database was away"
     message = f"The build stopped in step {build.step} on host {host.name}: {why}, {undone}. Delete the server and create it again."

@@ -105,7 +105,10 @@ def _deallocate(delete: DeleteContext) -> DeleteContext:
         host.placement.by(host.source, delete.context, uuid).delete_allocations(uuid)
     except PlacementUnavailable as error:
         logger.warning(
-            "The allocation of server %s is taken back later: %s", uuid, error, extra=about(delete.context, uuid)
+            "Could not delete the allocation of server %s; will retry: %s",
+            uuid,
+            error,
+            extra=about(delete.context, uuid),
         )
         return delete
     return replace(delete, deallocated=True)

@@ -84,7 +84,7 @@ def _unplug(work: NicContext) -> None:
         if time.monotonic() > deadline:
             raise PciDeviceDetachFailed(
                 device=f"{work.nic.vnic_type} NIC {work.nic.mac}",
-                reason=f"the guest did not let go of it in {UNPLUG_SECONDS:g} s",
+                reason=f"the guest did not release it within {UNPLUG_SECONDS:g} s",
             )
         time.sleep(_LOOK_AGAIN)
     _take_out(work, defined=True)  # only now: a guest that keeps the NIC finds it again when it starts anew
@@ -256,7 +256,7 @@ def detach_interface(host: AgentHost, context: RequestContext, server: Server, p
 
 def recover(host: AgentHost, build: Operation) -> None:
     """Fail an interrupted attach or detach. ``finish_interrupted`` removes the NIC."""
-    message = f"The {build.kind} of a NIC stopped in step {build.step}: the process that worked on it is gone."
+    message = f"The {build.kind} of a NIC stopped in step {build.step}: the process that ran it has stopped."
 
     def write(conn: Connection) -> None:
         operations.fail(conn, build.id, message, now=host.now())

@@ -128,7 +128,7 @@ def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], 
     if len(elsewhere) == len(held.by_provider):
         return True
     logger.warning(
-        "Server %s has an allocation of host %s, where it does not live: it is taken back",
+        "Server %s has an orphaned allocation on host %s: deleting it",
         uuid,
         host.name,
         extra=about(None, uuid),
@@ -139,7 +139,7 @@ def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], 
     try:
         client.put_allocations(uuid, elsewhere, held.project or "", held.user or "", held.generation)
     except PlacementConflict as error:
-        logger.info("The allocations of server %s changed meanwhile, the next pass looks again: %s", uuid, error)
+        logger.info("The allocations of server %s changed concurrently; will retry: %s", uuid, error)
         return False
     return True
 
@@ -154,7 +154,7 @@ def _give(host: AgentHost, client: PlacementClient, node: ComputeNode, uuid: str
         client.put_allocations(uuid, complete.by_provider, complete.project, complete.user, complete.generation)
     except PlacementConflict as error:
         logger.error(
-            "Server %s lives on host %s, and its allocation can't be put right: %s",
+            "Could not repair the allocation of server %s on host %s: %s",
             uuid,
             host.name,
             error,

@@ -30,7 +30,7 @@ def is_put_right(
         return any(_is_overdrawn(client.inventories(uuid)[1], client.usages(uuid)) for uuid in chosen)
     except JetbridgeError as error:
         logger.warning(
-            "Placement can't be told yet what host %s has: %s", host.name, error, extra=about(context, server_uuid)
+            "Could not report host %s to Placement; will retry: %s", host.name, error, extra=about(context, server_uuid)
         )
         return False
 

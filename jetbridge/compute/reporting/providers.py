@@ -109,7 +109,9 @@ class ProviderReport:
     def _pass(self, client: PlacementClient, *, after_healing: bool = False) -> None:
         facts = self._facts()
         if facts.node.vcpus == 0:
-            raise HostNotFound(f"Host {self._host.name} has not been seen yet: there is nothing of it to report")
+            raise HostNotFound(
+                f"Host {self._host.name} cannot be reported to Placement before its first device discovery"
+            )
         live = {provider.uuid: provider for provider in client.in_tree(facts.node.uuid)}
         unchanged = all(
             uuid in live and live[uuid].generation == record.generation for uuid, record in facts.records.items()
@@ -341,7 +343,7 @@ class ProviderReport:
             )
         except (PlacementConflict, PlacementInventoryInUse) as error:
             logger.error(
-                "update_provider_tree: host %s: the allocations of servers %s can't be put right yet: %s",
+                "update_provider_tree: host %s: the allocations of servers %s cannot be repaired yet: %s",
                 self._host.name,
                 ", ".join(sorted(allocations)),
                 error,
@@ -381,7 +383,7 @@ def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int
             client.delete_provider(record.uuid)
         except PlacementInventoryInUse as error:
             complete = False
-            logger.warning("Provider %s of a host that is gone stays in Placement: %s", record.name, error)
+            logger.warning("Could not delete provider %s of a removed host from Placement: %s", record.name, error)
             continue
         database.write(partial(providers.forget, uuids=[record.uuid]))
     for node_id in {record.compute_node_id for record in mine} if complete else ():

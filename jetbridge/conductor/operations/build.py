@@ -85,7 +85,7 @@ class Builds(ConductorOperations):
         for build in unsent:
             if build.kind == "build":
                 error = JetbridgeError(
-                    "The build stopped in step scheduling: the conductor failed in the middle of it, its log says why. Delete the server"
+                    "The build stopped in step scheduling: the conductor failed; see its log. Delete the server"
                     " and create it again."
                 )
                 self._fail(context_of(found.get(build.instance_uuid)), build.instance_uuid, build, error)
@@ -245,7 +245,7 @@ def _why_over(server: Server | None) -> str | None:
     if server is None or server.task_state is TaskState.DELETING:
         return "the server is being deleted"
     if server.vm_state is VmState.ERROR:
-        return "its host was silent for so long that the server was given up"
+        return "the build was abandoned after its host's heartbeat timed out"
     return None
 
 

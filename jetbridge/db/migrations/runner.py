@@ -87,7 +87,7 @@ def _stored_revision(database: MigrationTarget, scripts: ScriptDirectory) -> str
             return _revision(database, _connected(database, stack), scripts)
     except (sa.exc.DBAPIError, sqlite3.DatabaseError) as error:
         if failure_of(error) is Failure.BUSY:
-            reason = f"somebody else is changing it: {first_line(error)}; try again in a moment"
+            reason = f"another process is changing it: {first_line(error)}; try again in a moment"
             raise _Interrupted(url=database.shown_url, reason=reason) from error
         raise DatabaseUnusable(url=database.shown_url, reason=first_line(error)) from error
 
@@ -126,7 +126,7 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
         if any(_has_rows(connection, name) for name in ours):
             raise DatabaseUnusable(
                 url=database.shown_url,
-                reason=f"it holds data of Jetbridge, but {VERSION_TABLE} has no revision any more, so that nobody knows what it needs; put back that"
+                reason=f"it holds data of Jetbridge, but {VERSION_TABLE} has no revision, so its schema version is unknown; restore that"
                 " table from a copy of the database",
             )
         raise _Interrupted(

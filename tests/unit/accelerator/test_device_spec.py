@@ -40,7 +40,7 @@ def test_a_line_may_offer_mediated_devices() -> None:
         ({**T4, "type": "GPU", "mdev_type": "a", "mdev_count": 0}, "mdev_count='0'"),
         (
             {**T4, "type": "NIC", "mdev_type": "a", "mdev_count": 1, "physical_network": "n1"},
-            "physical_network='n1': a mediated device is no NIC",
+            "physical_network='n1': a mediated device is not a NIC",
         ),
         ({"vendor_id": 10, "type": "GPU"}, "property vendor_id"),
         ({"address": "zz:00.0", "type": "GPU"}, "zz"),

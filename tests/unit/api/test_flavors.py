@@ -95,7 +95,7 @@ def test_what_flavor_set_took_unchecked_is_refused_when_a_server_is_made(cloud: 
     cloud.flavor("f", {"resources:no-class": "1"})
     refused = cloud.boot("f")
     assert refused.status_code == 400
-    assert "'no-class' is no resource class" in message(refused)
+    assert "'no-class' is not a resource class" in message(refused)
 
 
 def test_a_flavor_has_the_fields_of_its_version(cloud: Cloud) -> None:

@@ -96,7 +96,7 @@ def test_errors_are_json_with_code_and_message(door: Door, path: str, code: int,
 def test_an_address_that_is_none_is_refused_with_one_that_is(door: Door, address: str) -> None:
     answer = door.post(f"/jetbridge/v1/hosts/h/devices/{quote(address)}/clean")
     assert answer.status_code == 400
-    assert f"{address!r} is no PCI address" in answer.json()["error"]["message"]
+    assert f"{address!r} is not a PCI address" in answer.json()["error"]["message"]
     assert "0000:3b:00.0" in answer.json()["error"]["message"]
 
 

@@ -187,7 +187,7 @@ def test_a_cleaning_of_which_the_database_took_no_end_is_run_again(bench: MakeBe
 
 @pytest.mark.parametrize(
     ("text", "reason"),
-    [("kill -9 $$", "signal SIGKILL"), ("sleep 60 & sleep 60", "had not ended after 0.2 s")],
+    [("kill -9 $$", "signal SIGKILL"), ("sleep 60 & sleep 60", "timed out after 0.2 s")],
 )
 def test_how_a_cleaner_can_end(tmp_path: Path, text: str, reason: str) -> None:
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 0.2 if "ended" in reason else 60, "mark")
@@ -238,7 +238,7 @@ def test_of_a_cleaner_that_takes_too_long_nothing_is_left(tmp_path: Path) -> Non
     child = tmp_path / "child"
     text = f"setsid sh -c 'echo $$ >{child}; exec sleep 30' & sleep 30"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 1, "of-a-slow-one")
-    assert outcome.reason == "the cleaner had not ended after 1 s"
+    assert outcome.reason == "the cleaner timed out after 1 s"
     assert outcome.seconds < 20
     left, end = Path("/proc") / child.read_text().strip() / "cmdline", time.monotonic() + 10
     while left.exists() and left.read_bytes():  # empty: dead, and nobody has asked how it ended

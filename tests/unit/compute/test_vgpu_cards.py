@@ -92,7 +92,7 @@ def test_an_address_without_a_card_is_told_at_start(bench: MakeBench, caplog: py
 def test_one_device_has_one_owner(bench: MakeBench) -> None:
     both = settings("nvidia-222", nvidia_222=TypeOptions(("0000:3b:00.0",)))
     with pytest.raises(
-        InvalidConfiguration, match=r"0000:3b:00.0 of host h1 would be given to guests twice.*\[mdev_nvidia-222\]"
+        InvalidConfiguration, match=r"0000:3b:00.0 of host h1 is exposed to guests twice.*\[mdev_nvidia-222\]"
     ):
         bench(devices=[WHOLE], device_spec=[{"address": "0000:3b:00.0"}], settings=both)
     host = bench(devices=[WHOLE], device_spec=[{"address": "0000:3b:00.0"}], settings=settings("nvidia-222"))

@@ -231,7 +231,7 @@ def test_one_that_nobody_has_is_left_alone_while_a_guest_runs_with_it(
     host, mine = taken_by_hand(bench)
     with caplog.at_level(logging.ERROR):
         without = with_settings(host, settings("nvidia-223"))
-    assert "is nobody's, but domain instance-00000001 runs with it: it is left alone" in caplog.text
+    assert "is unassigned, but domain instance-00000001 uses it: it is withheld" in caplog.text
     assert [vgpu.state for vgpu in ours(without)] == [State.HELD]
     assert list(existing(without)) == [mine.uuid]
     simulated(host).destroy_domain("instance-00000001")
@@ -246,7 +246,7 @@ def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
     host, mine = taken_by_hand(bench)
     for _ in range(2):
         reconcile_vgpus(host.host, host.node_id)
-    assert caplog.text.count("is nobody's, but domain instance-00000001 runs with it") == 1
+    assert caplog.text.count("is unassigned, but domain instance-00000001 uses it") == 1
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 3}}
     _, others = boot(host, Wanted(CARD, "VGPU", 3))

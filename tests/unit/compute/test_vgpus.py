@@ -148,7 +148,7 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     host = bench(devices=[{**VENDOR, "vgpu_types": {"558": "A", "559": "B"}}], settings=settings("nvidia-558"))
     server, _ = claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")
-    with pytest.raises(HypervisorError, match="it carries nvidia-559, which somebody else gave it"):
+    with pytest.raises(HypervisorError, match="it carries nvidia-559, which was set outside Jetbridge"):
         vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     vgpus.unmake(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert carried(host, 1) == "559"

@@ -22,7 +22,7 @@ def test_an_alias_that_lacks_an_id_is_told_with_line_fix_and_file(tmp_path: Path
     assert caught.value.message == (
         'Invalid [pci]alias config: GPU: needs vendor_id and product_id, in \'{"name": "GPU", "vendor_id": "10de"}\'; write'
         ' {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}'
-        f". [pci]alias stands in {path}"
+        f". [pci]alias is set in {path}"
     )
 
 
@@ -38,4 +38,4 @@ def test_a_sentence_that_ends_has_one_end(tmp_path: Path) -> None:
     for reason, told in (("did you mean name?", "did you mean name? [pci]"), ("write a name.", "write a name. [pci]")):
         with pytest.raises(PciInvalidAlias) as caught, naming_origin(settings, "pci", "alias"):
             raise PciInvalidAlias(reason)
-        assert f"{told}alias stands in {path}" in caught.value.message
+        assert f"{told}alias is set in {path}" in caught.value.message

@@ -173,7 +173,7 @@ def test_a_full_disk_is_told_and_changes_nothing(database: Database) -> None:
         for number in range(10_000):
             add(conn, number)
 
-    with pytest.raises(DatabaseOutOfOrder, match=r"can't be written: database or disk is full. See that its disk"):
+    with pytest.raises(DatabaseOutOfOrder, match=r"can't be written: database or disk is full. Check its free disk"):
         database.write(fill)
     assert numbers(database) == []
 

@@ -86,7 +86,7 @@ def test_a_network_that_somebody_made_is_one_with_that_of_the_hosts(database: Da
     assert ports.networks() == (
         Network(network_id("br-data"), "br-data", project_id="", shared=False, kinds=("bridge",)),
     )
-    with pytest.raises(Forbidden, match="that of hosts"):
+    with pytest.raises(Forbidden, match="defined on hosts"):
         ports.delete_network("br-data")
 
 

@@ -107,8 +107,8 @@ def test_networks_stay_with_cells_and_guests_that_are_stored_and_used() -> None:
 @pytest.mark.parametrize(
     ("cells", "sections", "tunnel", "words"),
     [
-        (CELLS, {}, (), r"\[neutron\]physnets has 'net1', and \[neutron_physnet_net1\]numa_nodes says nothing"),
-        (CELLS, {"net1": PhysnetOptions()}, (), "says nothing: write there the NUMA nodes"),
+        (CELLS, {}, (), r"\[neutron\]physnets has 'net1', and \[neutron_physnet_net1\]numa_nodes is not set"),
+        (CELLS, {"net1": PhysnetOptions()}, (), "is not set: list the NUMA nodes"),
         (
             CELLS,
             {"net1": PhysnetOptions((0, 4))},

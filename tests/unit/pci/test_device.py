@@ -129,7 +129,7 @@ def test_settled_makes_blocking_agree_with_the_relatives(start: dict[str, str], 
 
 
 def test_settled_blocks_the_vfs_of_a_card_that_is_in_use_as_a_plain_function() -> None:
-    """SR-IOV was enabled on it after a server got it: the record is type-PCI until the server gives it back."""
+    """SR-IOV was enabled on it after a server got it: the record is type-PCI until the server releases it."""
     devices = family(types={"pf": "type-PCI"}, statuses={"pf": "allocated:A"})
     assert {name: told(one) for name, one in settled(devices).items()} == {"v1": "unavailable", "v2": "unavailable"}
     devices.update(settled(devices))
@@ -202,7 +202,7 @@ def test_refusals_name_node_address_and_what_was_wanted() -> None:
     assert str(nobody.value) == "PCI device 7:nic is owned by A instead of nobody"
     with pytest.raises(errors.PciDeviceInvalidOwner) as unowned:
         free(by_address(device("nic", status=Status.ALLOCATED)), "nic", "A")
-    assert str(unowned.value) == "PCI device 7:nic is owned by nobody instead of A"
+    assert str(unowned.value) == "PCI device 7:nic is not assigned to a server instead of A"
     with pytest.raises(errors.PciDevicePFInvalidStatus) as pf:
         claim(family(statuses={"pf": "claimed:A"}), "v1", "B")
     assert str(pf.value) == (

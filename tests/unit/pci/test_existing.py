@@ -23,7 +23,7 @@ def told(*alternatives: dict[str, str | None], alias: str | None = "GPU") -> str
 def test_devices_of_its_ids_and_its_type() -> None:
     assert (
         told({"vendor_id": "10DE", "product_id": "1EB8"})
-        == "8 devices of GPU in all, none of them free (jetbridge devices tells who has them or parts of them)"
+        == "8 devices of GPU in all, none of them free (jetbridge devices lists their servers)"
     )
     assert told({"product_id": "2235", "dev_type": "type-VF"}) == "32 devices of GPU in all, 1 of them free"
     assert told({"product_id": "2235", "dev_type": "type-PF"}) == "2 devices of GPU in all, 2 of them free"
@@ -46,8 +46,7 @@ def test_devices_that_only_an_alias_with_their_type_gets_are_no_devices_of_one_w
     assert told(pfs[1], vdpa) == "1 device matches H100 but is type-PF: set device_type to type-PF in the alias"
     assert told(vdpa) == "1 device matches H100 but is vdpa: only ports of VNIC type vdpa get those"
     assert (
-        told(*pfs, vdpa, vfs)
-        == "4 devices of H100 in all, none of them free (jetbridge devices tells who has them or parts of them)"
+        told(*pfs, vdpa, vfs) == "4 devices of H100 in all, none of them free (jetbridge devices lists their servers)"
     )
 
 
@@ -82,7 +81,7 @@ def test_devices_that_only_an_alias_with_their_type_gets_are_no_devices_of_one_w
         (
             "type-VF",
             {"type-PF": 8, "type-VF": 1},
-            "1 device of H100 in all, none of them free (jetbridge devices tells who has them or parts of them)",
+            "1 device of H100 in all, none of them free (jetbridge devices lists their servers)",
         ),
     ],
 )
@@ -103,7 +102,7 @@ def test_what_keeps_a_device_from_being_given_is_said() -> None:
     request = PciRequest("r", 1, ({"vendor_id": "10de"},), alias_name="GPU")
     one = [Existing("10de", "1eb8", DeviceType.PCI, 3, 0, cleaning=1, reserved=1)]
     assert in_all([request], lambda: one)["GPU"] == (
-        "3 devices of GPU in all, none of them free, 1 waits for its cleaning (jetbridge devices tells how it goes), "
+        "3 devices of GPU in all, none of them free, 1 waits for its cleaning (see jetbridge devices), "
         "1 is reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
     )
     more = [*one, Existing("10de", "2235", DeviceType.VF, 3, 1, cleaning=1, reserved=1)]

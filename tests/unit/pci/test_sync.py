@@ -117,7 +117,7 @@ def test_a_typo_keeps_the_rows_of_devices_in_use() -> None:
             address=CARDS[0],
             server="server-1",
             text="device 0000:17:00.0 [10de:1eb8] is allocated by server server-1, and no [pci]device_spec line matches it any "
-            "more: restore the line, or move the server; the device is removed when the server gives it back",
+            "more: restore the line, or move the server; the device is removed when the server releases it",
             new=True,
         ),
     )
@@ -136,7 +136,7 @@ def test_a_device_in_use_that_left_the_host_is_held() -> None:
     ]
     assert result.warnings[0].text == (
         "device 0000:17:00.0 [10de:1eb8] is claimed by server server-1, and the host doesn't report it any more: put it back, "
-        "or move the server; the device is removed when the server gives it back"
+        "or move the server; the device is removed when the server releases it"
     )
 
 
@@ -312,7 +312,7 @@ def test_another_card_at_an_address_in_use() -> None:
             address=CARDS[0],
             server="server-1",
             text="server server-1 owns 0000:17:00.0 [10de:1eb8 serial X1], but the host now has 0000:17:00.0 [10de:1eb8 serial Z7]: "
-            "the record stays until the server gives it back; stop the server before it uses the wrong device",
+            "the record stays until the server releases it; stop the server before it uses the wrong device",
             new=True,
         ),
     )

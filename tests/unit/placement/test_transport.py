@@ -72,7 +72,7 @@ def test_what_can_not_be_asked_is_named(options: dict[str, str]) -> None:
 @pytest.mark.parametrize("body", [b"<html>\n<h1>Welcome</h1>", b"[]", b"", b"[" * 100_000])
 def test_what_is_no_placement_is_told_as_that(answering: Answering, body: bytes) -> None:
     url = answering(body)
-    with pytest.raises(PlacementUnavailable, match="what answers there is no Placement") as refused:
+    with pytest.raises(PlacementUnavailable, match="the endpoint is not a Placement service") as refused:
         client(endpoint_override=url).providers()
     assert url in refused.value.message
 
@@ -102,7 +102,7 @@ def test_an_answer_that_lacks_a_key_is_told_with_request_and_key(answering: Answ
     ask, key = LACKING[request_]
     with pytest.raises(PlacementUnavailable) as refused:
         ask(client(endpoint_override=answering(b"{}")))
-    assert f"what answers there is no Placement: its answer to {request_} has no '{key}'" in refused.value.message
+    assert f"the endpoint is not a Placement service: its answer to {request_} has no '{key}'" in refused.value.message
 
 
 @pytest.mark.parametrize(

@@ -69,7 +69,7 @@ def test_hints_come_last_each_once() -> None:
 
 
 def test_no_hosts_at_all() -> None:
-    assert summary([]) == "No compute host is known: start an agent, and see that it reports."
+    assert summary([]) == "No compute host is known: start an agent and check its log."
 
 
 def test_it_is_never_endless() -> None:
@@ -94,7 +94,7 @@ def test_an_alias_of_which_no_host_offers_a_device_is_told() -> None:
     """Who forgets device_spec read that the host has no free device, and looked for who has them."""
     empty = Reason("pci.count", "the host has no free device", request="T4")
     assert summary([refused("a", "F", empty)], {"T4": None}).endswith(
-        "(the host has no free device). No host offers a device of T4: [pci]device_spec has to name those to give away"
+        "(the host has no free device). No host offers a device of T4: [pci]device_spec must list the devices to expose"
         " (jetbridge scan prints the lines)"
     )
     assert "No host offers" not in summary([refused("a", "G", Reason("ram", "4 MiB wanted"))], {"T4": None})

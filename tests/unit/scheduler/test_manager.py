@@ -131,7 +131,7 @@ def test_devices_that_wait_to_be_cleaned_or_that_placement_keeps_are_told(cloud:
     with pytest.raises(NoValidHost) as caught:
         ask(manager(cloud), uuid)
     assert str(caught.value).endswith(
-        ". 2 devices of GPU in all, none of them free, 1 waits for its cleaning (jetbridge devices tells how it goes), "
+        ". 2 devices of GPU in all, none of them free, 1 waits for its cleaning (see jetbridge devices), "
         "1 is reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
     )
 

@@ -90,7 +90,7 @@ def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], 
             if not free or store.may_hold(host, uuid):
                 continue
             logger.warning(
-                "Server %s is not on host %s (any more), and has accelerators of it: they are given back",
+                "Server %s is not on host %s but holds accelerators there: releasing them",
                 uuid,
                 host.name,
                 extra=about(None, uuid),

@@ -62,7 +62,7 @@ def run_cleaner(
                 os.killpg(process.pid, signal.SIGKILL)
             kill_marked(mark)
             process.wait()
-            reason = "the service stops" if cut else f"the cleaner had not ended after {timeout:g} s"
+            reason = "the service stops" if cut else f"the cleaner timed out after {timeout:g} s"
         return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
 
 

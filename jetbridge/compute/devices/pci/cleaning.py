@@ -78,7 +78,7 @@ def clean(
     device = host.database.write(write)
     if device is None:
         return NOT_WAITING
-    logger.info("Device %s of host %s is clean: an operator says so", device.identity, host.name)
+    logger.info("Device %s of host %s was marked clean by an operator", device.identity, host.name)
     changed()
     return DONE
 
@@ -98,7 +98,7 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
                 "The cleaning of device %s on host %s %s: it is run again",
                 each.address,
                 host.name,
-                "ended when the database could not be told" if unwritten else "was cut off when its process ended",
+                "ended while the database was unreachable" if unwritten else "was cut off when its process ended",
             )
         host.unwritten_cleanings.discard(each.id)
 
@@ -207,7 +207,7 @@ def _run(
 
     if host.database.write(write):
         logger.info(
-            "Device %s of host %s is clean after %.1f s, and can be given again", address, host.name, outcome.seconds
+            "Device %s of host %s is clean after %.1f s and is available again", address, host.name, outcome.seconds
         )
         changed()
     else:
@@ -232,7 +232,7 @@ def _free_device(host: AgentHost, conn: Connection, node_id: int, address: str) 
         )
     if device.condition not in (Condition.OK, Condition.CLEANING):
         raise Conflict(
-            reason=f"device {address} of host {host.name} is {device.condition}: see that it is known and free first"
+            reason=f"device {address} of host {host.name} is {device.condition}: only a healthy, free device can be cleaned"
         )
     return device
 

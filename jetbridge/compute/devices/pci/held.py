@@ -47,7 +47,7 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
         if now.condition is Condition.HELD and (device.address in news or starting):
             _tell_held(host, now, held)
         elif device.address in news:
-            logger.info("Device %s of host %s is let go, and can be given again", device.identity, host.name)
+            logger.info("Device %s of host %s was released and is available again", device.identity, host.name)
     if not marked:
         _tell_missing(host, devices, held, domains)
 
@@ -76,7 +76,7 @@ def _is_foreign(device: PciDevice, held: Holders) -> bool:
 
 def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     holder = held.get(device.address)
-    owner = f"owned by server {device.instance_uuid}" if device.owned else "owned by nobody"
+    owner = f"owned by server {device.instance_uuid}" if device.owned else "not assigned to a server"
     use = "its PF, one of its VFs or part of its IOMMU group is assigned to an unknown guest"
     if holder is not None:
         use = (

@@ -182,7 +182,7 @@ def _make(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu
     if instance is None:
         with host.library(context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid):
             host.connection.create_mdev(mdev_xml(vgpu.uuid, vgpu.parent, vgpu.type))
-        logger.info("Made mediated device %s (%s) on %s of host %s", vgpu.uuid, vgpu.type, vgpu.parent, host.name)
+        logger.info("Created mediated device %s (%s) on %s of host %s", vgpu.uuid, vgpu.type, vgpu.parent, host.name)
     elif not instance.active:
         with host.library(context, "start_mdev", vgpu.server, device=instance.node_name):
             host.connection.start_mdev(instance.node_name)
@@ -198,11 +198,11 @@ def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> No
         raise HypervisorError(
             operation=f"giving type {vgpu.type} to {address}",
             host=host.name,
-            reason=f"it carries {carried}, which somebody else gave it: take it away with `echo 0 >{type_file(address)}`",
+            reason=f"it carries {carried}, which was set outside Jetbridge: clear it with `echo 0 >{type_file(address)}`",
         )
     with host.library(context, "set_vgpu_type", vgpu.server, device=address, type=vgpu.type):
         host.files.write_text(type_file(address), vendor_number(vgpu.type))
-    logger.info("Gave type %s to %s of host %s", vgpu.type, address, host.name)
+    logger.info("Set vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
 
 def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:

@@ -131,7 +131,7 @@ def _tidy(
         if not _mark(host, node_id, vgpu, State.READY):
             return
         vgpu = replace(vgpu, state=State.READY)
-        logger.info("vGPU %s on %s of host %s is let go, and can be given again", vgpu.uuid, vgpu.parent, host.name)
+        logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
     instance = life.instance_of(host, seen, vgpu)
     wanted = vgpu.kind is Kind.MDEV and vgpu.state in life.ALIVE and _is_offered(config, seen, vgpu)
     if wanted and instance is not None and instance.parent == vgpu.parent:
@@ -154,8 +154,7 @@ def _leave_to(host: AgentHost, node_id: int, vgpu: Vgpu, runs: DomainInfo) -> No
     if vgpu.state is State.HELD or (vgpu.state in life.ALIVE and not _mark(host, node_id, vgpu, State.HELD)):
         return
     logger.error(
-        "vGPU %s on %s of host %s is nobody's, but domain %s runs with it: it is left alone, and given to nobody until that guest has let go"
-        " of it",
+        "vGPU %s on %s of host %s is unassigned, but domain %s uses it: it is withheld until that guest releases it",
         vgpu.uuid,
         vgpu.parent,
         host.name,
