@@ -63,7 +63,7 @@ def error_codes() -> Iterator[str]:
 
 def command_sections(name: str, command: Any) -> Iterator[str]:
     yield f"## {name}"
-    text = re.sub(r"\[/?bold\]", "**", command.help or "").replace("\\[", "[")
+    text = re.sub(r"\[/?(?:bold|dim|green|yellow|cyan)\]", "**", command.help or "").replace("\\[", "[")
     for paragraph in text.split("\n\n"):
         yield f"    {paragraph.strip()}" if paragraph.startswith(" ") else prose(paragraph)
     rows = [

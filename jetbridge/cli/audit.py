@@ -18,12 +18,12 @@ def audit(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Compare the three ledgers: devices and vGPUs in our tables, what the hypervisors have, allocations in Placement.
+    """Compare the database, libvirt and Placement.
 
-    Nothing is changed. What the hosts' agents put right by themselves is gone
-    after their next pass; what stays is for a person. Exit code 0: all agree;
-    1: something doesn't, or a host can't be asked. Guests of other systems are
-    listed, and count only if they use a device that Jetbridge manages.
+    Changes nothing. Reconciliation repairs most differences in its next pass.
+    Exits with 1 if something differs or a host is unreachable. Guests of other
+    systems are listed, and count only if they use a device that Jetbridge
+    manages.
 
     [bold]Examples[/bold]
 

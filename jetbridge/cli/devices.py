@@ -38,11 +38,12 @@ def listing(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """List the devices that can be given to servers, and who has them.
+    """List the PCI devices and their servers.
 
-    A device is [green]available[/green], [yellow]claimed[/yellow] while a build lands on it,
-    [cyan]allocated[/cyan] once its server runs; [dim]unavailable[/dim] while another function
-    of its card or IOMMU group is in use. A device that waits to be cleaned is offered to nobody.
+    A device is [green]available[/green], [yellow]claimed[/yellow] during a
+    build, [cyan]allocated[/cyan] to a server, or [dim]unavailable[/dim] while
+    another function of its card or IOMMU group is in use. A device that awaits
+    cleaning is not offered.
 
     [bold]Examples[/bold]
 
@@ -144,12 +145,11 @@ def clean(
     user: User = None,
     password: Password = None,
 ) -> None:
-    r"""Give a device that was used to servers again.
+    r"""Return a used device to service.
 
-    Runs the host's cleaner (\[pci]cleaner) once more. Without a cleaner, or with
-    --by-hand, your word counts: the device is given at once, and what is
-    reserved of it in Placement is lowered. A device that waits for no cleaning
-    stays as it is, which is told and no error.
+    Runs \\[pci]cleaner again. With --by-hand, or without a cleaner, it marks
+    the device clean and clears its reservation in Placement. A device that
+    needs no cleaning is not an error.
 
     [bold]Examples[/bold]
 

@@ -24,10 +24,10 @@ def reload(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Read the fleet file again: hardware that appears, vanishes or changes, faults to play.
+    """Apply an edited fleet file to the running service.
 
-    The running service reads the file it was started with; edit that, then reload. Aliases and other options of the whole service wait
-    for its next start: those that the file has otherwise now are named.
+    Hosts, hardware and injected faults change at once. Changed aliases and
+    other service-wide options are listed and need a restart.
 
     [bold]Examples[/bold]
 

@@ -71,10 +71,10 @@ def hosts(
     user: User = None,
     password: Password = None,
 ) -> None:
-    r"""List the hosts: whether they are up, what of them is used, their devices.
+    r"""List the hosts with their state, usage and device counts.
 
-    A host is down when its service was silent for \[DEFAULT]service_down_time,
-    or is forced down. Devices are counted by status.
+    A host is down when it is forced down or its heartbeat is older than
+    \\[DEFAULT]service_down_time.
 
     [bold]Examples[/bold]
 

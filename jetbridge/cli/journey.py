@@ -23,12 +23,11 @@ def journey(
     user: User = None,
     password: Password = None,
 ) -> None:
-    r"""Show which way a server's requests took, from service to service.
+    r"""Show the traces of a server's requests.
 
-    Every step is a seam that a request crossed, under the one that led to it:
-    REST (over HTTP), CAST (a message, no answer awaited), CALL (a message and
-    its answer), LIBRARY (the hypervisor). Works for deleted servers too, as
-    long as the steps are kept (\[jetbridge]keep_days).
+    Each hop is REST (HTTP), CAST (a message without a reply), CALL (a message
+    with a reply) or LIBRARY (a hypervisor call). Traces are kept for
+    \\[jetbridge]keep_days, also for deleted servers.
 
     [bold]Examples[/bold]
 

@@ -58,9 +58,9 @@ def api(
 
 
 def conductor(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir: StateDir = None) -> None:
-    """Serve as a conductor: who builds and deletes what next.
+    """Run a conductor, which coordinates builds, moves and deletes.
 
-    Several share the work, on one machine or on many. SIGTERM stops it.
+    Several conductors can share the work. SIGTERM stops it.
 
     [bold]Examples[/bold]
 
@@ -74,9 +74,9 @@ def conductor(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir
 
 
 def scheduler(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir: StateDir = None) -> None:
-    """Serve as a scheduler: which host a server goes to.
+    """Run a scheduler, which selects a host for each server.
 
-    Several share the work, on one machine or on many. SIGTERM stops it.
+    Several schedulers can share the work. SIGTERM stops it.
 
     [bold]Examples[/bold]
 
@@ -132,12 +132,11 @@ def placement(
         int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")
     ] = PLACEMENT_PORT,
 ) -> None:
-    """Serve Placement alone, for services as processes of their own.
+    """Run the embedded Placement for separate services.
 
-    One for all of them; its state is placement.sqlite3 in the state folder.
-    `jetbridge up` runs one by itself, and whoever has a Placement needs none.
-    Prints [bold]ready URL[/bold], for \\[placement]endpoint_override of the others.
-    SIGTERM or Ctrl-C stops it.
+    Run one, unless you already have a Placement. Its database is
+    placement.sqlite3 in the state folder. Prints [bold]ready URL[/bold] for
+    \\[placement]endpoint_override. SIGTERM or Ctrl-C stops it.
 
     [bold]Examples[/bold]
 

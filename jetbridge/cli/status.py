@@ -32,9 +32,10 @@ def status(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Tell how the service is doing.
+    """Show the service's health.
 
-    Hosts up and down, whether Placement answers, devices and servers by state, discovery that fails.
+    Reports hosts up and down, Placement, devices and servers by state, and
+    failed device discovery.
 
     [bold]Examples[/bold]
 

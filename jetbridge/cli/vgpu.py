@@ -65,10 +65,10 @@ def list_vgpus(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """List the vGPUs that exist, and who has them.
+    """List the vGPUs and their servers.
 
-    Those of no server are kept for the next one. [dim]foreign[/dim]: somebody else
-    made it; it is never given to a server, changed or removed.
+    Unassigned vGPUs are kept for reuse. A [dim]foreign[/dim] vGPU was created
+    outside Jetbridge and is never assigned, changed or removed.
 
     [bold]Examples[/bold]
 

@@ -44,16 +44,10 @@ def demo(
         typer.Option("--port", parser=parse_port, metavar="PORT", help="Port for --serve.", show_default="a free one"),
     ] = None,
 ) -> None:
-    """Watch one device travel from a line in a flavor into a guest, and back.
+    """Boot and delete a server of each device model, and show every stage.
 
-    Starts the whole service on a simulated fleet, in a temporary folder and on
-    a free port; makes a flavor with [bold]pci_passthrough:alias[/bold], boots a server,
-    shows every message between the services as it crosses, the device, and its
-    <hostdev> as the hypervisor holds it; deletes the server, and shows that the
-    device is free again. Then the same line once more by Placement: the provider
-    that stands for the device, its inventory and its allocation. Then a vGPU, a part
-    of a card, by [bold]resources:VGPU[/bold]; then a flavor with [bold]accel:device_profile[/bold],
-    whose device belongs to the accelerator service.
+    Runs on a simulated fleet, in a temporary folder and on a free port. Prints
+    the messages between services, the chosen device and its <hostdev>.
 
     [bold]Examples[/bold]
 
