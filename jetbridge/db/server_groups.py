@@ -79,8 +79,8 @@ def constraints(conn: Connection, spec: RequestSpec) -> Constraints:
     others = frozenset(members(conn, [group.uuid])[group.uuid] if group else ()) - {spec.instance_uuid}
     named = others.union(spec.hints.get(SAME_HOST_HINT, ()), spec.hints.get(DIFFERENT_HOST_HINT, ()))
     hosts = dict.fromkeys(named, frozenset[str]())
-    for server, host in _HOSTS.among(conn, sorted(named)):
-        hosts[server] |= {host}
+    for row in _HOSTS.among(conn, sorted(named)):
+        hosts[row.instance_uuid] |= {row.host}
     return Constraints(group, others, hosts)
 
 
