@@ -110,6 +110,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
         "description": since(55),
         "extra_specs": since(61),
     },
+    "address-updated": {"OS-EXT-IPS:type": since(75), "OS-EXT-IPS-MAC:mac_addr": since(75)},
     "flavor-brief": {"description": since(55)},
     "hypervisor": {
         "id@number": until(52),

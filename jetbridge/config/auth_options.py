@@ -32,6 +32,13 @@ SETTINGS = (
         ),
         "a URL without a path, such as https://gpu.example.org:8774",
     ),
+    _setting(
+        "api",
+        cfg.BoolOpt(
+            "enable_instance_password", help="Repeat a request's adminPass in the response. None is ever generated."
+        ),
+        "true or false",
+    ),
     *(each for each in _SERVICE_USER if each.name not in ("endpoint_override", "auth_type", "valid_interfaces")),
     _setting(
         "oslo_limit",

@@ -134,6 +134,7 @@ class Settings:
     api_ssl_key_file: str | None = None
     api_ssl_ca_file: str | None = None
     api_public_endpoint: str | None = None
+    api_enable_instance_password: bool = False
     # [keystone_authtoken]
     keystone_authtoken_auth_type: str = "password"
     keystone_authtoken_auth_url: str | None = None

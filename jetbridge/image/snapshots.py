@@ -26,7 +26,7 @@ def describe(
 ) -> Image:
     """Return the record of a new snapshot. ``inherited`` are the properties of the server's image."""
     properties = {key: value for key, value in inherited.items() if not key.startswith(_NOT_INHERITED)}
-    origin = {"image_type": "snapshot", "instance_uuid": server.uuid, "base_image_ref": server.image_ref or ""}
+    origin = {"instance_uuid": server.uuid, "base_image_ref": server.image_ref or ""}
     return Image(
         id=image_id,
         owner=server.project_id,
@@ -35,7 +35,7 @@ def describe(
         name=name[:255],
         visibility=Visibility.PRIVATE,
         min_disk=server.flavor.root_disk_gb,
-        properties={**properties, **metadata, **origin},
+        properties={**properties, "image_type": "snapshot", **metadata, **origin},
     )
 
 

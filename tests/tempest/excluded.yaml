@@ -2,3 +2,21 @@
 '(?i:volume|bfv)': There are no volumes.
 '(?i:floating)': The deprecated proxy for floating IPs is not served.
 '(?i:security_?group|secgroup)': The embedded networks have no security groups, and the deprecated proxy is not served.
+'admin\.test_hosts': The deprecated os-hosts API is not served.
+test_list_extensions: It expects the extension for os-hosts.
+'\.test_(tenant_)?networks\.': The deprecated network proxies are not served.
+test_instance_usage_audit_log: There is no periodic usage audit. `jetbridge usage` reports usage.
+test_live_migration: Live migration is not supported.
+'suspend|test_resume_|test_migrate_server_invalid_state': They suspend a server, which is not supported.
+test_server_rescue: Rescue is not supported.
+test_create_backup: Rotated backups are not supported. Snapshots are.
+test_restore_: There is no soft delete.
+test_server_diagnostics: Guest diagnostics are not served.
+test_inject_network_info: Network data reaches a guest only on its config drive.
+'\.test_server_password\.': A guest stores its password through the metadata service, and there is none.
+test_keypairsv22_create_list_show_with_type: Key pairs of type x509 are not supported.
+'QuotasAdmin(Test|NegativeTest)': They create projects, which the embedded Identity API cannot.
+test_create_server_multi_nic: Members cannot create embedded networks or subnets.
+'test_create_image_from_(stopped|paused)_server': They read Glance's tasks API, which the embedded Image API lacks.
+test_list_api_versions: It expects the legacy v2.0 API.
+'test_delete_image_blank_id|test_get_usage_tenant_with_empty_tenant_id': A trailing slash names the collection, not an empty id.

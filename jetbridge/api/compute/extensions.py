@@ -23,6 +23,8 @@ NAMES = {
     "os-availability-zone": "AvailabilityZone",
     "os-config-drive": "ConfigDrive",
     "os-console-output": "ConsoleOutput",
+    "os-consoles": "Consoles",
+    "os-evacuate": "Evacuate",
     "os-flavor-access": "FlavorAccess",
     "os-flavor-extra-specs": "FlavorExtraSpecs",
     "os-flavor-manage": "FlavorManage",
@@ -34,6 +36,7 @@ NAMES = {
     "os-server-external-events": "ServerExternalEvents",
     "os-server-groups": "ServerGroups",
     "os-services": "Services",
+    "os-shelve": "Shelve",
     "os-simple-tenant-usage": "SimpleTenantUsage",
     "os-user-data": "UserData",
 }

@@ -19,7 +19,7 @@ from jetbridge.api.compute.server_workflows import next_spec, require_up, start,
 from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.api.microversions import check_request
-from jetbridge.db import compute_nodes
+from jetbridge.db import compute_nodes, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound
 from jetbridge.model import states
@@ -32,7 +32,7 @@ STOPPED_AFTER_EVACUATION_SINCE = 95
 
 class Resize(fields.Body):
     flavorRef: FlavorRef
-    disk_config: Literal["MANUAL"] = Field("MANUAL", alias="OS-DCF:diskConfig")
+    disk_config: Literal["AUTO", "MANUAL"] | None = Field(None, alias="OS-DCF:diskConfig")
 
 
 class Migrate(fields.Body):
@@ -73,7 +73,10 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     with suppress(NotFound):
         check_size(new, call.services.image_catalog.get(call.context, str(server.image_ref)))
     host = server.host if workflows.has_tpm(spec) else None
-    return start(call, server, "resize", next_spec(call, server, spec, flavor=new, host=host))
+    accepted = start(call, server, "resize", next_spec(call, server, spec, flavor=new, host=host))
+    if mode := wanted.disk_config:
+        call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))
+    return accepted
 
 
 def migrate(call: Call, server_id: str, argument: Any) -> Response:

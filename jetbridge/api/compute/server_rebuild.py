@@ -105,8 +105,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     with call.services.database.read() as conn:
         view = server_views.updated(call, rebuilt, server_views.surroundings(call, conn, [rebuilt]))
     view.pop("OS-EXT-SRV-ATTR:user_data", None)
-    if wanted.adminPass:
-        view["adminPass"] = wanted.adminPass
+    view |= server_views.password(call, rebuilt)
     view |= call.shape("server-rebuilt", {"key_name": rebuilt.key_name, "user_data": rebuilt.user_data})
     return JSONResponse({"server": view}, 202, headers={"Location": f"{call.url}/servers/{server.uuid}"})
 

@@ -118,7 +118,11 @@ def listed(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
 
 
 def updated(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
-    return call.shape("server-updated", _full(call, server, around))
+    view = call.shape("server-updated", _full(call, server, around))
+    view["addresses"] = {
+        name: [call.shape("address-updated", each) for each in found] for name, found in view["addresses"].items()
+    }
+    return view
 
 
 def created(call: Call, server: Server) -> dict[str, Any]:
@@ -126,8 +130,13 @@ def created(call: Call, server: Server) -> dict[str, Any]:
         "id": server.uuid,
         "links": links(call, f"/servers/{server.uuid}"),
         "OS-DCF:diskConfig": _disk_config(server),
-        **({"adminPass": server.admin_password} if server.admin_password else {}),
+        **password(call, server),
     }
+
+
+def password(call: Call, server: Server) -> dict[str, str]:
+    shown = server.admin_password if call.services.settings.api_enable_instance_password else None
+    return {"adminPass": shown} if shown else {}
 
 
 def _disk_config(server: Server) -> str:
