@@ -9,6 +9,7 @@ import pytest
 from jetbridge.api.app import create_app
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
+from jetbridge.db.tables_access import deleted_images
 from jetbridge.errors import NotFound, ServiceUnavailable
 from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import ImageClient
@@ -61,12 +62,13 @@ def test_corrupt_data_is_not_cached(api, cache, upload):
     assert {path.suffix for path in cache.folder.iterdir()} == {".lock"}
 
 
-def test_a_reused_id_does_not_change_the_file_under_existing_disks(cache, upload):
+def test_a_reused_id_does_not_change_the_file_under_existing_disks(api, cache, upload):
     image_id = upload()
     old = cache.fetch(None, image_id).path
     cache.delete(None, image_id)
     with pytest.raises(NotFound):
         cache.fetch(None, image_id)
+    api[1].database.write(lambda conn: conn.execute(deleted_images.delete()))  # as after a purge of Glance's table
     assert cache.fetch(None, upload(DATA.upper(), image_id)).path.read_bytes() == DATA.upper()
     assert old.read_bytes() == DATA
 
