@@ -24,7 +24,7 @@ def check_combination(settings: GuestSettings, flavor: Flavor, image_properties:
         raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
     cpu_topology(settings, flavor.vcpus)
     for name, reason in (
-        *_machine(settings),
+        *_machine(settings, image_properties),
         *_cpu_and_memory(settings, flavor, image_properties),
         *_limits(settings),
         *_devices(settings),
@@ -53,7 +53,10 @@ def _time_limit(settings: GuestSettings, flavor: Flavor) -> Problems:
         yield LIMIT_KEY, "a server with a virtual TPM cannot be shelved. Use a flavor and image without one"
 
 
-def _machine(settings: GuestSettings) -> Problems:
+def _machine(settings: GuestSettings, image: Mapping[str, str]) -> Problems:
+    if settings.text("hw:tpm_version") and image.get("ramdisk_id") and settings.text("hw_firmware_type") != "uefi":
+        # On QEMU 7.2 such a guest boots with corrupt ACPI tables, and finds no disk and no NIC.
+        yield "hw:tpm_version", "with ramdisk_id it needs hw_firmware_type=uefi"
     if settings.text("os:secure_boot") == "required":
         if settings.text("hw_firmware_type") != "uefi":
             yield "os:secure_boot", "it needs the image property hw_firmware_type='uefi'"

@@ -102,10 +102,11 @@ def test_login_with_other_kernels_and_firmware(machine, kernel, firmware):
     name = f"{kernel}-{firmware}"
     public_key = machine.shell("[ -e key ] || ssh-keygen -q -t ed25519 -N '' -f key; rm -f known_hosts; cat key.pub")
     machine.compute("/os-keypairs", {"keypair": {"name": name, "public_key": public_key}})
-    image = machine.image(cloud_image(kernel, firmware), "qcow2", hw_firmware_type=firmware)
+    image = machine.image(cloud_image(kernel, firmware), "qcow2", hw_firmware_type=firmware, hw_tpm_version="2.0")
     user_data = "#cloud-config\nwrite_files: [{path: /etc/motd, content: Welcome}]\n"
     guest = machine.boot(name, "small", image, user_data, key_name=name)
     assert_configured(machine, guest, name)
+    assert machine.ssh(guest.address, "cat /sys/class/tpm/tpm0/tpm_version_major") == "2\n"
     guest.delete()
 
 
@@ -119,8 +120,8 @@ def ami(machine):
 
 @pytest.fixture(scope="module")
 def guest(machine, ami):
-    flavor = machine.flavor("tpm", {"hw:tpm_version": "2.0", "trait:HW_CPU_X86_SSE2": "required"}, ephemeral=1)
-    guest = machine.boot("guest", flavor, ami, f"{COUNT_BOOTS}; ls /dev/tpm0")
+    flavor = machine.flavor("scratch", {"trait:HW_CPU_X86_SSE2": "required"}, ephemeral=1)
+    guest = machine.boot("guest", flavor, ami, COUNT_BOOTS)
     guest.log(READY)
     return guest
 
@@ -135,10 +136,6 @@ def test_a_second_init_changes_nothing(machine):
     before = machine.shell(checksums)
     assert "Nothing to do" in machine.shell("jetbridge init --yes")
     assert machine.shell(checksums) == before
-
-
-def test_the_guest_has_a_tpm(guest):
-    assert re.search(r"/dev/tpm0[^:]", guest.log())
 
 
 def test_a_fixed_ip_reaches_the_guest_and_is_free_after_a_delete(machine, ami):

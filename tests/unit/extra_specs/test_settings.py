@@ -102,3 +102,8 @@ def test_an_aarch64_guest_gets_uefi_and_its_64_kib_base_pages_are_not_huge_pages
         options=GuestOptions(arch="aarch64"),
     ).guest
     assert (guest.firmware, guest.acpi, guest.hugepages) == ("efi", True, ())
+
+
+def test_a_tpm_is_refused_for_a_direct_kernel_boot_with_bios():
+    with pytest.raises(NotSupported, match="hw_firmware_type=uefi"):
+        guest_settings(*split({"hw:tpm_version": "2.0", "ramdisk_id": "initrd"}))
