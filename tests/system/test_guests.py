@@ -75,6 +75,24 @@ def test_servers_get_distinct_addresses_that_survive_a_restart(cloud, boot):
     assert address(cloud.wait(first["id"], "ACTIVE")) == address(first)
 
 
+@pytest.mark.all_in_one
+def test_a_server_from_before_reservations_gets_an_address_at_the_next_pass(cloud, boot):
+    server = boot()
+    dhcp = cloud.service.agents["h1"].host.connection.dhcp
+    dhcp.release("default", server["addresses"]["default"][0]["OS-EXT-IPS-MAC:mac_addr"])
+    cloud.change("UPDATE virtual_interfaces SET fixed_ips = '[]', automatic_ips = NULL")
+    cloud.until(lambda: cloud.update_resources("h1") or dhcp.subnet("default").reservations, "an address is reserved")
+    assert list(dhcp.subnet("default").reservations) == [address(cloud.show(server["id"]))]
+
+
+def test_a_hard_reboot_falls_back_to_the_previous_definition(cloud, boot):
+    server = boot({"older:iommu": "smmuv3"})
+    cloud.change("UPDATE instance_extra SET flavor = REPLACE(flavor, 'older:iommu', 'hw:viommu_model')")
+    cloud.act(server["id"], "reboot", {"type": "HARD"})
+    cloud.wait(server["id"], "ACTIVE")
+    assert f"Server {server['id']} keeps its previous definition" in cloud.log()
+
+
 def test_a_fixed_ip_is_given_or_the_fault_says_why_not(boot):
     def with_ip(ip):
         return boot(networks=[{"uuid": "default", "fixed_ip": ip}])
