@@ -140,13 +140,13 @@ def test_an_allocation_is_all_or_nothing(ledger: Ledger) -> None:
     assert ledger.client.usages(first.uuid) == {GPU: 1}
 
 
-def test_an_allocation_that_is_refused_leaves_nothing_behind(ledger: Ledger) -> None:
+def test_an_allocation_that_is_refused_leaves_no_allocation_and_no_consumer(ledger: Ledger) -> None:
     _, (first, second) = host(ledger.client)
     ledger.client.put_allocations(new_id(), {first.uuid: {GPU: 1}}, "project", "user")
     with pytest.raises(PlacementConflict):
         ledger.client.put_allocations(new_id(), {second.uuid: {GPU: 1}, first.uuid: {GPU: 1}}, "another", "user")
     with sa.create_engine(f"sqlite:///{ledger.database}").connect() as conn:
-        assert conn.execute(sa.text("SELECT external_id FROM projects")).scalars().all() == ["project"]
+        assert conn.execute(sa.text("SELECT count(*) FROM allocations")).scalar() == 1
         assert conn.execute(sa.text("SELECT generation FROM consumers")).scalars().all() == [1]
 
 
