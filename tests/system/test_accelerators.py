@@ -186,7 +186,7 @@ def test_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelera
     server = cloud.boot(cloud.flavor(key.replace(":", "-"), {key: "1"}))
     shown = cloud.wait(server, "ERROR", "ACTIVE")
     assert shown["status"] == "ERROR"
-    assert "Placement has no free VGPU)" in shown["fault"]["message"]
+    assert "Placement has no free VGPU: the host offers no vGPU type" in shown["fault"]["message"]
     gone(accelerators, server)
 
 

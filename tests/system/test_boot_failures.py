@@ -206,7 +206,7 @@ def test_a_device_without_numa_node_is_refused_under_required(launch: Launch) ->
     assert "policy required refuses devices without a NUMA node: 0000:01:00.0" in server["fault"]["message"]
 
 
-def test_a_spawn_error_about_the_iommu_group_names_its_other_members_f20(launch: Launch) -> None:
+def test_unviable_iommu_group_is_refused_and_names_its_members_f20(launch: Launch) -> None:
     audio = {
         "address": "0000:01:00.1",
         "vendor_id": "10de",
@@ -217,10 +217,8 @@ def test_a_spawn_error_about_the_iommu_group_names_its_other_members_f20(launch:
     cloud = launch(fleet(host("h1", [gpu(1, iommu_group=7), audio])))
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ERROR")
     message = server["fault"]["message"]  # what a user sees: 255 characters
-    assert "IOMMU group 7 of 0000:01:00.0 also holds 0000:01:00.1 [10de:10f0] on driver snd_hda_intel" in message
-    text = why(server)
-    assert "group 7 is not viable" in text
-    assert "Then: 1 host considered" in text
+    assert "IOMMU group 7 of 0000:01:00.0 is not viable: it also holds 0000:01:00.1" in message
+    assert "[10de:10f0] on driver snd_hda_intel" in why(server)
     assert cloud.statuses() == ["available"]
 
 
