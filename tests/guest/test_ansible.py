@@ -10,18 +10,19 @@ import yaml
 from lab.cache import built, run
 from tests.system.cloud import fleet, gpu, host, running
 
-ANSIBLE = "ansible==11.1.0"
+ANSIBLE = ("ansible==11.1.0", "openstacksdk==4.2.0")
+"""Ansible, and an SDK that its OpenStack modules work with."""
 
 
 def install(folder):
-    run([sys.executable, "-m", "pip", "install", "--no-compile", "--target", folder, ANSIBLE])
+    run([sys.executable, "-m", "pip", "install", "--no-compile", "--target", folder, *ANSIBLE])
 
 
 @pytest.mark.timeout(900)
 def test_the_first_run_creates_a_gpu_server_and_the_second_changes_nothing(tmp_path):
-    ansible = built("ansible", ANSIBLE + sys.version, install)
+    ansible = built("ansible", f"{ANSIBLE} {sys.version}", install)
     server = {"cloud": "jetbridge", "name": "trainer", "image": "tiny", "flavor": "gpu", "network": "default"}
-    task = {"openstack.cloud.server": server, "environment": {"PYTHONPATH": ""}}
+    task = {"openstack.cloud.server": server}
     (tmp_path / "play.yaml").write_text(
         yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": [task]}])
     )

@@ -110,7 +110,6 @@ PLAIN = guest_of({}, options=EMULATED)
         {"iommu": Iommu("smmuv3")},
         {"iommu": Iommu("intel"), "machine": "pc"},
         {"iommu": Iommu("intel", interrupt_remapping=True)},
-        {"cpu": replace(PLAIN.cpu, mode="host-model", address_mode="passthrough")},
         {"tpm": Tpm("tpm-crb", "1.2")},
     ],
     ids="-".join,

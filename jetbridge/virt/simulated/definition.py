@@ -36,7 +36,5 @@ def unsupported(root: Element) -> Iterator[str]:
         yield "IOMMU device is only supported with Q35 machines"
     if has("devices/iommu/driver[@intremap='on']") and not has("features/ioapic[@driver='qemu']"):
         yield "IOMMU interrupt remapping requires split I/O APIC (ioapic driver='qemu')"
-    if has("cpu/maxphysaddr[@mode='passthrough']") and not has("cpu[@mode='host-passthrough']"):
-        yield "CPU maximum physical address bits mode 'passthrough' can only be used with 'host-passthrough' CPUs"
     if has("devices/tpm[@model='tpm-crb']/backend[@version='1.2']"):
         yield "Unsupported interface tpm-crb for TPM 1.2"
