@@ -71,7 +71,7 @@ def carried(span: Span, facts: Facts) -> list[dict[str, str]]:
         found["pool"] = [
             each.group.hosts[0] + each.group.reason.text.removeprefix("chosen")
             for each in facts.verdicts
-            if each.group.passed and each.group.reason and span.started_at <= each.created_at <= ended
+            if each.group.reason and each.group.reason.rule == "chosen" and span.started_at <= each.created_at <= ended
         ]
     elif service == "compute":
         found["device"] = [

@@ -125,7 +125,7 @@ export function serviceMap(panel, upright = NARROW.matches) {
   }
 
   const nodes = Object.entries(SERVICES).map(([id, { name, at, job }]) => {
-    const click = () => fill(panel, h("strong", "", name), " ", job);
+    const click = () => fill(panel, h("strong", "", name), " · ", job);
     /** @param {KeyboardEvent} event */
     function keydown(event) {
       if (event.key !== "Enter" && event.key !== " ") return;

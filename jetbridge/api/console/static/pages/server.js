@@ -127,7 +127,11 @@ function overview(server, signal) {
     name,
     all.length
       ? all.map((each) => h("div", "", mono(each.addr)))
-      : hint("No address is known yet. Check the console log."),
+      : hint(
+          server.status === "ACTIVE"
+            ? "No address is known yet. Check the console log."
+            : "None while the guest is not running",
+        ),
   ]);
   const addresses = networks.length
     ? table(["Network", "Address"], networks)
