@@ -83,14 +83,14 @@ def test_files_of_a_killed_delete_go_though_a_conductor_finished_it_in_the_table
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
-    assert list((cloud.state / "sim/h1/guests").iterdir())
+    [folder] = [each for each in (cloud.state / "sim/h1/guests").iterdir() if each.name not in cloud.foreign["h1"]]
     database = Database(cloud.database_url.render_as_string(hide_password=False))
     later = utcnow() + timedelta(hours=1)
     assert answer_for_gone_hosts(database, now=lambda: later, service_down_time=60) == 1
     database.close()
     cloud.start()
     check_at_rest(cloud)
-    assert not list((cloud.state / "sim/h1/guests").iterdir())
+    assert not folder.exists()
     assert cloud.statuses() == ["available", "available"]
 
 
