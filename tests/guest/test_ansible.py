@@ -22,7 +22,8 @@ def install(folder):
 def test_the_first_run_creates_a_gpu_server_and_the_second_changes_nothing(tmp_path):
     ansible = built("ansible", f"{ANSIBLE} {sys.version}", install)
     server = {"cloud": "jetbridge", "name": "trainer", "image": "tiny", "flavor": "gpu", "network": "default"}
-    task = {"openstack.cloud.server": server}
+    # With auto_ip, the module reports a change for every server that has no floating IP.
+    task = {"openstack.cloud.server": {**server, "auto_ip": False}}
     (tmp_path / "play.yaml").write_text(
         yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": [task]}])
     )

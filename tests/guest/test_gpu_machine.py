@@ -74,7 +74,7 @@ class TestDebian:
         assert "cloud" in machine.ssh(vm.address, "uname -r")
 
     def test_the_api_shows_the_leased_address(self, host, vm):
-        assert f" {vm.address}/24 " in vm.virsh("domifaddr --source lease")
+        assert f"{vm.address}/24" in vm.virsh("domifaddr --source lease").split()
 
     def test_ephemeral_and_swap_disks_are_in_use(self, machine, vm):
         disks = machine.ssh(vm.address, "lsblk -dnro SIZE,LABEL,MOUNTPOINT /dev/vdb /dev/vdc")
