@@ -6,6 +6,8 @@ ROWS = [
     action("createImage", WRITE, {"name": "<unique>"}),
     action("rebuild", WRITE, {"imageRef": "<image>"}),
     action("resize", WRITE, {"flavorRef": "<flavor>"}),
+    action("os-getSerialConsole", WRITE, {"type": "serial"}, version="2.5"),
+    action("os-getVNCConsole", WRITE, {"type": "novnc"}, version="2.5", ok=400),
     action("migrate", ADMIN),
     action("os-resetState", ADMIN, {"state": "error"}),
     action("shelveOffload", ADMIN, ok=409),
