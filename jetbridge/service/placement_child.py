@@ -60,6 +60,7 @@ def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
         clear_untrusted_proxy_headers=True,
     )
     gc.freeze()  # full collections then skip everything that was loaded at start
+    gc.set_threshold(10_000, 20, 20)  # the default of 700 objects triggers several collections per request
     server.run()
 
 
