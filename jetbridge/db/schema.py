@@ -1,4 +1,4 @@
-"""All tables of all modules: whoever asks for the whole schema asks here. A module ``tables_NOUN`` that isn't named here is missed."""
+"""Collects the whole schema. Every ``tables_*`` module must be imported here."""
 
 from __future__ import annotations
 

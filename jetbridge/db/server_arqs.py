@@ -1,5 +1,4 @@
-"""The accelerator requests of our servers, wherever they are kept: written before each call that changes them, so that a process which
-dies leaves nothing that nobody knows of."""
+"""Records servers' accelerator requests before each change, so that recovery can find them after a crash."""
 
 from __future__ import annotations
 

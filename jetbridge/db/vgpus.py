@@ -1,4 +1,4 @@
-"""Our vGPUs: whose they are is what stands here, and nothing else."""
+"""Stores Jetbridge's vGPUs. These rows are the only record of ownership."""
 
 from __future__ import annotations
 

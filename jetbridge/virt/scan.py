@@ -1,4 +1,4 @@
-"""What a host has to give: every PCI function with what decides whether it can be passed through, and the lines to paste."""
+"""Checks each PCI function for passthrough and suggests configuration lines."""
 
 from __future__ import annotations
 

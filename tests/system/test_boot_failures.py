@@ -48,7 +48,7 @@ def test_a_spawn_that_fails_everywhere_says_so_and_leaves_nothing(launch: Launch
     assert len(cloud.sql("SELECT id FROM builds WHERE state = 'failed' AND attempts = 2")) == 1
 
 
-def test_a_claim_that_fails_always_fails_the_build_f3(launch: Launch) -> None:
+def test_a_claim_that_fails_always_fails_the_build(launch: Launch) -> None:
     """Two aliases that match one device, without the filter that would see it: the claim refuses, jointly."""
     aliases = [{"name": "a", **T4}, {"name": "b", **T4}]
     cloud = launch(
@@ -61,7 +61,7 @@ def test_a_claim_that_fails_always_fails_the_build_f3(launch: Launch) -> None:
     assert cloud.domains("h1") == {}
 
 
-def test_two_aliases_for_the_only_device_are_refused_by_the_scheduler_f3(launch: Launch) -> None:
+def test_two_aliases_for_the_only_device_are_refused_by_the_scheduler(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)]), pci={"alias": [{"name": "a", **T4}, {"name": "b", **T4}]}))
     server = cloud.wait(cloud.boot(cloud.flavor("both", {"pci_passthrough:alias": "a:1,b:1"})), "ERROR")
     assert "No valid host" in server["fault"]["message"]
@@ -131,7 +131,7 @@ def test_a_build_whose_guest_can_not_be_stopped_is_sent_to_no_other_host_and_say
         cloud.stop()
 
 
-def test_a_device_is_free_as_soon_as_its_guest_is_gone_f27(launch: Launch) -> None:
+def test_a_device_is_free_as_soon_as_its_guest_is_gone(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     flavor = gpu_flavor(cloud)
     for _ in range(5):
@@ -142,9 +142,7 @@ def test_a_device_is_free_as_soon_as_its_guest_is_gone_f27(launch: Launch) -> No
 
 
 @pytest.mark.parametrize(("first", "then"), [("VF:4", "PF:1"), ("PF:1", "VF:4")])
-def test_a_card_is_free_whole_and_in_parts_as_soon_as_its_guest_leaves_f27(
-    launch: Launch, first: str, then: str
-) -> None:
+def test_a_card_is_free_whole_and_in_parts_as_soon_as_its_guest_leaves(launch: Launch, first: str, then: str) -> None:
     """Who boots doesn't wait for the end of the delete: the scheduler does, also for what the leaving server's devices block."""
     card = {
         "address": "0000:3b:00.0",
@@ -206,7 +204,7 @@ def test_a_device_without_numa_node_is_refused_under_required(launch: Launch) ->
     assert "policy required refuses devices without a NUMA node: 0000:01:00.0" in server["fault"]["message"]
 
 
-def test_unviable_iommu_group_is_refused_and_names_its_members_f20(launch: Launch) -> None:
+def test_unviable_iommu_group_is_refused_and_names_its_members(launch: Launch) -> None:
     audio = {
         "address": "0000:01:00.1",
         "vendor_id": "10de",
@@ -286,7 +284,7 @@ def test_two_services_cannot_share_a_state_folder(launch: Launch) -> None:
     assert first.client.get("/flavors").status_code == 200
 
 
-def test_a_shadowed_device_spec_line_is_named_at_start_f14(launch: Launch) -> None:
+def test_a_shadowed_device_spec_line_is_named_at_start(launch: Launch) -> None:
     lines = [{"vendor_id": "10de"}, {"address": "0000:3b:00.0", "traits": "CUSTOM_FAST"}]
     cloud = launch(fleet(host("h1", [gpu(0x3B)]), pci={"device_spec": lines}))
     warning = next(

@@ -69,7 +69,7 @@ def test_one_pass_returns_a_stray_device_and_ends_a_lost_task(launch: Launch) ->
     assert cloud.statuses() == ["allocated", "available"]
 
 
-def test_nothing_is_freed_on_a_failed_probe_f24(launch: Launch) -> None:
+def test_nothing_is_freed_on_a_failed_probe(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
     cloud.reload(fleet(host("h1", [gpu(1)], simulate={"discovery": "raise"})))
@@ -77,7 +77,7 @@ def test_nothing_is_freed_on_a_failed_probe_f24(launch: Launch) -> None:
     assert cloud.statuses() == ["allocated"]
 
 
-def test_a_device_that_a_running_guest_holds_is_not_freed_whatever_the_tables_say_f23(launch: Launch) -> None:
+def test_a_device_that_a_running_guest_holds_is_not_freed_whatever_the_tables_say(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     boot(cloud)
     cloud.change("UPDATE instances SET uuid = :id", id=FOREIGN)  # now nobody knows the guest
@@ -166,7 +166,7 @@ def test_an_owned_device_that_runs_in_somebody_elses_guest_stays_its_owners_and_
     assert set(cloud.domains("h1")) == {"foreign"}
 
 
-def test_a_card_is_held_with_its_virtual_function_f12(launch: Launch) -> None:
+def test_a_card_is_held_with_its_virtual_function(launch: Launch) -> None:
     card = {**gpu(1), "product_id": "26b9", "pf": {"vfs": 2, "vf_product_id": "26ba"}}
     cloud = launch(fleet(host("h1", [card]), pci={"device_spec": [{"vendor_id": "10de"}]}))
     address = max(place for _, place in cloud.devices())
@@ -264,7 +264,7 @@ def test_a_half_built_domain_of_a_dead_build_is_removed_with_its_claim(launch: L
 
 
 @pytest.mark.parametrize("discovery", ["raise", "half", "empty"])
-def test_a_dead_build_is_left_as_it_is_while_its_host_cant_be_seen_f24(launch: Launch, discovery: str) -> None:
+def test_a_dead_build_is_left_as_it_is_while_its_host_cant_be_seen(launch: Launch, discovery: str) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
     cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")

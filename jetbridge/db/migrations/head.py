@@ -1,5 +1,4 @@
-"""Whether a database is at the newest revision: the one question about revisions that every start asks, answered without Alembic, which
-takes longer to import than all else that a start has to do."""
+"""Checks whether the schema is current. It avoids Alembic, whose import would dominate start-up."""
 
 from __future__ import annotations
 

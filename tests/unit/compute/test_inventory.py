@@ -56,7 +56,7 @@ def test_a_host_that_left_under_a_look_at_it_comes_back_with_a_start_only(bench:
     assert list(host.devices()) == [each["address"] for each in GPUS]
 
 
-def test_devices_come_change_and_go_with_the_hardware_f2(bench: MakeBench) -> None:
+def test_devices_come_change_and_go_with_the_hardware(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     host.change({"devices": [{"address": "0000:09:00.0", **T4}]})
     take_inventory(host.host)

@@ -73,7 +73,7 @@ def test_a_released_claim_leaves_everything_as_it_was(bench: MakeBench) -> None:
     assert host.get(server).compute_node_id is None
 
 
-def test_what_does_not_fit_though_nothing_moved_is_the_hosts_failure_f3(bench: MakeBench) -> None:
+def test_what_does_not_fit_though_nothing_moved_is_the_hosts_failure(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     server = host.server(request(), request())
     with pytest.raises(ComputeResourcesUnavailable) as refused:
@@ -145,7 +145,7 @@ def test_a_server_that_is_being_deleted_or_gone_is_not_placed(bench: MakeBench) 
     assert statuses(host) == ["available", "available", "claimed"]
 
 
-def test_nothing_is_claimed_while_the_devices_are_unknown_f24(bench: MakeBench) -> None:
+def test_nothing_is_claimed_while_the_devices_are_unknown(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     host.change({"devices": GPUS, "simulate": {"discovery": "half"}})
     take_inventory(host.host)
@@ -169,7 +169,7 @@ def test_the_fitted_topology_is_kept_and_given_back(bench: MakeBench) -> None:
 
 
 @pytest.mark.parametrize("packing", [False, True])
-def test_a_claim_comes_to_the_cell_that_the_scheduler_counts_with_f7(bench: MakeBench, packing: bool) -> None:
+def test_a_claim_comes_to_the_cell_that_the_scheduler_counts_with(bench: MakeBench, packing: bool) -> None:
     """A guest without devices keeps away from cell 0 with its GPU at the claim too, whether guests are packed or spread; the
     second of three cells has a guest already, by which packing and spreading differ."""
     cells = {**NUMA, "cells": 3, "sockets": 1}
@@ -266,7 +266,7 @@ def test_the_life_of_one_record_whose_device_spec_line_goes_and_comes(bench: Mak
     assert second.uuid != first.uuid
 
 
-def test_a_change_reported_while_in_use_applies_when_the_device_is_free_f27(bench: MakeBench) -> None:
+def test_a_change_reported_while_in_use_applies_when_the_device_is_free(bench: MakeBench) -> None:
     host = bench(devices=[{**GPUS[0], "numa_node": 0}], vcpus=None, memory_mb=None, numa=NUMA)
     server = host.server(request())
     claim(host, server)
@@ -278,7 +278,7 @@ def test_a_change_reported_while_in_use_applies_when_the_device_is_free_f27(benc
     assert (device.numa_node, device.stale_update, device.status) == (1, None, Status.AVAILABLE)
 
 
-def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone_f23(bench: MakeBench) -> None:
+def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     claim(host, first)
@@ -290,7 +290,7 @@ def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone_f23(bench: M
     assert [device.instance_uuid for device in host.devices().values()] == [second.uuid]
 
 
-def test_a_pf_and_its_vfs_are_never_both_given_f12(bench: MakeBench) -> None:
+def test_a_pf_and_its_vfs_are_never_both_given(bench: MakeBench) -> None:
     card = {"address": "0000:01:00.0", **T4, "pf": {"vfs": 2, "vf_product_id": "1eb9"}}
     host = bench(devices=[card], device_spec=[{"vendor_id": "10de"}])
     pf, vf = request(dev_type="type-PF"), request(product_id="1eb9", dev_type="type-VF")
