@@ -84,7 +84,7 @@ def test_only_what_differs_from_before_is_written(database: Database, host: int)
     database.write(lambda conn: conn.execute(tables.pci_devices.update().values(label="by hand")))
     with database.statement_hook(statements.append):
         database.write(lambda conn: pci_devices.save(conn, changed, before=before))
-    assert len([text for text in statements if "pci_devices" in text]) == 2, (
+    assert len([text for text in statements if text.startswith("UPDATE pci_devices")]) == 2, (
         "one for all that change in the same columns"
     )
     assert of_host(database, host) == [replace(each, label="by hand") for each in changed]

@@ -30,7 +30,7 @@ def test_a_port_names_itself() -> None:
     assert group.requester_id == "device_profile_0aa11"
 
 
-def test_keys_of_other_forms_are_ignored() -> None:  # semantics: case 117
+def test_keys_of_other_forms_are_ignored() -> None:
     (group,), warnings = request_groups([{"resources:FPGA": "1", "accel:function_id": "f"}])
     assert (group.resources, warnings) == ({"FPGA": 1}, ())
 

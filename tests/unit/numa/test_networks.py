@@ -1,4 +1,4 @@
-"""Guests near the NICs of their networks (semantics 7.6, Network affinity)."""
+"""Guests near the NICs of their networks."""
 
 from __future__ import annotations
 
