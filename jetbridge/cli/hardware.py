@@ -48,6 +48,8 @@ def disable(
     typer.echo(f"{host} {address} is disabled.")
     if owner := answer["instance_uuid"]:
         typer.echo(f"Server {owner} still has it. Stop the server, then run: jetbridge devices replace {owner}")
+    for owner in answer["vgpu_servers"]:
+        typer.echo(f"Server {owner} still has a vGPU on it. To replace the vGPU, shelve and unshelve the server.")
 
 
 def enable(

@@ -13,8 +13,9 @@ from jetbridge.api.jetbridge.hosts import pci_address
 from jetbridge.api.jetbridge.views import health_view, partition_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices
+from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices, vgpus
 from jetbridge.errors import Conflict, Invalid
+from jetbridge.mdev.values import address_of
 from jetbridge.model.context import RequestContext
 from jetbridge.pci.device import Devices
 from jetbridge.pci.pool import is_free
@@ -78,8 +79,13 @@ def _set_enabled(
     services.bus.call(context, "compute", "set_device_enabled", payload, source="api", server=host)
     with services.database.read() as conn:
         record, device = device_health.of_node(conn, node.id).get(address), pci_devices.get(conn, node.id, address)
+        on_card = [each for each in vgpus.of_node(conn, node.id) if address in (each.address, address_of(each.card))]
     problem = None if record is None else record.hold or record.problem
-    return {"health": health_view(problem), "instance_uuid": device and device.instance_uuid}
+    return {
+        "health": health_view(problem),
+        "instance_uuid": device and device.instance_uuid,
+        "vgpu_servers": sorted({each.server for each in on_card if each.server}),
+    }
 
 
 def _partitions(services: ApiServices, host: str | None) -> list[dict[str, Any]]:

@@ -46,6 +46,14 @@ def test_an_idle_card_keeps_its_provider_without_vfs_and_while_disabled(rig, kin
     rig.boot(None, {**VGPU, "trait:HW_GPU_API_VULKAN": "required"})
 
 
+def test_disabling_a_card_names_the_servers_with_a_vgpu_on_it(rig, kind):
+    rig.set(devices=card(kind), config=CONFIG)
+    server = rig.boot(None, VGPU)
+    assert rig.device("3b:00.0", "disable")["vgpu_servers"] == [server]
+    rig.delete(server)
+    assert rig.device("3b:00.0", "enable")["vgpu_servers"] == []
+
+
 def test_a_vgpu_follows_its_renumbered_card(rig, kind):
     rig.set(devices=card(kind), config=CONFIG)
     server = rig.boot(None, VGPU)
