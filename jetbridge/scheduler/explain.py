@@ -75,14 +75,14 @@ def _hint(reason: Reason, in_all: Mapping[str, str]) -> str | None:
 
 
 def _told(groups: Iterable[VerdictGroup]) -> list[_Told]:
-    """The most frequent first."""
+    """Order reasons by frequency. Hosts without a matching device come last, because a fault is truncated."""
     found: dict[tuple[str, str], _Told] = {}
     for group in groups:
         if group.reason is not None:
             key = group.reason.rule, group.reason.text
             reason, hosts = found.get(key, (group.reason, 0))
             found[key] = reason if reason.hint else group.reason, hosts + group.host_count
-    return sorted(found.values(), key=lambda told: -told[1])
+    return sorted(found.values(), key=lambda told: (told[0].rule == OTHER_DEVICES and not told[0].after, -told[1]))
 
 
 def _reasons(told: Sequence[_Told]) -> str:

@@ -56,6 +56,12 @@ def test_the_most_frequent_reasons_first_and_the_rest_counted() -> None:
     )
 
 
+def test_hosts_with_other_models_do_not_hide_the_host_with_the_requested_one() -> None:
+    others = [refused(f"h{at}", "F", replace(NO_GPU, text=f"only model {at % 3}")) for at in range(6)]
+    full = refused("gpu", "F", Reason("pci.count", "no free device"))
+    assert "by F (1 host: no free device; 2 hosts: only model 0;" in summary([*others, full])
+
+
 def test_hints_come_last_each_once() -> None:
     """A fault's message is short: what happened must not be cut off for the sake of advice."""
     verdicts = [
