@@ -84,6 +84,8 @@ def _reason(problem: Problem) -> str:
         return f"{_SHOULD_BE}a list"
     if problem["type"] in ("model_attributes_type", "model_type", "dict_type"):
         return f"{_SHOULD_BE}an object"
+    if problem["type"] == "too_long":
+        return f"Too many items: give at most {problem['ctx']['max_length']}"
     return str(problem["msg"]).removeprefix("Value error, ")
 
 

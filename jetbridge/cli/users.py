@@ -25,7 +25,9 @@ def add(
     project: Annotated[str | None, typer.Option("--project", help="The user's project.", show_default="NAME")] = None,
     role: Annotated[
         list[str] | None,
-        typer.Option("--role", help="admin, member, reader or service. Can be repeated.", show_default="member"),
+        typer.Option(
+            "--role", help="admin, member, reader, monitor or service. Can be repeated.", show_default="member"
+        ),
     ] = None,
     file: File = None,
     config_file: ConfigFile = None,

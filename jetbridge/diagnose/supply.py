@@ -57,7 +57,7 @@ def unsatisfiable_aliases(machines: Sequence[Machine], severity: Severity) -> It
         if not any(_serves(offer, line.alias, in_placement) for offer in offers):
             suspects = [offer for offer in unused if line.fields.get("vendor_id", offer[1]).lower() == offer[1]]
             cause = f"no device_spec selects a device that alias {line.alias.name} can use"
-            fix = _fix(line.alias, [*suspects, *offers], in_placement)
+            fix = _fix(line.alias, [*suspects, *offers], [*suspects, *unused], in_placement)
             yield Finding("alias.unsatisfiable", ERROR if suspects else severity, line.location, cause, fix)
 
 
@@ -92,10 +92,11 @@ def _matches(offer: Offer, wanted: Properties, in_placement: bool) -> bool:
     )
 
 
-def _fix(alias: Alias, offers: Sequence[Offer], in_placement: bool) -> str:
+def _fix(alias: Alias, offers: Sequence[Offer], unused: Sequence[Offer], in_placement: bool) -> str:
     """Find one field of the alias that would make it match if it were changed."""
     for field in ("dev_type", "live_migratable", "traits", "resource_class", "product_id", "vendor_id"):
-        for offer in offers:
+        # A product that already has an alias is another card, not a mistyped id.
+        for offer in unused if field.endswith("_id") else offers:
             spec, vendor, product, dev_type = offer
             value = {**spec.tags, "vendor_id": vendor, "product_id": product, "dev_type": dev_type}.get(field)
             changed = {**alias.properties[-1], field: value}

@@ -24,7 +24,11 @@ class Transition:
     def check(self, server: Server) -> None:
         """Raise ``ServerInvalidState`` unless the action may start."""
         if server.vm_state not in self.vm_states:
-            raise ServerInvalidState(action=self.name, server=server.uuid, attr="vm_state", state=str(server.vm_state))
+            facts = {"action": self.name, "server": server.uuid, "attr": "vm_state", "state": str(server.vm_state)}
+            message = ServerInvalidState.template.format(**facts)
+            if server.task_state is None and VmState.RESIZED not in self.vm_states and server.vm_state in _ADVICE:
+                message += f". {_ADVICE[server.vm_state]}"
+            raise ServerInvalidState(message, **facts)
         if server.task_state not in self.task_states:
             raise ServerInvalidState(
                 action=self.name, server=server.uuid, attr="task_state", state=str(server.task_state)
@@ -33,6 +37,10 @@ class Transition:
 
 _V, _T = VmState, TaskState
 _SETTLED = (_V.ACTIVE, _V.STOPPED)
+_ADVICE = {
+    _V.RESIZED: "Its resize or migration must be confirmed or reverted first.",
+    _V.SHELVED_OFFLOADED: "Unshelve it to use it again.",
+}
 
 NOT_DELETING = (None, *(task for task in TaskState if task is not _T.DELETING))
 

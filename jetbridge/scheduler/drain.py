@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -13,8 +13,9 @@ from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Memo
+from jetbridge.scheduler.moves import reworded
 from jetbridge.scheduler.placement import Placing
-from jetbridge.scheduler.select import Choosing, Place, failure, select_destinations
+from jetbridge.scheduler.select import Choosing, Outcome, Place, select_destinations
 
 
 class Move(NamedTuple):
@@ -32,6 +33,7 @@ def plan_drain(
     specs: Sequence[RequestSpec],
     choosing: Choosing,
     placement: PlacementClient | None,
+    explain: Callable[[Outcome, Sequence[RequestSpec]], str],
 ) -> Iterator[Move]:
     """Place the largest servers first, so that small ones do not fragment the only host that fits them."""
     memo, placer = Memo(choosing.filters, packing=choosing.packing), None
@@ -42,7 +44,7 @@ def plan_drain(
     for spec in sorted(specs, key=_size, reverse=True):
         outcome = select_destinations(None, fleet, [spec], choosing, {host}, memo, placer)
         if outcome.selections is None:
-            yield Move(spec.instance_uuid, None, failure(outcome, [spec]))
+            yield Move(spec.instance_uuid, None, explain(reworded(outcome), [spec]))
             continue
         chosen = outcome.selections[0][0]
         (place,) = fleet.named([chosen.host])

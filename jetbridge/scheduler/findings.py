@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from jetbridge.findings import Finding, Severity
-from jetbridge.reasons import Reason
+from jetbridge.reasons import OTHER_DEVICES, Reason
 
 _KINDS = (
     (("pci.numa", "numa"), "refused.numa", "relax the flavor's NUMA, CPU pinning or page size keys"),
+    ((OTHER_DEVICES,), "refused.devices", "if the host has such a device, free it or add a device_spec line for it"),
     (("pci",), "refused.devices", "request fewer devices, delete a server that has some, or add a device_spec line"),
     (("cpu", "ram", "disk"), "refused.capacity", "use a smaller flavor, or delete a server"),
     (("service",), "refused.service", "start or enable the compute service"),

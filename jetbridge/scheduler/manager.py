@@ -197,7 +197,12 @@ class SchedulerManager:
     def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> Payload:
         with self._database.read() as conn:
             specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
-        moves = plan_drain(context, self._snapshot.hosts(), payload["host"], specs, self._choosing, self._placement)
+        fleet, existing = self._snapshot.hosts(), cache(self._existing)
+
+        def explain(outcome: Outcome, refused: Sequence[RequestSpec]) -> str:
+            return failure(with_absent_devices(outcome, refused, self._device_kinds), refused, existing)
+
+        moves = plan_drain(context, fleet, payload["host"], specs, self._choosing, self._placement, explain)
         return {"moves": [move._asdict() for move in moves]}
 
     def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> Payload:
@@ -239,6 +244,7 @@ class SchedulerManager:
             outcome = reworded(select_destinations(context, fleet, [spec], self._choosing, hosts, None, placer))
             if outcome.selections is not None:
                 break
+        outcome = with_absent_devices(outcome, [spec], self._device_kinds)
         existing = cache(self._existing)
         results = with_true_hints(outcome, [spec], existing).verdicts[uuid]
         self._database.write(

@@ -98,6 +98,12 @@
     alias = {"name": "t4", "vendor_id": "10de", "product_id": "1eb9"}
   findings: [3 alias.unsatisfiable]
   fix: set product_id to 1eb8
+- name: an alias for another card is not pointed at this one
+  pci: |
+    device_spec = {"vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "t4", "vendor_id": "10de", "product_id": "1eb8"}
+    alias = {"name": "rtx", "vendor_id": "10de", "product_id": "2684"}
+  fix: add a device_spec line
 - name: lines that Nova does not see
   pci: |
     report-in-placement = true

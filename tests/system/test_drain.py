@@ -39,6 +39,8 @@ def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, 
         (stopped.id, "h2", False),
     ]
     assert "GPU" in plan[1]["reason"]
+    assert "the server is leaving it" in plan[1]["reason"]
+    assert "No host offers" not in plan[1]["reason"]
     assert (code, cloud.ledgers()) == (1, before)
 
     code, output = drain("h1", "--reason", "new fan")

@@ -217,6 +217,10 @@ def test_a_field_that_may_be_several_things_is_told_in_words_of_json(
     assert f"Invalid input for field/attribute {words}" in message(answer)
 
 
+def test_a_list_that_is_too_long_is_refused_with_its_limit(shared: Cloud) -> None:
+    assert "Too many items: give at most 50." in message(shared.boot(tags=[str(n) for n in range(51)]))
+
+
 def test_a_hint_that_is_neither_text_nor_a_list_is_told_so(shared: Cloud) -> None:
     server = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
     answer = shared.ask("POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": 5}}, version="2.96")
