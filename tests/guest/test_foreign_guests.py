@@ -119,8 +119,9 @@ def test_a_guest_that_took_the_name_of_a_lost_domain_is_not_rebooted_or_deleted(
     define_foreign(host, name)
     before = host.run(f"virsh start --paused {name} >/dev/null; virsh dumpxml {name}")
     cloud.act(server["id"], "reboot", {"type": "HARD"})
-    cloud.wait(server["id"], "SHUTOFF", "ERROR")
-    cloud.remove(server)
+    renamed = cloud.wait(server["id"], "ACTIVE")
+    assert renamed["OS-EXT-SRV-ATTR:instance_name"] != name
+    cloud.remove(renamed)
     assert host.run(f"virsh dumpxml {name}") == before
 
 

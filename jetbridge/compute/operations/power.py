@@ -96,6 +96,7 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
                 host.connection.reboot_domain(ownership.own_domain(host, server))
             return
         ownership.destroy_domain(host, context, server.uuid)
+        claim = store.current_claim(host, server.uuid)  # defining it again may have renamed the domain
         regenerate_and_start(host, context, claim, tries=START_TRIES)
 
     _run(host, context, server, "compute_reboot_instance", reboot)

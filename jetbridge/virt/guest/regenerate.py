@@ -16,10 +16,11 @@ _PCI_ADDRESS = "address[@type='pci']"
 
 
 def keep_layout(regenerated: str, previous: str) -> str:
-    """Return ``regenerated`` with the machine version, firmware, PCI buses and device addresses of ``previous``."""
+    """Return ``regenerated`` with the machine version, firmware, buses and device addresses of ``previous``."""
     new, old = mapping.read(regenerated), mapping.read(previous)
     _keep_machine(new.findall("os")[0], old.findall("os")[0])
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
+    _keep_disk_buses(devices, old_devices)
     _keep_addresses(devices, old_devices)
     _keep_controllers(devices, old_devices)
     return mapping.to_text(new)
@@ -33,6 +34,18 @@ def _keep_machine(new: Element, old: Element) -> None:
         del new.attrib["firmware"]
     if firmware := old.get("firmware"):
         new.set("firmware", firmware)
+
+
+def _keep_disk_buses(new: Element, old: Element) -> None:
+    # The guest may have no driver for another bus.
+    by_file = {source.get("file"): disk for disk in old.findall("disk") for source in disk.findall("source[@file]")}
+    for disk in new.findall("disk"):
+        for source in disk.findall("source"):
+            if (previous := by_file.get(source.get("file"))) is not None:
+                for tag in ("target", "address"):
+                    _replace(disk, tag, previous.findall(tag))
+    if not new.findall("disk/target[@bus='scsi']"):
+        _replace(new, "controller[@type='scsi']", [])
 
 
 def _keep_addresses(new: Element, old: Element) -> None:
