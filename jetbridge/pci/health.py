@@ -17,7 +17,8 @@ from jetbridge.pci.problem import DISABLED, FATAL_ERRORS, START_FAILED, Problem
 # QEMU names the first device in these errors, but their cause is the guest, another guest or the host.
 _NOT_THE_DEVICE = re.compile(
     r"cannot allocate memory|memory listener|dma_map|map_dma|set ?up container|set iommu|address space|in use by"
-    r"|permission denied|not permitted|too many open files|not viable|manually detached|/dev/vfio/vfio|caching-mode",
+    r"|permission denied|not permitted|too many open files|not viable|manually detached|/dev/vfio/vfio|caching-mode"
+    r"|has \d+ VFs",  # a quarantine would withhold the working VFs too
     re.IGNORECASE,
 )
 
