@@ -17,7 +17,7 @@ from jetbridge.api.jetbridge.servers import SHOW_HOST
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, holdings
-from jetbridge.model.image import ImageStatus
+from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.ports import seen_networks
 
 PAGE = 25
@@ -43,7 +43,12 @@ def router(services: ApiServices) -> APIRouter:
     @routes.get("/images", dependencies=[needs("get_images")])
     def images(context: ContextOf) -> Any:
         active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
-        return {"images": [{"id": each.id, "name": each.name} for each in active]}
+        # The launch form preselects the first image, and admins also see the private images of other projects.
+        ordered = sorted(
+            active,
+            key=lambda each: each.owner != context.project and each.visibility is not Visibility.PUBLIC,
+        )
+        return {"images": [{"id": each.id, "name": each.name} for each in ordered]}
 
     @routes.get("/networks", dependencies=[needs("get_network")])
     def networks(context: ContextOf) -> Any:
