@@ -96,7 +96,7 @@ _HOLDINGS = sa.select(*(_h[field.name] for field in fields(Holding)))
 def sync_pci(conn: Connection, compute_node_id: int, now: datetime) -> None:
     """Record changes of ownership among a host's PCI devices, including those of SR-IOV ports."""
 
-    def describe(row: Row[Any]) -> _Device:
+    def describe(row: Row[*tuple[Any, ...]]) -> _Device:
         ids = row.vendor_id, row.product_id
         kind = PORT if row.for_port else PCI
         return _Device(kind, row.device_key, product_name(*ids), resource_class_name(row.resource_class, *ids))
@@ -108,7 +108,7 @@ def sync_pci(conn: Connection, compute_node_id: int, now: datetime) -> None:
 def sync_vgpus(conn: Connection, compute_node_id: int, now: datetime) -> None:
     """Record changes of ownership among a host's vGPUs."""
 
-    def describe(row: Row[Any]) -> _Device:
+    def describe(row: Row[*tuple[Any, ...]]) -> _Device:
         names = {kind.type: kind.name for card in vgpu_cards.of_node(conn, compute_node_id) for kind in card.types}
         return _Device(VGPU, address_of(row.card) or row.card, names.get(row.type) or row.type, row.resource_class)
 
@@ -119,7 +119,7 @@ def sync_vgpus(conn: Connection, compute_node_id: int, now: datetime) -> None:
 def sync_accelerators(conn: Connection, server_uuid: str, now: datetime) -> None:
     """Record changes among the devices that a server has from an accelerator service."""
 
-    def describe(row: Row[Any]) -> _Device:
+    def describe(row: Row[*tuple[Any, ...]]) -> _Device:
         ids = _IDS.search(row.identity or "")
         model = product_name(ids[1], ids[2]) if ids else decoded(row.attach_info).get("asked_type") or row.profile
         groups = [group for spec in request_specs.get_many(conn, [server_uuid]).values() for group in spec.groups]
@@ -132,9 +132,9 @@ def sync_accelerators(conn: Connection, server_uuid: str, now: datetime) -> None
 
 def _sync(
     conn: Connection,
-    recorded: Iterable[Row[Any]],
-    owned: Iterable[Row[Any]],
-    describe: Callable[[Row[Any]], _Device],
+    recorded: Iterable[Row[*tuple[Any, ...]]],
+    owned: Iterable[Row[*tuple[Any, ...]]],
+    describe: Callable[[Row[*tuple[Any, ...]]], _Device],
     now: datetime,
 ) -> None:
     before = {(row.instance_uuid, row.host, row.device_key): row.id for row in recorded}

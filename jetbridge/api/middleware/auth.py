@@ -116,7 +116,9 @@ class AuthenticationMiddleware:
             return (await to_thread.run_sync(authenticator.check_token, token))[0]
         if (header := headers.get("authorization")) is not None:
             user, password = basic_credentials(header)
-            return authenticator.remembered(user, password) or await to_thread.run_sync(
+            if known := authenticator.remembered(user, password):
+                return known
+            return await to_thread.run_sync(
                 authenticator.check_password, user, password, client_of(request), limiter=self._bcrypt_threads
             )
         raise Unauthorized(reason="send user and password (http_basic) or a token of /identity/v3")

@@ -301,7 +301,7 @@ def test_an_upload_whose_client_goes_away_leaves_the_image_queued_and_no_traceba
 
     caplog.set_level("INFO")
     anyio.run(door.client.app, scope, receive, send)
-    assert "went away" in caplog.text
+    assert "disconnected" in caplog.text
     assert "Traceback" not in caplog.text
     assert door.get(f"{IMAGES}/{image_id}").json()["status"] == "queued"
     assert upload(door, image_id, b"abc").status_code == 204

@@ -202,7 +202,7 @@ def test_refusals_name_node_address_and_what_was_wanted() -> None:
     assert str(nobody.value) == "PCI device 7:nic is owned by A instead of nobody"
     with pytest.raises(errors.PciDeviceInvalidOwner) as unowned:
         free(by_address(device("nic", status=Status.ALLOCATED)), "nic", "A")
-    assert str(unowned.value) == "PCI device 7:nic is not assigned to a server instead of A"
+    assert str(unowned.value) == "PCI device 7:nic is owned by nobody instead of A"
     with pytest.raises(errors.PciDevicePFInvalidStatus) as pf:
         claim(family(statuses={"pf": "claimed:A"}), "v1", "B")
     assert str(pf.value) == (
