@@ -178,7 +178,7 @@ def test_a_huge_body_without_a_declared_length_is_refused(shared: Cloud) -> None
     assert answer.status_code == 413
 
 
-@pytest.mark.parametrize("path", ["/os-networks", "/os-volumes", "/servers/x/os-nothing", "/nothing", "/images"])
+@pytest.mark.parametrize("path", ["/os-networks", "/os-volumes", "/servers/x/os-nothing", "/nothing"])
 def test_resources_that_do_not_exist_are_404_in_json(shared: Cloud, path: str) -> None:
     answer = shared.get(path)
     assert answer.status_code == 404

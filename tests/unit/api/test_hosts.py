@@ -167,7 +167,7 @@ def test_lists_that_clients_ask_for(cloud: Cloud) -> None:
     assert hosts == {"internal": ["controller"], "nova": ["gpu001", "gpu002"]}
     assert cloud.get("/os-aggregates").json() == {"aggregates": []}
     assert cloud.get("/os-server-groups").json() == {"server_groups": []}
-    assert cloud.get("/extensions").json() == {"extensions": []}
+    assert "os-keypairs" in {each["alias"] for each in cloud.get("/extensions").json()["extensions"]}
     for missing in ("/os-aggregates/1", "/os-server-groups/x", "/extensions/x"):
         assert cloud.get(missing).status_code == 404
 

@@ -305,7 +305,7 @@ def test_name_description_and_hostname_change(cloud: Cloud) -> None:
     assert named["OS-EXT-SRV-ATTR:hostname"] == "h"
     assert cloud.ask("PUT", path, {"server": {"hostname": "a.b"}}, version="2.93").status_code == 400
     assert cloud.ask("PUT", path, {"server": {"hostname": "a.b"}}, version="2.94").status_code == 200
-    for bad in ({"name": None}, {"name": ""}, {"status": "ACTIVE"}, {"accessIPv4": "1.2.3.4"}):
+    for bad in ({"name": None}, {"name": ""}, {"status": "ACTIVE"}, {"accessIPv4": "1.2.3"}):
         assert cloud.ask("PUT", path, {"server": bad}, version="2.96").status_code == 400, bad
 
 

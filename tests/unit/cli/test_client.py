@@ -180,7 +180,7 @@ def test_tab_asks_the_service_of_the_state_folder(tmp_path: Path, monkeypatch: p
         clouds(tmp_path, auth_type="none", compute_endpoint_override=f"{url}/compute/v2.1")
         assert completion.hosts("g") == ["gpu1"]
     assert completion.statuses("o") == ["ok"]
-    assert completion.statuses("un") == ["unclaimable", "unavailable", "unknown"]
+    assert completion.statuses("un") == ["unclaimable", "unavailable", "unknown", "unusable"]
 
 
 def test_tab_knows_every_status() -> None:

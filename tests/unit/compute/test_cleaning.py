@@ -190,7 +190,7 @@ def test_a_cleaning_of_which_the_database_took_no_end_is_run_again(bench: MakeBe
     [("kill -9 $$", "signal SIGKILL"), ("sleep 60 & sleep 60", "timed out after 0.2 s")],
 )
 def test_how_a_cleaner_can_end(tmp_path: Path, text: str, reason: str) -> None:
-    outcome = run_cleaner(script(tmp_path, text), ADDRESS, 0.2 if "ended" in reason else 60, "mark")
+    outcome = run_cleaner(script(tmp_path, text), ADDRESS, 0.2 if "timed out" in reason else 60, "mark")
     assert outcome.reason is not None
     assert reason in outcome.reason
 
