@@ -74,6 +74,11 @@ def test_libvirt_holds_every_golden_guest_as_it_was_written(connection: LibvirtC
         )
         # libvirt adds controllers that disks need, and a boot device beside a kernel.
         filled_in = {"controllers": guest.controllers}
+        # libvirt names the tap device of a NIC that has none.
+        filled_in["interfaces"] = tuple(
+            nic if written.tap else dataclasses.replace(nic, tap=None)
+            for nic, written in zip(held.interfaces, guest.interfaces, strict=True)
+        )
         if guest.boot_device is None:
             filled_in["boot_device"] = None  # type: ignore[assignment]
         assert dataclasses.replace(held, **filled_in) == guest  # type: ignore[arg-type]

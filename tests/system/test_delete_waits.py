@@ -44,7 +44,7 @@ def test_a_build_begins_with_no_step_for_a_server_that_is_being_deleted(tmp_path
     steps: list[str] = []
 
     def mark(point: str, moment: str) -> None:
-        if (point, moment) == ("compute.build._begin", points.WRITES) and not marked:
+        if (point, moment) == ("compute.operations.build._begin", points.WRITES) and not marked:
             marked.append(moment)  # as far as a delete comes while no conductor takes it
             cloud.change("UPDATE instances SET task_state = 'deleting'")
 

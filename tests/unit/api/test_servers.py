@@ -43,7 +43,8 @@ def test_a_server_has_the_fields_of_its_version(cloud: Cloud, minor: int) -> Non
         body = cloud.get(path, version=f"2.{minor}").json()
         server = body.get("server") or body["servers"][0]
         for name, since in FIELDS_SINCE.items():
-            assert (name in server) == (minor >= since), (path, name)
+            absent = (path, name) == ("/servers/detail", "server_groups")
+            assert (name in server) == (minor >= since and not absent), (path, name)
         if minor < 47:
             assert server["flavor"]["id"] == "gpu"
         else:

@@ -37,7 +37,7 @@ def test_sysfs_and_libvirt_tell_the_same_of_every_template(tmp_path: Path, templ
         assert expected.pci is not None
         # Names come from the machine's list; vital product data and bridges' capabilities aren't in sysfs as text.
         assert replace(device.pci, vendor=None, product=None) == replace(
-            expected.pci, vendor=None, product=None, card_serial_number=None, mdev_types=(), is_bridge=False
+            expected.pci, vendor=None, product=None, card_serial_number=None, is_bridge=False
         )
 
 
