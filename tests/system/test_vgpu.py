@@ -353,13 +353,14 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
     clean.change(own, owner=mine, uuid=uuid)
     clean.act(mine, "os-stop")
     clean.wait(mine, "SHUTOFF")
-    simulated(clean, "two").destroy_mdev(f"mdev_{uuid.replace('-', '_')}_0000_3b_00_0")
-    assert found() == [("vgpus", uuid, "(nvidia-222) is not on pci_0000_3b_00_0")]
+    with clean.service.agents["two"].host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
+        simulated(clean, "two").destroy_mdev(f"mdev_{uuid.replace('-', '_')}_0000_3b_00_0")
+        assert found() == [("vgpus", uuid, "(nvidia-222) is not on pci_0000_3b_00_0")]
     clean.update_resources("two")
     assert found() == []
 
 
-def test_114_what_cant_be_done_with_a_vgpu_is_refused_and_the_guest_runs_on(clean: Cloud) -> None:
+def test_what_cant_be_done_with_a_vgpu_is_refused_and_the_guest_runs_on(clean: Cloud) -> None:
     [server] = boot(clean, "whole", ONE)
     kept = held(clean, server["id"])
     for action in ("suspend", "os-migrateLive", "rescue"):
