@@ -34,8 +34,7 @@ def test_the_hint_is_a_command_that_asks_the_same() -> None:
     )
     assert none_free(group).hint == (
         "jetbridge vgpu types lists the cards and what they offer, openstack allocation candidate list --resource VGPU=2 --required CUSTOM_A --required OWNER_NOVA --forbidden CUSTOM_B"
-        " --member-of one lists the eligible providers, openstack resource provider show --allocations UUID who holds what of a"
-        " provider"
+        " --member-of one lists the eligible providers, openstack resource provider show --allocations UUID a provider's consumers"
     )
 
 
