@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import URL, CreateEnginePlugin, QueuePool, event
 from sqlalchemy.dialects import plugins
 from sqlalchemy.engine import Engine
+from sqlalchemy.pool import ConnectionPoolEntry
 
 from jetbridge.db.connect import BUSY_TIMEOUT_MS
 from jetbridge.errors import DatabaseUnusable
@@ -65,8 +66,10 @@ class KeptOpen(CreateEnginePlugin):
         return url
 
     def engine_created(self, engine: Engine) -> None:
-        # oslo.db notes at a connection that a transaction is under way, and begins none then. Of one that nobody ended the note would stay.
-        event.listen(engine, "checkin", lambda connection, record: record.info.pop("in_transaction", None))
+        @event.listens_for(engine, "reset")
+        def discard_abandoned(connection: sqlite3.Connection, record: ConnectionPoolEntry, state: object) -> None:
+            if connection.in_transaction:  # oslo.db would not begin another transaction on it
+                record.invalidate(soft=True)
 
 
 def url_of(path: Path) -> str:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import socket
 import threading
+import time
 from urllib.parse import urlsplit
 
 import uvicorn
 from fastapi import FastAPI
-from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from jetbridge.errors import JetbridgeError
 from jetbridge.service.tls import Certificate
@@ -104,7 +104,8 @@ class HttpServer:
             raise _refused(self._listen, self.port, error, "--listen or --port (0: any free one)") from error
         config = uvicorn.Config(
             app,
-            http=_BoundedProtocol,
+            http="h11",  # httptools has no limit on the size of headers
+            h11_max_incomplete_event_size=HEAD_LIMIT,
             log_config=None,
             ssl_certfile=self._certificate.cert_file if self._certificate else None,
             ssl_keyfile=self._certificate.key_file if self._certificate else None,
@@ -115,19 +116,14 @@ class HttpServer:
             timeout_graceful_shutdown=STOP_SECONDS,
             timeout_keep_alive=KEEP_ALIVE_SECONDS,
         )
-        server = _Server(config)
-        self._server = server
-        self._thread = threading.Thread(target=self._run, args=(server,), name="http", daemon=True)
+        server = self._server = uvicorn.Server(config)
+        self._thread = threading.Thread(target=server.run, args=([self._socket],), name="http", daemon=True)
         self._thread.start()
-        server.serving.wait(START_SECONDS)
+        deadline = time.monotonic() + START_SECONDS
+        while not server.started and self._thread.is_alive() and time.monotonic() < deadline:
+            time.sleep(0.005)
         if not server.started:
             raise JetbridgeError(f"The HTTP server did not start within {START_SECONDS:g} s; its log lines say why")
-
-    def _run(self, server: _Server) -> None:
-        try:
-            server.run(sockets=[self._socket])
-        finally:
-            server.serving.set()
 
     def stop(self) -> None:
         """Finish the requests under way and close the address."""
@@ -135,36 +131,3 @@ class HttpServer:
             self._server.should_exit = True
             self._thread.join(STOP_SECONDS * 2)
         self._socket.close()
-
-
-class _BoundedProtocol(HttpToolsProtocol):
-    """The parser takes a head of any size, and keeps all of it."""
-
-    _in_head = False
-    _head = 0
-
-    def on_message_begin(self) -> None:
-        self._in_head, self._head = True, 0
-        super().on_message_begin()
-
-    def on_headers_complete(self) -> None:
-        self._in_head = False
-        super().on_headers_complete()
-
-    def data_received(self, data: bytes) -> None:
-        super().data_received(data)
-        if self._in_head:
-            self._head += len(data)
-            if self._head > HEAD_LIMIT:
-                self.send_400_response(f"The head of the request is larger than {HEAD_LIMIT} bytes: send less.")
-
-
-class _Server(uvicorn.Server):
-    def __init__(self, config: uvicorn.Config) -> None:
-        super().__init__(config)
-        self.serving = threading.Event()
-        """Set too when it never will."""
-
-    async def startup(self, sockets: list[socket.socket] | None = None) -> None:
-        await super().startup(sockets)
-        self.serving.set()
