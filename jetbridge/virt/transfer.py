@@ -16,7 +16,7 @@ Progress = Callable[[int], None]
 
 # Never prompt, and notice a dead peer within a minute. ssh keeps the first value of an option, so the operator's wins.
 _SSH_OPTIONS = "-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o ServerAliveCountMax=4"
-_SSH_FAILED = 255
+_SSH_FAILED = (12, 255)  # rsync exits with 12 if it sees the closed stream before it sees ssh's status
 _PERCENT = re.compile(r"\s(\d+)%\s")
 
 
@@ -79,6 +79,6 @@ def _rsync(*arguments: str) -> Generator[str, None, None]:
         if process.returncode:
             errors.seek(0)
             reason = " ".join(errors.read(2000).split()) or f"rsync exited with status {process.returncode}"
-            if process.returncode == _SSH_FAILED:
+            if process.returncode in _SSH_FAILED and "(0 bytes received" in reason:
                 reason += ". Check that [libvirt]migration_ssh_command logs in to the source host without a prompt"
             raise TransferFailed(reason)
