@@ -64,5 +64,6 @@ def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
     nodes = {min(cell.host_nodes): cell.cell for cell in parse_domain(guest.xml()).cell_memory}
     expected = sorted((device.ids, str(nodes[device.node])) for device in (*CARD, NIC0, NIC1))
     found = re.findall(r"found (\S+) (\S+)", guest.console())
+    found.remove((CARD[0].ids, "-1"))  # the guest's emulated display is the same model
     assert sorted(each for each in found if each[0] in dict(expected)) == expected
     scenario.seen += [f"{ids} on node {node}" for ids, node in expected]

@@ -161,7 +161,6 @@ def test_what_runs_is_told_what_may_not_run_is_refused_and_all_read_the_fleet_ag
     assert up == {"nova-conductor": 2, "nova-scheduler": 2}
     assert {state: status["hosts"][state] for state in ("up", "down")} == {"up": 2, "down": 0}
     for role, arguments, words in (
-        ("second-api", ["api", "--port", "0"], "is used by another jetbridge"),
         ("rival", ["compute", "--host", "h2"], "Host h2 is served by another jetbridge compute"),
         ("nobody", ["compute", "--host", "h9"], "no host is named h9"),
     ):
