@@ -17,6 +17,11 @@ Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .ta
 def backup(
     file: Archive,
     with_images: Annotated[bool, typer.Option("--with-images", help="Include the images' data.")] = False,
+    timeout: Annotated[float, typer.Option(min=0, help="Seconds to wait for server operations to end.")] = 300,
+    force: Annotated[
+        bool,
+        typer.Option("--force", help="Do not wait. A restore then deletes the disks of servers that are being built."),
+    ] = False,
     as_json: Json = False,
     config_file: ConfigFile = None,
     state_dir: StateDir = None,
@@ -38,7 +43,7 @@ def backup(
     files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
     images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
     files.pop(images, None)
-    manifest = write_backup(file, state, files, images if with_images else None, note)
+    manifest = write_backup(file, state, files, images if with_images else None, note, None if force else timeout)
     if as_json:
         print_json(manifest.model_dump(mode="json"))
         return

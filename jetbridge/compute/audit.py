@@ -8,7 +8,7 @@ from typing import Any
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import Finding, HostView
-from jetbridge.compute.holders import known_servers, stray_domains
+from jetbridge.compute.holders import known_guests, known_servers, stray_domains, unrecorded_folders
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import judge
 from jetbridge.db import providers
@@ -35,6 +35,7 @@ def _findings(host: AgentHost) -> list[Finding]:
     findings = [finding for driver in host.drivers for finding in driver.audit(view)]
     findings += _domains(placed, view.busy, domains, stray_domains(host, domains, view.claimants, view.busy))
     findings += _unknown_guests(host, domains, placed)
+    findings += _unrecorded_disks(host, view)
     findings += [_retained_disk(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:
         findings += _allocations(host, host.placement.by(host.source), view)
@@ -62,6 +63,27 @@ def _retained_disk(host: AgentHost, claim: Claim) -> Finding:
     return Finding("domains", claim.server.folder, text, notice=True)
 
 
+def _removal_commands(info: DomainInfo) -> list[str]:
+    stop = [] if info.state == "shutoff" else [f"virsh destroy {info.uuid}"]
+    return [*stop, f"virsh undefine --nvram {info.uuid}"]
+
+
+def _unrecorded_disks(host: AgentHost, view: HostView) -> list[Finding]:
+    folders, claimed = host.connection.folders, {claim.server.folder for claim in view.claims}
+    others = {name: uuid for name, uuid in folders.owners().items() if name not in claimed and uuid not in view.busy}
+    findings = []
+    for name, uuid in unrecorded_folders(host, others).items():
+        has_own_guest = uuid in view.domains and not known_guests(host, [uuid])
+        commands = _removal_commands(view.domains[uuid]) if has_own_guest else []
+        commands.append(shlex.join(["rm", "-r", str(folders.path(name))]))
+        text = (
+            f"holds a disk of server {uuid} that is not in the database, and is left alone."
+            f" After a restore it may be the newest disk, so copy it first. To remove it: {'; '.join(commands)}"
+        )
+        findings.append(Finding("domains", name, text))
+    return findings
+
+
 def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[Finding]:
     """List the domains and guest folders that the database has no server for, with the commands that remove them."""
     folders = host.connection.folders
@@ -75,8 +97,7 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
             unknown.remove(info.name)
         if info.uuid in known:
             continue
-        commands = [] if info.state == "shutoff" else [f"virsh destroy {info.uuid}"]
-        commands.append(f"virsh undefine --nvram {info.uuid}")
+        commands = _removal_commands(info)
         if has_folder:
             commands.append(shlex.join(["rm", "-r", str(folders.path(info.name))]))
         text = f"is not in the database and is left alone, with its devices. To remove it: {'; '.join(commands)}"

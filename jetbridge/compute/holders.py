@@ -6,7 +6,7 @@ import logging
 from collections.abc import Collection, Iterable, Mapping
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import servers
+from jetbridge.db import claims, servers
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import DomainNotFound, JetbridgeError
 from jetbridge.virt.children import paths_of
@@ -31,10 +31,36 @@ def known_servers(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
         return frozenset(servers.find_uuids(conn, ServerFilter(uuids=wanted, deleted=None)))
 
 
+def unrecorded_folders(host: AgentHost, owners: Mapping[str, str | None]) -> dict[str, str]:
+    """Return those folders of known servers that no claim names, with their owners.
+
+    Every unshelve, move and rebuild creates a folder. A database restored from before it has no claim for that folder.
+    """
+    known = known_servers(host, filter(None, owners.values()))
+    with host.database.read() as conn:
+        found = [servers.get(conn, uuid, deleted_too=True) for uuid in known]
+        claimed = {claim.server.folder for server in found for claim in claims.of_server(conn, server)}
+    return {name: uuid for name, uuid in owners.items() if uuid in known and name not in {*claimed, f".{uuid}"}}
+
+
+def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
+    """Return those domain UUIDs that the database accounts for: not those of servers that came here after its backup."""
+    known = known_servers(host, uuids)
+    if not known:
+        return known
+    with host.database.read() as conn:
+        away = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
+        launched = {uuid for uuid, server in servers.get_many(conn, list(away)).items() if server.launched_at}
+    if not launched:
+        return known
+    theirs = {name: uuid for name, uuid in host.connection.folders.owners().items() if uuid in launched}
+    return known.difference(unrecorded_folders(host, theirs).values())
+
+
 def unknown_holders(host: AgentHost) -> Holders:
     """Return the devices of guests that the database does not know. Raises ``HypervisorError``."""
     domains = host.connection.domains()
-    known = known_servers(host, (info.uuid for info in domains))
+    known = known_guests(host, (info.uuid for info in domains))
     return devices_of(host, [info for info in domains if info.uuid not in known])
 
 
@@ -43,7 +69,7 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
 
     Raises ``HypervisorError``.
     """
-    stopped_servers = known_servers(host, (info.uuid for info in domains if info.state not in RUNNING))
+    stopped_servers = known_guests(host, (info.uuid for info in domains if info.state not in RUNNING))
     return devices_of(host, [info for info in domains if info.uuid not in stopped_servers])
 
 
@@ -72,7 +98,7 @@ def stray_domains(
 ) -> list[DomainInfo]:
     """Return the domains of known servers that are neither ``here`` nor ``busy``."""
     strays = [info for info in domains if info.uuid not in here and info.uuid not in busy]
-    known = known_servers(host, (info.uuid for info in strays))
+    known = known_guests(host, (info.uuid for info in strays))
     return [info for info in strays if info.uuid in known]
 
 

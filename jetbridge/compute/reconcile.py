@@ -1,6 +1,6 @@
 """Brings a host's rows and its hypervisor back into agreement, at start and periodically.
 
-Nothing is changed after a failed discovery. A domain whose UUID the database does not know is never touched.
+Nothing is changed after a failed discovery. A guest that the database does not account for is never touched.
 """
 
 from __future__ import annotations

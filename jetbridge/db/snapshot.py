@@ -31,3 +31,10 @@ def snapshot(source: Path, target: Path) -> str | None:
             return revision
     except sqlite3.DatabaseError as error:
         raise DatabaseUnusable(url=source, reason=error) from error
+
+
+def servers_with_tasks(copy: Path) -> list[str]:
+    """Return the servers that were in the middle of an operation when the copy was made."""
+    with closing(sqlite3.connect(copy)) as conn:
+        rows = conn.execute("SELECT uuid FROM instances WHERE deleted = 0 AND task_state IS NOT NULL ORDER BY id")
+        return [uuid for (uuid,) in rows]

@@ -6,6 +6,7 @@ import hashlib
 import os
 import tarfile
 import tempfile
+import time
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,13 +15,14 @@ from typing import Literal
 from pydantic import BaseModel
 
 from jetbridge import __version__
-from jetbridge.db.snapshot import snapshot
+from jetbridge.db.snapshot import servers_with_tasks, snapshot
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
 from jetbridge.service.statedir import DATABASE_NOTE
 
 MANIFEST = "manifest.json"
 DATABASE, IMAGE = "database", "image"
 MAIN_DATABASE = "jetbridge.sqlite3"
+RETRY_SECONDS = 2.0
 DATABASES = {MAIN_DATABASE: "Jetbridge's database", "placement.sqlite3": "Placement's database"}
 
 
@@ -42,14 +44,22 @@ class Manifest(BaseModel):
 
 
 def write_backup(
-    target: Path, state: Path, files: Mapping[Path, str], images: Path | None, progress: Callable[[str], None]
+    target: Path,
+    state: Path,
+    files: Mapping[Path, str],
+    images: Path | None,
+    progress: Callable[[str], None],
+    timeout: float | None,
 ) -> Manifest:
-    """Back up a running or stopped service. ``files`` maps the operator's files to their purposes."""
+    """Back up a running or stopped service. ``files`` maps the operator's files to their purposes.
+
+    ``timeout`` is the longest wait for server operations to end. With None, they are backed up unfinished.
+    """
     if target.exists():
         raise Conflict(f"{target} already exists. Give another file name.")
     try:
         with tempfile.TemporaryDirectory(prefix=".backup-", dir=target.parent) as folder:
-            manifest, sources = _collect(state, files, images, Path(folder), progress)
+            manifest, sources = _collect(state, files, images, Path(folder), progress, timeout)
             archive = Path(folder) / "archive"
             archive.touch(0o600)
             (Path(folder) / MANIFEST).write_text(manifest.model_dump_json(indent=1), encoding="utf-8")
@@ -67,8 +77,27 @@ def write_backup(
     return manifest
 
 
+def _snapshot_at_rest(source: Path, target: Path, progress: Callable[[str], None], timeout: float | None) -> str | None:
+    """Copy the database between operations. After a restore, an unfinished build would be undone, with its disk."""
+    started = time.monotonic()
+    while (revision := snapshot(source, target)) and timeout is not None and (busy := servers_with_tasks(target)):
+        if time.monotonic() - started >= timeout:
+            raise Conflict(
+                f"No backup was written: server {busy[0]} still has an operation in progress after {timeout:g} s."
+                " Retry later, raise --timeout, or add --force."
+            )
+        progress(f"waiting for the operation of server {busy[0]}")
+        time.sleep(RETRY_SECONDS)
+    return revision
+
+
 def _collect(
-    state: Path, files: Mapping[Path, str], images: Path | None, scratch: Path, progress: Callable[[str], None]
+    state: Path,
+    files: Mapping[Path, str],
+    images: Path | None,
+    scratch: Path,
+    progress: Callable[[str], None],
+    timeout: float | None,
 ) -> tuple[Manifest, list[Path]]:
     manifest = Manifest(
         version=__version__,
@@ -87,9 +116,10 @@ def _collect(
         if not (state / name).is_file() or not (state / name).stat().st_size or (external and name == MAIN_DATABASE):
             manifest.left_out.append(f"{title}, which is not in the state folder (dump it with its own tools)")
             continue
-        revision = snapshot(state / name, scratch / name)
         if name == MAIN_DATABASE:
-            manifest.revision = revision
+            manifest.revision = _snapshot_at_rest(state / name, scratch / name, progress, timeout)
+        else:
+            snapshot(state / name, scratch / name)
         add(state / name, DATABASE, scratch / name)
     if not sources and not external:
         raise NotFound(f"There is no database in {state}. Give the service's --state-dir.")

@@ -107,6 +107,17 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
     assert (len(cloud.domains("gpu1")), image.exists()) == (2, True)
 
 
+def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp_path):
+    archive = tmp_path / "backup.tar.gz"
+    cloud.client.headers.update(log_in(cloud, "root", "pw"))
+    server = cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")["id"]
+    cloud.stop()
+    cloud.change("UPDATE instances SET task_state = 'spawning'")
+    assert server in jetbridge("backup", archive, "--timeout", "0", code=1)
+    assert not archive.exists()
+    assert "wrote" in jetbridge("backup", archive, "--force")
+
+
 @pytest.mark.slow
 def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, people, jetbridge, request):
     cloud, files, config = Cloud(tmp_path), Certificates(tmp_path), tmp_path / "jetbridge.conf"

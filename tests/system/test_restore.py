@@ -4,7 +4,9 @@ import shutil
 
 import pytest
 
+from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.moves import EVERYTHING, Guest, every_kind, prepare
 from tests.system.test_accelerators import GRID, Accelerators, mediated
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -51,6 +53,31 @@ def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
     cloud.update_resources("h1")
     assert cloud.domains("h1") == before
     cloud.service.agents["h1"].host.connection.start_domain("instance-00000001")
+
+
+@pytest.mark.parametrize("change", ["unshelve", "migrate", "rebuild"])
+def test_a_guest_that_is_newer_than_the_database_keeps_running(launch, tmp_path, change):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    guest = Guest.boot(cloud, EVERYTHING)
+    if change == "unshelve":
+        guest.do("shelve")
+    (backup := tmp_path / "backup").mkdir()
+    copy_databases(cloud, cloud.state, backup)
+    if guest.do(change, {"imageRef": cloud.image()} if change == "rebuild" else None) == "VERIFY_RESIZE":
+        guest.do("confirmResize")
+    guest.write("after the backup")
+    name, disk, devices = guest.host, guest.disk, guest.devices
+    before = cloud.domains(name)
+
+    copy_databases(cloud, backup, cloud.state)
+    cloud.update_resources(name)
+    guest.attempt(*{"unshelve": ("unshelve", {"host": name})}.get(change, ("migrate",)))
+    assert guest.message.startswith("Error")
+    assert (cloud.domains(name), read_data(disk)) == (before, "after the backup")
+    findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
+    assert any(guest.id in each["text"] and f"rm -r {disk.parent}" in each["text"] for each in findings)
+    assert not Guest.boot(cloud, {"pci_passthrough:alias": "GPU:3"}, on=name).devices & devices
 
 
 def copy_databases(cloud, source, target):

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from jetbridge.compute import claims, disks, ownership, store
 from jetbridge.compute.devices.base import HostTransaction
+from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest
 from jetbridge.db import claims as claim_rows
@@ -26,7 +27,11 @@ def reserve(host: AgentHost, job: Job) -> None:
     wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
     try:
         guest.clean(host, job)  # the server may have been here before
-        if job.server.host != host.name:
+        if job.server.host != host.name and host.connection.domain_by_uuid(server.uuid) is not None:
+            if not known_guests(host, [server.uuid]):
+                raise Conflict(
+                    f"Host {host.name} has a guest of this server that is newer than the database. Run `jetbridge audit`"
+                )
             ownership.destroy_domain(host, job.context, server.uuid)
         claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.save(conn, shared=fit.shared))
     except ClaimLost:
