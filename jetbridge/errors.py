@@ -279,7 +279,9 @@ class HostInUse(Conflict):
 
 
 class PortInUse(Conflict):
-    template = "Port {port} is in use by server {server}: take it out there first (openstack server remove port), or use another port."
+    template = (
+        "Port {port} is in use by server {server}: detach it first (openstack server remove port), or use another port."
+    )
 
 
 class PortBindingFailed(JetbridgeError):
@@ -403,7 +405,7 @@ class PlacementUnavailable(ServiceUnavailable):
 class PlacementConflict(Conflict):
     """There is no room, or the provider has no such inventory: Placement's own words."""
 
-    template = "Placement has no room: {reason}"
+    template = "Placement has no free capacity: {reason}"
 
 
 class PlacementConsumerConflict(PlacementConflict):

@@ -50,5 +50,5 @@ def deliver(
         try:
             bus.cast(context, "compute", "external_event", payload, source=source, server=noted.hostname)
         except ServiceUnavailable as error:
-            logger.info("Host %s is not woken by %s: %s", noted.hostname, NAME, error)  # it looks by itself, too
+            logger.info("Could not notify host %s of %s: %s", noted.hostname, NAME, error)  # it looks by itself, too
     return tuple(unknown)

@@ -243,7 +243,7 @@ def _refuse_in_use(conn: Connection, uuid: str) -> None:
     its guest. Raises ``Conflict``."""
     server = server_arqs.guest_of(conn, uuid)
     if server is not None:
-        raise Conflict(f"Server {server} has its accelerator requests as long as it is there: delete the server")
+        raise Conflict(f"Server {server} needs its accelerator requests until it is deleted: delete the server")
 
 
 # --- binding, inside one transaction ---
@@ -256,7 +256,7 @@ def _start(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
         others = [arq for arq in arqs.listing(conn, instance_uuid=server) if arq.uuid not in bindings]
         if others:
             raise Conflict(
-                f"Server {server} has accelerator request {others[0].uuid} already: all of a server's are bound at once"
+                f"Server {server} has accelerator request {others[0].uuid} already: bind all requests of a server in one call"
             )
     for uuid, binding in bindings.items():
         arq = arqs.get(conn, uuid)
@@ -281,7 +281,7 @@ def _take(conn: Connection, uuid: str) -> str | None:
     """Give a request whose binding has begun a handle, or say why there is none for it."""
     arq = arqs.get(conn, uuid)
     if arq.state is not ArqState.BIND_STARTED or arq.device_rp_uuid is None or arq.hostname is None:
-        return f"it is {arq.state} by now"
+        return f"its state changed to {arq.state}"
     accelerator = accelerators.by_provider(conn, arq.device_rp_uuid)
     if accelerator is None or accelerator.hostname != arq.hostname:
         arqs.change(conn, uuid, ArqState.BIND_FAILED)

@@ -69,7 +69,7 @@ def _sendable(value: Any) -> Any:
 
 def _ip(text: str) -> str:
     if "%" in text:  # what follows is any text, and means something only on the machine that wrote it
-        raise ValueError("An address with a zone is of no use elsewhere: leave out the % and what follows")
+        raise ValueError("IPv6 zone indexes are not supported: remove the % suffix")
     return str(ipaddress.ip_address(text))
 
 

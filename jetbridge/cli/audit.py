@@ -41,7 +41,7 @@ def audit(
         rows = [(each["host"], each["ledger"], each["subject"], each["text"]) for each in answer["findings"]]
         print_table(("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=agreement(answer["hosts"], len(answer["unseen"])))
         for name, error in answer["unseen"].items():
-            typer.echo(f"{name}: can't be asked: {error}")
+            typer.echo(f"{name}: can't be audited: {error}")
     if any(not each.get("notice") for each in answer["findings"]) or answer["unseen"]:
         raise typer.Exit(FAILURE)
 
@@ -49,5 +49,5 @@ def audit(
 def agreement(hosts: int, unseen: int) -> str:
     """What is said when no drift was found: nothing of hosts that could not be asked."""
     if unseen:
-        return f"{hosts - unseen} of {hosts} hosts agree, {unseen} can't be asked:"
+        return f"{hosts - unseen} of {hosts} hosts agree, {unseen} can't be audited:"
     return f"{counted(hosts, 'host')}: the database, Placement and libvirt agree"

@@ -28,7 +28,7 @@ _LISTS = {"Compute host ": "jetbridge hosts", "Server ": "jetbridge servers", "D
 
 _LOCAL = ("localhost", "127.0.0.1", "::1")
 
-START = "`jetbridge up` (where the services are processes of their own: `jetbridge api`)"
+START = "`jetbridge up` (with separate services: `jetbridge api`)"
 
 
 @dataclass
@@ -126,7 +126,7 @@ class Client:
             guess = other = ""
             if self.guessed:
                 guess = f" (the default: {self.guessed} does not exist)"
-                other = ", or name the --state-dir of the one that runs"
+                other = ", or give the --state-dir of the running service"
             raise CliError(
                 f"nothing listens at {self.base}{guess}: start it with {START}{other}", UNREACHABLE
             ) from None
@@ -135,7 +135,7 @@ class Client:
         except (httpx.InvalidURL, httpx.UnsupportedProtocol, ValueError):
             raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except httpx.TransportError as error:
-            raise CliError(f"{self.base} does not speak HTTP with us: {error}", UNREACHABLE) from None
+            raise CliError(f"{self.base} did not return a valid HTTP response: {error}", UNREACHABLE) from None
         challenge = re.fullmatch(r'Keystone uri="(.+)"', answer.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in answer.headers)):
             self.log_in(challenge[1] if challenge else None)
@@ -156,7 +156,7 @@ class Client:
         message = _message(body) or f"{self.base} answered {answer.status_code}"
         if answer.status_code == 401:
             hint = "set JETBRIDGE_USER and JETBRIDGE_PASSWORD" if not self.user else f"as user {self.user!r}"
-            raise CliError(f"{self.base} refused us, {hint}: {message}", FAILURE)
+            raise CliError(f"{self.base} refused the credentials, {hint}: {message}", FAILURE)
         if answer.status_code == 404:
             raise CliError(message + _known_by(message), NOT_FOUND)
         raise CliError(message, FAILURE)
@@ -173,7 +173,7 @@ def _known_by(message: str) -> str:
     """Which command lists what could not be found."""
     for noun, command in _LISTS.items():
         if message.startswith(noun) and message.endswith("could not be found."):
-            return f" `{command}` lists those there are"
+            return f" `{command}` lists the existing ones"
     return ""
 
 

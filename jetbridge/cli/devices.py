@@ -121,9 +121,9 @@ def cleaning_note(device: Mapping[str, Any]) -> str | None:
     if cleaning is None or cleaning["state"] in ("done", "cut"):
         return f"used, and not cleaned yet: {clean}"
     if cleaning["state"] == "running":
-        return f"its cleaner runs since {cleaning['started_at']}"
+        return f"cleaner running since {cleaning['started_at']}"
     lines = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
-    return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){lines}; put it right, then: {clean}"
+    return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){lines}; fix the cause, then run: {clean}"
 
 
 def _nothing(narrowed: object) -> str:

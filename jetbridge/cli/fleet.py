@@ -50,11 +50,11 @@ def reload_lines(answer: Mapping[str, Sequence[str]]) -> list[str]:
     lines = [f"{what}: {some(shown[what], MOST_NAMED)}" for what in ("added", "removed", "changed") if shown.get(what)]
     lines += [f"{name} left the fleet but has servers: counts as down" for name in kept]
     if answer.get("waiting"):
-        lines.append(f"waiting: {', '.join(answer['waiting'])} (of the whole service: count from its next start on)")
+        lines.append(f"waiting: {', '.join(answer['waiting'])} (restart the service to apply these options)")
     moved = bool(lines)
     if answer.get("unserved"):
         lines.append(
-            f"unserved: {', '.join(answer['unserved'])} (no jetbridge compute that is up picks them by --host)"
+            f"unserved: {', '.join(answer['unserved'])} (no running jetbridge compute selects them with --host)"
         )
     return lines if moved else [*lines, "nothing has changed"]
 

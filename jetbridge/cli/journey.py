@@ -63,7 +63,7 @@ def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
         shown.append(
             [
                 (
-                    "nothing is known: its requests are older than [jetbridge]keep_days, or the service was killed in the second after them",
+                    "no journey is stored: its requests are older than [jetbridge]keep_days, or the service was killed in the second after them",
                     "",
                 )
             ]

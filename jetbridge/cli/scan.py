@@ -146,7 +146,7 @@ def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:
             out.print(f"! {warning}", style="yellow", markup=False)
     lines = paste_lines(functions)
     if not lines:
-        out.print("None of these is something one passes through to guests.", markup=False)
+        out.print("None of these devices is suitable for passthrough.", markup=False)
     for line in lines:
         out.print(line, style="dim" if line.startswith("#") else None, markup=False)
 

@@ -159,11 +159,11 @@ def explanation(answer: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
         # Where others passed, hosts with devices of other kinds need no advice.
         lines += _verdict_lines(verdict, advised=verdict["rule"] != OTHER_DEVICES or attempt not in passing)
     if any(verdict["hosts"] is None for verdict in answer["verdicts"]):
-        lines.append(("which hosts these are is for administrators to see", "dim"))
+        lines.append(("only administrators see host names", "dim"))
     if not answer["verdicts"]:
         lines.append(
             (
-                "no host has been asked about it: one before it in the same request found none (the fault says which), it was refused before, or the"
+                "no scheduling result is stored: an earlier server of the request found no host (see the fault), it failed before scheduling, or the"
                 " explanation is older than [jetbridge]keep_days",
                 "",
             )

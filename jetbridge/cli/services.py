@@ -36,7 +36,9 @@ def api(
     state_dir: StateDir = None,
     listen: Annotated[
         str,
-        typer.Option("--listen", help="Address to serve on. Any but loopback needs \\[api]auth_strategy=http_basic."),
+        typer.Option(
+            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+        ),
     ] = "127.0.0.1",
     port: Annotated[
         int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")
@@ -96,7 +98,7 @@ def compute(
         list[str] | None,
         typer.Option(
             "--host",
-            help="Of the fleet only this host, or those of a pattern such as 'gpu0*'. Can be repeated.",
+            help="Serve only this host of the fleet, or those matching a pattern such as 'gpu0*'. Can be repeated.",
             show_default="all",
         ),
     ] = None,
@@ -126,7 +128,9 @@ def placement(
     state_dir: StateDir = None,
     listen: Annotated[
         str,
-        typer.Option("--listen", help="Address to serve on. Any but loopback needs \\[api]auth_strategy=http_basic."),
+        typer.Option(
+            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+        ),
     ] = "127.0.0.1",
     port: Annotated[
         int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")

@@ -66,7 +66,7 @@ def status(
     out.print(f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", style="red" if hosts["down"] else None)
     placement = answer["placement"]
     told = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
-    where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not asked by this service")
+    where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")
     away = placement["answers"] is False
     out.print(f"placement {where}; {told}", style="red" if away else None, markup=False)
     hidden = answer["devices_of_down_hosts"]

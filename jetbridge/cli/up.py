@@ -51,7 +51,9 @@ def up(
     state_dir: StateDir = None,
     listen: Annotated[
         str,
-        typer.Option("--listen", help="Address to serve on. Any but loopback needs \\[api]auth_strategy=http_basic."),
+        typer.Option(
+            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+        ),
     ] = "127.0.0.1",
     port: Annotated[
         int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")

@@ -277,7 +277,7 @@ class ComputeAgent:
         with self.host.locks.hold(uuid):
             server = store.server(self.host, uuid)
             if server is None or server.task_state not in wanted or server.host != self.host.name:
-                message = f"Server {uuid} is not on host {self.host.name} any more, or does not wait for this any more"
+                message = f"Server {uuid} is not on host {self.host.name} any more, or its task has changed"
                 logger.info("%s", message, extra=about(context, uuid))
                 self.host.database.write(
                     lambda conn: actions.finish(conn, uuid, context.request_id, error=message, now=self.host.now())
@@ -306,7 +306,7 @@ class ComputeAgent:
                 interfaces.detach_interface(self.host, context, self._present(uuid, "detach_interface"), port)
         except JetbridgeError as error:
             logger.error(
-                "Port %s of server %s on host %s is not taken out: %s",
+                "Could not detach port %s from server %s on host %s: %s",
                 port,
                 uuid,
                 self.host.name,
@@ -459,7 +459,7 @@ class ComputeAgent:
             info = power.info_of(self.host, server)
             if power.record_state(self.host, server, info, task_ended=False):
                 logger.info(
-                    "Server %s on host %s is %s by itself",
+                    "Server %s on host %s became %s without an API request",
                     uuid,
                     self.host.name,
                     info.state if info else "gone",

@@ -47,7 +47,11 @@ def _domains(
 ) -> list[Finding]:
     there = {info.uuid for info in domains}
     left = [
-        Finding("domains", info.name, f"is of server {info.uuid}, which does not live here: the next pass removes it")
+        Finding(
+            "domains",
+            info.name,
+            f"is an orphan of server {info.uuid}, which is not on this host. Reconciliation will remove it",
+        )
         for info in strays
     ]
     return left + [
@@ -129,15 +133,15 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         if not claim.overlaps
     }
     findings += [
-        Finding("allocations", uuid, "has an allocation of the host, where it does not live")
-        for uuid in sorted(found.strays)
+        Finding("allocations", uuid, "has an orphaned allocation on this host") for uuid in sorted(found.strays)
     ]
     findings += [
         Finding("allocations", uuid, "has an allocation on the host but is not a known server")
         for uuid in sorted(found.unknown)
     ]
     findings += [
-        Finding("allocations", uuid, "lives on the host and has no allocation of it") for uuid in sorted(found.lacking)
+        Finding("allocations", uuid, "is on this host but has no allocation in Placement")
+        for uuid in sorted(found.lacking)
     ]
     findings += [
         Finding(

@@ -157,7 +157,7 @@ def _not_waiting(conn: Connection, server_uuid: str) -> BuildAborted:
         return BuildAborted(server=server_uuid, reason="it is being deleted")
     if server.compute_node_id is not None:
         return BuildAborted(server=server_uuid, reason=f"it is on host {server.host} already")
-    return BuildAborted(server=server_uuid, reason=f"it is {server.vm_state} and waits for no host any more")
+    return BuildAborted(server=server_uuid, reason=f"it is {server.vm_state} and no longer needs a host")
 
 
 def _warn_of_shared_cpus(context: RequestContext, node: ComputeNode, claim: Claim) -> None:

@@ -119,7 +119,7 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
             if not free or store.may_hold(host, info.uuid):
                 continue
             logger.warning(
-                "Domain %s on host %s belongs to server %s, which isn't here (any more): removing it",
+                "Domain %s on host %s belongs to server %s, which is not on this host; removing the orphan",
                 info.name,
                 host.name,
                 info.uuid,
@@ -186,7 +186,11 @@ def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
 
         with host.locks.try_hold(uuid) as free:
             if free and host.database.write(write):
-                logger.warning("A request for server %s was lost: it is answered now", uuid, extra=about(None, uuid))
+                logger.warning(
+                    "A request for server %s was interrupted; marking its action as failed",
+                    uuid,
+                    extra=about(None, uuid),
+                )
 
 
 def _follow_domains(host: AgentHost, view: HostView) -> None:

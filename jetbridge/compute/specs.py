@@ -34,5 +34,5 @@ class SpecReader:
         except JetbridgeError as error:
             if self._last is None:
                 raise
-            logger.warning("device_spec of host %s can't be read now, the last reading counts: %s", self._host, error)
+            logger.warning("Could not read the device_spec of host %s; keeping the previous one: %s", self._host, error)
             return self._last

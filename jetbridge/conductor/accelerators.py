@@ -70,7 +70,7 @@ def accelerate(
 
     def record(step: str) -> None:
         if not database.write(lambda conn: operations.set_step(conn, build.id, step, now=bindings.now())):
-            raise BuildAborted(server=build.instance_uuid, reason="its build was declared dead")
+            raise BuildAborted(server=build.instance_uuid, reason="its build was abandoned after a heartbeat timeout")
 
     start = Accelerating(bindings, build.instance_uuid, build.id, spec.project_id, wanted, node, selection)
     run_steps(ACCELERATOR_STEPS, start, record=record, observe=observe)
@@ -93,7 +93,7 @@ def drop_strays(database: Database, bindings: ServerBindings) -> int:
         if on_a_host or (row.hostname is not None and row.hostname in hosts):
             strays.discard(row.instance_uuid)
     for server_uuid in sorted(strays):
-        logger.warning("Server %s has no build, and accelerator requests: deleting them", server_uuid)
+        logger.warning("Deleting the orphaned accelerator requests of server %s", server_uuid)
         bindings.guest_gone(server_uuid)
         bindings.drop(server_uuid)
     return len(strays)

@@ -33,7 +33,7 @@ SETTINGS: tuple[Setting, ...] = (
         "cyborg",
         endpoint=(
             "URL of the accelerator service, such as http://controller:6666/v2. Without it and auth_url it is the embedded one of "
-            "`jetbridge up`. Services as processes of their own need it: http://API-HOST:8774/accelerator/v2 is the one of `jetbridge api`."
+            "`jetbridge up`. Separate services need it: http://API-HOST:8774/accelerator/v2 is the one of `jetbridge api`."
         ),
         example="http://controller:6666/v2",
         auth_type=(

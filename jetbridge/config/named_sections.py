@@ -31,8 +31,8 @@ _MDEV_SETTINGS: tuple[Setting, ...] = (
         cfg.ListOpt(
             "device_addresses",
             help="The cards that carry this type: PCI addresses, of an SR-IOV card its physical function's or those of single virtual "
-            "functions, or names of virtual parents such as mtty_mtty. Of the types in enabled_mdev_types one may do without: it is that of all cards "
-            "of which nothing is listed.",
+            "functions, or names of virtual parents such as mtty_mtty. One type in enabled_mdev_types may omit this option. That type applies to all cards "
+            "that no section lists.",
         ),
         "PCI addresses separated by commas, such as 0000:3b:00.0,0000:5e:00.0",
     ),
@@ -69,9 +69,7 @@ _MDEV_SETTINGS: tuple[Setting, ...] = (
     Setting(
         MDEV,
         "ramfb",
-        cfg.BoolOpt(
-            "ramfb", help="With display: it shows something also before the guest has loaded the vGPU's driver."
-        ),
+        cfg.BoolOpt("ramfb", help="With display: provide a boot framebuffer until the guest loads the vGPU driver."),
         "true or false",
     ),
 )

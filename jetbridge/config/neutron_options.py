@@ -74,9 +74,7 @@ SETTINGS: tuple[Setting, ...] = (
     Setting(
         TUNNEL,
         "neutron_tunnel_numa_nodes",
-        node_list(
-            "The same for networks in tunnels (vxlan, gre, geneve): the NUMA nodes that have the NICs of their traffic."
-        ),
+        node_list("The NUMA nodes of the NICs that carry tunnelled networks (vxlan, gre, geneve)."),
         NODES,
     ),
 )

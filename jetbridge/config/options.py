@@ -140,7 +140,7 @@ def _scheduling() -> list[Setting]:
             cfg.IntOpt(
                 "host_subset_size",
                 min=1,
-                help="The host is chosen at random among the best so many: above 1, schedulers that decide at once collide less often.",
+                help="Choose at random among this many best hosts. Above 1, concurrent schedulers collide less often.",
             ),
             _whole(1),
         ),
@@ -174,7 +174,7 @@ def _compute() -> list[Setting]:
             "packing_host_numa_cells_allocation_strategy",
             cfg.BoolOpt(
                 "packing_host_numa_cells_allocation_strategy",
-                help="Fill the most used NUMA cells of a host first, instead of spreading guests over the cells.",
+                help="Fill the most used NUMA nodes of a host first, instead of spreading guests over the nodes.",
             ),
             TRUTH,
         ),
@@ -294,7 +294,9 @@ def _services() -> list[Setting]:
         Setting(
             "DEFAULT",
             "service_down_time",
-            cfg.IntOpt("service_down_time", min=1, help="Seconds of silence after which a service counts as down."),
+            cfg.IntOpt(
+                "service_down_time", min=1, help="Heartbeat timeout in seconds. After it, a service counts as down."
+            ),
             _whole(1),
         ),
         Setting(
@@ -309,7 +311,7 @@ def _services() -> list[Setting]:
             cfg.StrOpt(
                 "transport_url",
                 secret=True,
-                help="RabbitMQ, for services as processes of their own: rabbit://user:password@host:5672/. `jetbridge up` needs none: it "
+                help="RabbitMQ, for separate services: rabbit://user:password@host:5672/. `jetbridge up` needs none: it "
                 "is one process. Only read from a file named jetbridge*.conf.",
             ),
             "a URL such as rabbit://user:password@host:5672/",
@@ -352,14 +354,14 @@ def _services() -> list[Setting]:
             cfg.IntOpt(
                 "keep_days",
                 min=1,
-                help="For how many days it is kept why each host was chosen or refused, and which way each request took.",
+                help="Days to keep scheduling results and request traces (journeys).",
             ),
             _whole(1),
         ),
         Setting(
             "jetbridge",
             "workers",
-            cfg.IntOpt("workers", min=2, max=1024, help="Threads that do the work of all services of a process."),
+            cfg.IntOpt("workers", min=2, max=1024, help="Worker threads per process."),
             _whole(2, 1024),
         ),
         Setting(

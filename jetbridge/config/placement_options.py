@@ -8,7 +8,7 @@ SETTINGS = service_settings(
     "placement",
     endpoint=(
         "URL of the Placement to use, such as http://controller:8778. Without it and auth_url `jetbridge up` runs one of its own. "
-        "Services as processes of their own need it: `jetbridge placement` serves one. Only read from a file named jetbridge*.conf, as "
+        "Separate services need it: `jetbridge placement` serves one. Only read from a file named jetbridge*.conf, as "
         "the whole section."
     ),
     example="http://controller:8778",

@@ -80,13 +80,13 @@ def service_settings(
         setting(cfg.StrOpt("user_domain_name", help="For auth_type password."), "a domain's name"),
         setting(cfg.StrOpt("project_domain_name", help="For auth_type password."), "a domain's name"),
         setting(
-            cfg.StrOpt("region_name", help="For auth_type password: of which region the URL is taken."),
+            cfg.StrOpt("region_name", help="For auth_type password: the region to use in the service catalog."),
             "a region's name",
         ),
         setting(
             cfg.ListOpt(
                 "valid_interfaces",
-                help="For auth_type password: which of the catalog's URLs are taken, the first choice first.",
+                help="For auth_type password: the catalog interfaces to use, in order of preference.",
             ),
             "names separated by commas, such as internal,public",
         ),

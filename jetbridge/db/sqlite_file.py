@@ -37,7 +37,7 @@ def fold(path: Path) -> None:
     try:
         _open_and_close(path)
     except DatabaseUnusable as error:  # nothing is lost: whoever opens it next reads the log
-        logger.warning("The log beside %s stays: %s", path, error.message)
+        logger.warning("Could not checkpoint the write-ahead log of %s: %s", path, error.message)
 
 
 def _open_and_close(path: Path) -> int:

@@ -100,7 +100,7 @@ class ImageDirectory:
             raise Conflict(f"Image ID {image.id} already exists!")
         image = replace(image, status=ImageStatus.QUEUED, created_at=self.clock(), updated_at=self.clock())
         self.database.write(lambda conn: rows.insert(conn, image))
-        logger.info("image %s (%s) of project %s described", image.id, image.name, image.owner)
+        logger.info("image %s (%s) of project %s created", image.id, image.name, image.owner)
         return image
 
     def update(self, image_id: str, change: Callable[[Image], Image], *, added_bytes: int = 0) -> Image:

@@ -50,7 +50,7 @@ class HostFacts(Protocol):
 @dataclass(frozen=True)
 class VgpuConfig:
     """``types`` by id in the order of the option, without those that nothing can use. ``by_address`` are the addresses listed;
-    ``default`` is the type of cards of which nothing is listed."""
+    ``default`` is the type of cards that no section lists."""
 
     types: Mapping[str, VgpuType] = field(default_factory=dict)
     by_address: Mapping[str, str] = field(default_factory=dict)

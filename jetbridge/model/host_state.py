@@ -49,7 +49,7 @@ class HostState:
     """A host at one ``generation``.
 
     ``vcpus``, ``memory_mb``, ``disk_gb`` are what the host has; ``*_used`` what its servers hold. ``numa`` already
-    carries the usage of its servers; None: the host has no NUMA cells. ``pools`` is None when no
+    carries the usage of its servers; None: the host has no NUMA nodes. ``pools`` is None when no
     enabled filter needs them (they are not read then).
     """
 

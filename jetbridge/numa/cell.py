@@ -14,7 +14,7 @@ CpuGroups = Sequence[Sequence[int]]
 
 @dataclass(frozen=True)
 class CellNeed:
-    """What a guest cell wants of a host cell: equal needs fit equally. ``reserved`` counts host CPUs for emulator threads."""
+    """What a guest NUMA node needs of a host cell: equal needs fit equally. ``reserved`` counts host CPUs for emulator threads."""
 
     shared: int
     pinned: int
@@ -95,21 +95,21 @@ def _memory_shortage(need: CellNeed, available: int) -> Shortage:
     kind = "free " if _is_dedicated(need) else ""
     return Shortage(
         "numa.memory",
-        f"a guest cell wants {need.memory_mb} MiB of {kind}memory in one host cell",
-        f"the most in one host cell is {available} MiB: use more NUMA nodes or a smaller flavor",
+        f"a guest NUMA node needs {need.memory_mb} MiB of {kind}memory in one host node",
+        f"the most in one host node is {available} MiB: use more NUMA nodes or a smaller flavor",
         available,
     )
 
 
 def _requested_page_size(host: HostCell, need: CellNeed, request: str) -> int | Shortage:
     candidates = _candidate_pages(host, request)
-    wanted = f"a guest cell wants {need.memory_mb} MiB in pages of size {_named(request)}"
+    wanted = f"a guest NUMA node needs {need.memory_mb} MiB in pages of size {_named(request)}"
     if not candidates:
         sizes = ", ".join(str(size) for size in sorted(pool.size_kb for pool in host.pages)) or "none"
         return Shortage(
             "numa.pages",
-            f"{wanted}, and the host cell has no such pages",
-            f"page sizes of the host cell in KiB: {sizes}; reserve huge pages on the host or change hw:mem_page_size",
+            f"{wanted}, and the host node has no such pages",
+            f"page sizes of the host node in KiB: {sizes}; reserve huge pages on the host or change hw:mem_page_size",
         )
     dividing = [pool for pool in candidates if need.memory_mb * KIB_PER_MIB % pool.size_kb == 0]
     for pool in dividing:
@@ -120,10 +120,10 @@ def _requested_page_size(host: HostCell, need: CellNeed, request: str) -> int | 
         return Shortage(
             "numa.pages",
             f"{wanted}, and its memory is not a multiple of the page size",
-            f"make the memory of every guest cell a multiple of {max(size // KIB_PER_MIB, 1)} MiB",
+            f"make the memory of every guest NUMA node a multiple of {max(size // KIB_PER_MIB, 1)} MiB",
         )
     free = max(max(pool.free, 0) * pool.size_kb // KIB_PER_MIB for pool in dividing)
-    return Shortage("numa.pages", f"{wanted}, and too few are free", f"the most in one host cell is {free} MiB", free)
+    return Shortage("numa.pages", f"{wanted}, and too few are free", f"the most in one host node is {free} MiB", free)
 
 
 def _candidate_pages(host: HostCell, request: str) -> list[PagePool]:
@@ -154,8 +154,8 @@ def _shared_shortage(host: HostCell, need: CellNeed) -> Shortage | None:
     larger = "a larger [compute]cpu_shared_set"
     return Shortage(
         "numa.cpu",
-        f"a guest cell wants {counted(need.shared, 'shared CPU')} in one host cell",
-        f"the most in one host cell is {available}: use {dedicated}more NUMA nodes, or {larger}",
+        f"a guest NUMA node needs {counted(need.shared, 'shared CPU')} in one host node",
+        f"the most in one host node is {available}: use {dedicated}more NUMA nodes, or {larger}",
         available,
         f"the most there is {available}: use {dedicated}{'or ' if dedicated else ''}{larger}",
     )
@@ -169,16 +169,16 @@ def _limit_shortage(host: HostCell, need: CellNeed, limits: NumaLimits) -> Short
     if need.shared > free_cpus:
         return Shortage(
             "numa.cpu",
-            f"a guest cell wants {counted(need.shared, 'shared CPU')} within the CPU allocation ratio",
-            f"the most left in one host cell is {max(free_cpus, 0)} at cpu_allocation_ratio {limits.cpu_allocation_ratio:g}",
+            f"a guest NUMA node needs {counted(need.shared, 'shared CPU')} within the CPU allocation ratio",
+            f"the most left in one host node is {max(free_cpus, 0)} at cpu_allocation_ratio {limits.cpu_allocation_ratio:g}",
             free_cpus,
         )
     free_memory = int(host.memory_mb * limits.ram_allocation_ratio) - host.memory_usage_mb
     if need.memory_mb > free_memory:
         return Shortage(
             "numa.memory",
-            f"a guest cell wants {need.memory_mb} MiB within the memory allocation ratio",
-            f"the most left in one host cell is {max(free_memory, 0)} MiB"
+            f"a guest NUMA node needs {need.memory_mb} MiB within the memory allocation ratio",
+            f"the most left in one host node is {max(free_memory, 0)} MiB"
             f" at ram_allocation_ratio {limits.ram_allocation_ratio:g}",
             free_memory,
         )
@@ -192,10 +192,10 @@ def _pins(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
         return ()
     free = host.pinnable - host.pinned
     if count > len(free):
-        hint = f"the most free in one host cell is {len(free)} of {len(host.pinnable)}"
+        hint = f"the most free in one host node is {len(free)} of {len(host.pinnable)}"
         if not host.pinnable:
             hint = "set [compute]cpu_dedicated_set on the host to offer CPUs for pinning"
-        return Shortage("numa.cpu", f"a guest cell wants {_pinned(need)} in one host cell", hint, len(free))
+        return Shortage("numa.cpu", f"a guest NUMA node needs {_pinned(need)} in one host node", hint, len(free))
     threaded = any(len(group) > 1 for group in host.siblings)
     if need.thread_policy is ThreadPolicy.ISOLATE and threaded:
         return _one_of_each_core(host, need, free)
@@ -213,8 +213,8 @@ def _pins(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
         whole = sum(len(group) for group in groups if len(group) > 1)
         return Shortage(
             "numa.pinning",
-            f"a guest cell wants {_pinned(need)} on cores with at least two free threads",
-            f"the most of them free in one host cell is {whole}",
+            f"a guest NUMA node needs {_pinned(need)} on cores with at least two free threads",
+            f"the most of them free in one host node is {whole}",
             whole,
         )
     return sorted(free)[:count]
@@ -233,8 +233,8 @@ def _one_of_each_core(host: HostCell, need: CellNeed, free: frozenset[int]) -> S
     count = need.pinned + need.reserved
     if count <= len(whole):
         return whole[:count]
-    text = f"a guest cell wants {_pinned(need)}, each on a core of its own as thread policy isolate asks"
-    return Shortage("numa.cpu", text, f"the most cores that are free in one host cell are {len(whole)}", len(whole))
+    text = f"a guest NUMA node needs {_pinned(need)}, each on a core of its own as thread policy isolate asks"
+    return Shortage("numa.cpu", text, f"the most cores that are free in one host node are {len(whole)}", len(whole))
 
 
 def _pinned(need: CellNeed) -> str:

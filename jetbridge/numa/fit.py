@@ -57,13 +57,13 @@ def fit_server(
     if host is None or not host.cells:
         return _refusal(
             "numa.cells",
-            "the server wants a guest topology and the host has no NUMA cells",
-            "use a host that reports NUMA cells, or a flavor without hw:numa_nodes, page size and pinned CPUs",
+            "the server wants a guest topology and the host has no NUMA nodes",
+            "use a host that reports NUMA nodes, or a flavor without hw:numa_nodes, page size and pinned CPUs",
         )
     if len(host.cells) < len(guest.cells):
         return _refusal(
             "numa.cells",
-            f"the server wants {counted(len(guest.cells), 'NUMA cell')}, the host has {len(host.cells)}",
+            f"the server wants {counted(len(guest.cells), 'NUMA node')}, the host has {len(host.cells)}",
             f"use hw:numa_nodes={len(host.cells)} or less",
         )
     return _fit_cells(host, guest, pools, requests, providers, limits, packing)
@@ -115,7 +115,7 @@ def _fit_cells(
     if found is None:
         one_by_one = _refusal(
             "numa.cells",
-            f"the {len(guest.cells)} guest cells fit on host cells one by one, not all at once",
+            f"the {len(guest.cells)} guest NUMA nodes fit on host nodes one by one, not all at once",
             "use fewer or smaller NUMA nodes",
         )
         decisive = far_networks(networks) if matchable(fits, frozenset()) else one_by_one.reasons
@@ -253,7 +253,7 @@ def _cells_left_out(
     return tuple(
         Reason(
             rule,
-            f"host cell{'s' if len(short) > 1 else ''} {', '.join(map(str, sorted(short)))} left out: {text}",
+            f"host node{'s' if len(short) > 1 else ''} {', '.join(map(str, sorted(short)))} left out: {text}",
             hint=(best := max(short.values(), key=lambda one: one.available)).there or best.hint,
         )
         for (rule, text), short in out.items()

@@ -90,7 +90,7 @@ def far_networks(networks: Sequence[NetworkDemand]) -> tuple[Reason, ...]:
     return tuple(
         Reason(
             "numa.network",
-            f"one of the guest's cells has to lie on host cell {' or '.join(map(str, network.cells))}, which has the NICs of {network.name}",
+            f"one guest NUMA node must be on host node {' or '.join(map(str, network.cells))}, which has the NICs of {network.name}",
             hint=f"free CPUs and memory there, use more NUMA nodes, or correct [{network.section}]numa_nodes of the host",
         )
         for network in networks

@@ -150,7 +150,7 @@ class Transport:
             except (exceptions.ConnectFailure, exceptions.UnknownConnectionError) as error:
                 if self.monotonic() >= limit or self.stopping.is_set():
                     raise PlacementUnavailable(url=self.url, reason=_reason(error)) from error
-                logger.debug("Placement at %s: %s; asked again", self.url, _reason(error))
+                logger.debug("Placement at %s: %s; retrying", self.url, _reason(error))
                 self.pause(PAUSE_SECONDS)
                 continue
             except (exceptions.ClientException, OSError, ValueError) as error:

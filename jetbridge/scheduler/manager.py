@@ -390,7 +390,7 @@ class SchedulerManager:
                 final = _refused_by_placement(outcome)
                 if promised is not expected and self._places(specs, promised, exclude_hosts) > final:
                     logger.debug(
-                        "[%s] No host beside the servers on their way: asked again without", context.request_id
+                        "[%s] No host fits when pending builds are counted; retrying without them", context.request_id
                     )
                     outcome = choose(promised, placer)
             selected = outcome.selections is not None

@@ -170,10 +170,10 @@ def failure(outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[
     which = f"For server {number} of {len(specs)} in the request: " if len(specs) > 1 else ""
     if not outcome.verdicts[uuid] and spec.force_host is not None:
         return f"{which}The host {spec.force_host}, which the server was sent to, is not known."
-    expected = f". {counted(outcome.beside, 'server')} on the way to hosts counted" if outcome.beside else ""
+    expected = f". {counted(outcome.beside, 'server')} with pending builds counted" if outcome.beside else ""
     if number > 1:
         others = counted(number - 1, "server")
-        expected = f". {others} before it in the request counted as built: all are, or none{expected}"
+        expected = f". {others} before it in the request counted as built: a request is scheduled as a whole{expected}"
     there = in_all(spec.pci_requests, existing, _classes(spec))
     return which + summary(outcome.verdicts[uuid], there, beside_others=bool(expected)) + expected
 

@@ -139,7 +139,7 @@ def _submit(executor: Executor, work: Callable[[], None]) -> None:
     try:
         executor.submit(_safely, work)
     except RuntimeError:
-        logger.debug("The pool is shut down: work by event is left to the next start")
+        logger.debug("The service is stopping; the event is deferred to its next start")
 
 
 class Agents:
@@ -275,4 +275,4 @@ def _safely(work: Callable[[], None]) -> None:
     try:
         work()
     except Exception:
-        logger.exception("Work by event failed")
+        logger.exception("An event handler failed")

@@ -58,7 +58,7 @@ class ComputeProcess(SeparateProcess):
         try:
             self._fleet_agents.reload(context, {})
         except JetbridgeError as error:
-            logger.error("The fleet is left as it is: %s", error)
+            logger.error("The fleet was not reloaded: %s", error)
 
     def _hold(self, hosts: Collection[str]) -> None:
         """From other processes of this machine and of others."""

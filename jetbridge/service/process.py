@@ -357,14 +357,16 @@ class Process:
         self._ending.set()
         if not ended_in_time(pool, LAST_SECONDS):
             self.left_behind = True
-            logger.warning("Stopping while a %s still waits for another service: left as by a kill", name)
+            logger.warning("Stopping while a %s still waits for another service; the next start will recover it", name)
 
     def _withdraw(self) -> None:
         try:
             self.database.write(lambda conn: services.withdraw(conn, self._owner))
         except JetbridgeError as error:
             logger.warning(
-                "This process counts as up for %d s more: %s", self.settings.service_down_time, error.message
+                "Could not record the shutdown; the heartbeat will time out in %d s: %s",
+                self.settings.service_down_time,
+                error.message,
             )
 
     def _submit(self, work: Callable[[], None]) -> None:

@@ -307,6 +307,6 @@ def test_a_guest_that_a_failed_build_left_is_told_by_the_audit(launch: Launch) -
 
     (found,) = findings()
     assert (found["ledger"], found["subject"]) == ("domains", "instance-00000001")
-    assert found["text"] == f"is of server {server}, which does not live here: the next pass removes it"
+    assert found["text"] == f"is an orphan of server {server}, which is not on this host. Reconciliation will remove it"
     cloud.update_resources("h1")
     assert findings() == []

@@ -430,7 +430,7 @@ def test_demo_for_people_is_plain_when_it_is_piped() -> None:
         "A slice of a GPU  a flavor with resources:VGPU=1: one nvidia-566 of card pci_0000_65_00_0",
         '<hostdev mode="subsystem" type="mdev" managed="no" model="vfio-pci">',
         "its vGPU waits for the next one",
-        "The same by Placement",
+        "PCI in Placement",
         "inventory CUSTOM_PCI_10DE_1EB8: total 1, reserved 0",
         "accel:device_profile=infer",
         "Initial after POST, then Bound",

@@ -49,7 +49,7 @@ def test_a_guest_lies_where_its_port_s_network_is(launch: Launch) -> None:
     assert lies_on(cloud, cloud.boot(flavor, networks=[{"port": ports[0]}])) == [1]
     strict = cloud.flavor("strict", {**NEAR, "pci_passthrough:alias": "GPU:1"})
     fault = cloud.wait(cloud.boot(strict, networks=[{"port": ports[1]}]), "ERROR")["fault"]["message"]
-    assert "one of the guest's cells has to lie on host cell 1, which has the NICs of" in fault
+    assert "one guest NUMA node must be on host node 1, which has the NICs of" in fault
     wide = cloud.flavor("wide", {"hw:numa_nodes": "2", "pci_passthrough:alias": "GPU:1"}, vcpus=2)
     assert sorted(lies_on(cloud, cloud.boot(wide, networks=[{"port": ports[1]}]))) == [0, 1]
 

@@ -178,7 +178,7 @@ def test_a_guest_that_never_lets_go_keeps_its_port_also_when_it_starts_anew(
     cloud.reload({**FLEET, "hosts": [{**FLEET["hosts"][0], "simulate": {"deaf": "true"}}]})
     for times in (1, 2):
         openstack.ok("server", "remove", "port", server["id"], port)
-        log = f"Port {port} of server {server['id']} on host net1 is not taken out"
+        log = f"Could not detach port {port} from server {server['id']} on host net1"
         cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the guest does not let go")  # type: ignore[misc]
     assert "did not release it" in cloud.log()
     cloud.act(server["id"], "reboot", {"type": "HARD"})

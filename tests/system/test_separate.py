@@ -1,4 +1,4 @@
-"""Services as processes of their own: what only several can do to each other, and what RabbitMQ can do to them."""
+"""Separate services: what only several can do to each other, and what RabbitMQ can do to them."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_all_end_soon_when_the_database_is_away(begin: Begin, database_server: D
         assert time.monotonic() - began < PATIENCE_SECONDS
     finally:
         server.start()
-    assert "counts as up for" in cloud.log()
+    assert "the heartbeat will time out in" in cloud.log()
 
 
 @pytest.mark.timeout(600)

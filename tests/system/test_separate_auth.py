@@ -1,4 +1,4 @@
-"""Services as processes of their own where everybody has to say who they are, the services too."""
+"""Separate services where everybody has to say who they are, the services too."""
 
 from __future__ import annotations
 

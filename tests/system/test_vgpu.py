@@ -344,7 +344,7 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
     assert found() == [("domains", uuid, f"is nobody's, and domain {name} runs with it"), lacking]
     clean.change(own, owner=FOREIGN, uuid=uuid)
     assert found() == [
-        ("vgpus", uuid, f"is held by server {FOREIGN}, which does not live here"),
+        ("vgpus", uuid, f"is held by server {FOREIGN}, which is not on this host"),
         ("domains", uuid, f"is server {FOREIGN}'s, and domain {name} runs with it"),
         *sorted(
             [lacking, ("allocations", provider, f"server {FOREIGN} owns 1 of its vGPUs and has 0 of it allocated")]

@@ -47,7 +47,7 @@ class Events(Body):
 
 @router.post(
     "/os-server-external-events",
-    responses={207: {"description": "Some are about no server there is."}},
+    responses={207: {"description": "Some events name an unknown server."}},
     dependencies=[needs("os_compute_api:os-server-external-events:create")],
 )
 def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any]:

@@ -150,7 +150,7 @@ def delete(service_id: str, call: ComputeCall) -> Response:
         try:
             call.services.bus.cast(call.context, "conductor", "retire_hosts", {}, source="api")
         except JetbridgeError as error:
-            logger.warning("Providers of %s are left to a conductor's next periodic pass: %s", service.host, error)
+            logger.warning("Could not delete the providers of %s; the conductor will retry: %s", service.host, error)
     return Response(status_code=204)
 
 

@@ -140,7 +140,9 @@ def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
         change = body.network
         network = seen_network(embedded, context, key)
         if change.name not in (None, network.name):
-            raise Invalid("Invalid input for field/attribute name. A network is its name here: make another network.")
+            raise Invalid(
+                "Invalid input for field/attribute name. Embedded networks cannot be renamed. Create another network."
+            )
         changes: Changes = {}
         if change.description is not None:
             changes["description"] = change.description

@@ -61,7 +61,7 @@ def tell_of_accelerators(journey: Journey, teller: Teller) -> AcceleratorStory:
     address = f"{info['domain']}:{info['bus']}:{info['device']}.{info['function']}"
     document = client.get(f"/jetbridge/v1/servers/{story.server}/xml")
     story.hostdev = hostdev_of(document["xml"], address)
-    teller.chapter("What the profile became", "")
+    teller.chapter("The bound device", "")
     for label, text in (
         ("request", story.arq["uuid"]),
         ("states", ", then ".join(f"{state} after {after}" for after, state in story.states)),

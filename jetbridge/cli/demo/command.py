@@ -74,7 +74,7 @@ def demo(
     story = _play(load_fleet(path), teller)
     accelerated = _accelerate(teller) if fleet is None else None
     teller.say(
-        f"Next: `{_program()} up --fleet FILE`, then `openstack server create ...` (README.md)",
+        f"Next: `{_program()} demo --serve` for the web console, or docs/tutorials/simulated-fleet.md",
         "dim",
     )
     if as_json:
@@ -133,7 +133,7 @@ def _play_placement(fleet: Fleet, folder: Path, story: Story, teller: Teller) ->
     from jetbridge.cli.demo.placement import SWITCHES, by_placement
     from jetbridge.errors import JetbridgeError
 
-    teller.chapter("The same by Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
+    teller.chapter("PCI in Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
     switched = with_options(fleet, SWITCHES)
     try:
         with _service(switched, folder, teller) as (journey, aliases, placement):
@@ -176,13 +176,13 @@ def _travel(journey: Journey, alias: Alias, teller: Teller) -> Story:
     teller.chapter("The fleet", f"{_some(story.hosts)}: {sum(pool['count'] for pool in before)} devices are free")
     journey.make_flavor(alias)
     teller.chapter("The flavor", f"demo: pci_passthrough:alias={alias.name}:1")
-    teller.chapter("The build", "what crosses from one service to another, as it happens")
+    teller.chapter("The build", "the messages between the services")
     journey.boot()
     teller.say(f"ACTIVE after {story.build_seconds:.2f} s", "bold green")
     journey.look()
     story.free_before = journey.free_in(before)
     story.free_during = journey.free_in(journey.pools())
-    teller.chapter("What the line became", "")
+    teller.chapter("The assigned device", "")
     teller.outcome(story)
     _prove(story.free_during == story.free_before - 1, "taken", story.free_before, story.free_during)
     teller.chapter("The pools", f"{story.host} had {story.free_before} of this kind free, now {story.free_during}")

@@ -246,7 +246,7 @@ class Journey:
             self._listen()
             yield self.client.get_or_none(f"{COMPUTE}/servers/{self.story.server}", "server")
             time.sleep(_PAUSE_SECONDS)
-        raise CliError(f"nothing has become of server {self.story.server} for {BUILD_SECONDS:.0f} s")
+        raise CliError(f"timed out waiting for server {self.story.server} after {BUILD_SECONDS:.0f} s")
 
     def _listen(self) -> None:
         heard = []

@@ -69,7 +69,7 @@ def _until(journey: Journey, server: str, wanted: str | None) -> Mapping[str, An
         if found is None or (wanted is not None and found["status"] in (wanted, "ERROR")):
             return found
         time.sleep(_PAUSE_SECONDS)
-    raise CliError(f"nothing has become of server {server} for {BUILD_SECONDS:.0f} s")
+    raise CliError(f"timed out waiting for server {server} after {BUILD_SECONDS:.0f} s")
 
 
 def _hostdev(xml: str, vgpu: Mapping[str, Any]) -> str:

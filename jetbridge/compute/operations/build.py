@@ -146,7 +146,7 @@ def _activate(build: BuildContext) -> BuildContext:
                 server=uuid, reason=_why_unwanted(*servers.states(conn, uuid)) or "it is in another task"
             )
         if not operations.finish(conn, build.build_id, now=now):
-            raise BuildAborted(server=uuid, reason="its build was declared dead")
+            raise BuildAborted(server=uuid, reason="its build was abandoned after a heartbeat timeout")
         actions.finish_event(conn, uuid, build.context.request_id, EVENT, now=now)
         actions.finish(conn, uuid, build.context.request_id, now=now)
 
@@ -182,11 +182,11 @@ def build_server(
     """Run the build under the server's lock. A failure is undone and returned to the conductor."""
     begun, server = _begin(host, context, build_id, uuid)
     if not begun:
-        logger.info("A build message for server %s came late or twice", uuid, extra=about(context, uuid))
+        logger.info("Ignoring a late or duplicate build message for server %s", uuid, extra=about(context, uuid))
         return
     sent = Sent(build_id, uuid, selection)
     if server is None:
-        logger.info("Build %d of server %s is over already", build_id, uuid, extra=about(context, uuid))
+        logger.info("Build %d of server %s has already ended", build_id, uuid, extra=about(context, uuid))
         _return_to_conductor(host, context, sent, "aborted", "it was deleted", FIRST)
         return
     unwanted = _why_unwanted(server.vm_state, server.task_state)
@@ -244,7 +244,7 @@ def _record(host: AgentHost, build_id: int, uuid: str, step: str) -> None:
     def write(conn: Connection) -> None:
         if not operations.go_on(conn, build_id, step, now=host.now()):
             _check_wanted(conn, uuid)
-            raise BuildAborted(server=uuid, reason="its build was declared dead")
+            raise BuildAborted(server=uuid, reason="its build was abandoned after a heartbeat timeout")
 
     host.database.write(write)
 
@@ -356,11 +356,11 @@ def recover(host: AgentHost, build: Operation) -> None:
         host.database.write(lambda conn: operations.fail(conn, build.id, "the server is unknown", now=host.now()))
         return
     undone = (
-        "what it had done is undone" if _undo(host, server, build.step) else "some of what it had done is undone later"
+        "its changes were rolled back" if _undo(host, server, build.step) else "reconciliation will finish the rollback"
     )
     why = "the process that ran it has stopped"
     if build.owner == host.owner:
-        why = "the conductor did not answer" if build.step == operations.RETURNED else "the database was away"
+        why = "the conductor did not answer" if build.step == operations.RETURNED else "the database was unreachable"
     message = f"The build stopped in step {build.step} on host {host.name}: {why}, {undone}. Delete the server and create it again."
     end_build(host, recovery_context(server), build.id, server.uuid, message)
 

@@ -221,7 +221,11 @@ def attach_interface(host: AgentHost, context: RequestContext, server: Server, w
     row = _row(start)
     assert row is not None
     logger.info(
-        "Port %s is in server %s on host %s", row.port_id, server.uuid, host.name, extra=about(context, server.uuid)
+        "Port %s is attached to server %s on host %s",
+        row.port_id,
+        server.uuid,
+        host.name,
+        extra=about(context, server.uuid),
     )
     return row
 
@@ -250,7 +254,11 @@ def detach_interface(host: AgentHost, context: RequestContext, server: Server, p
         raise failed.cause from failed
     host.database.write(lambda conn: operations.finish(conn, build, now=host.now()))
     logger.info(
-        "Port %s is out of server %s on host %s", port_id, server.uuid, host.name, extra=about(context, server.uuid)
+        "Port %s is detached from server %s on host %s",
+        port_id,
+        server.uuid,
+        host.name,
+        extra=about(context, server.uuid),
     )
 
 
@@ -278,7 +286,7 @@ def finish_interrupted(host: AgentHost, view: HostView) -> bool:
             try:
                 found |= take_out_lost(host, server)
             except JetbridgeError as error:
-                logger.error("A NIC of server %s can't be taken out yet: %s", uuid, error, extra=about(None, uuid))
+                logger.error("A NIC of server %s can't be detached yet: %s", uuid, error, extra=about(None, uuid))
     return found
 
 
@@ -288,7 +296,7 @@ def take_out_lost(host: AgentHost, server: Server) -> bool:
         lost = [nic for nic in interfaces.of_server(conn, server.uuid) if nic.task is not None]
     for nic in lost:
         logger.warning(
-            "The %s of NIC %s (port %s) of server %s was lost: it is taken out",
+            "The %s of NIC %s (port %s) of server %s was interrupted; detaching the NIC",
             nic.task,
             nic.mac,
             nic.port_id,

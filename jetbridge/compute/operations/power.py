@@ -213,7 +213,7 @@ def shut_down(host: AgentHost, context: RequestContext, server: Server, waits: S
             host.connection.shutdown_domain(ownership.own_domain(host, server))
         if _state_of(host, server) == "running" and not stopped.wait(seconds):
             logger.info(
-                "Server %s did not power off within %g s: the plug is pulled",
+                "Server %s did not power off within %g s; forcing it off",
                 server.uuid,
                 seconds,
                 extra=about(context, server.uuid),

@@ -161,6 +161,4 @@ def _give(host: AgentHost, client: PlacementClient, node: ComputeNode, uuid: str
             extra=about(None, uuid),
         )
         return
-    logger.warning(
-        "Server %s lives on host %s and had no allocation: it has one now", uuid, host.name, extra=about(None, uuid)
-    )
+    logger.warning("Server %s on host %s had no allocation; it was restored", uuid, host.name, extra=about(None, uuid))

@@ -40,9 +40,7 @@ class CallPool:
                 return future.result()  # it ended just now, or the error is the call's own
             begun = not future.cancel()
             reason = f"no answer within {seconds:g} s" + (
-                "; it may still be carried out"
-                if begun
-                else f": {self._limit} earlier calls are still waiting for theirs"
+                "; it may still be carried out" if begun else f": {self._limit} earlier calls are still waiting"
             )
             raise HypervisorError(operation=operation, host=self._host, reason=reason) from None
 

@@ -295,7 +295,7 @@ class LibvirtConnection:
         closed = guest_files.closed_folder(path)
         if closed is not None:
             logger.warning(
-                "host %s: %s can't be passed by other users: if QEMU doesn't run as root, %s won't start; `chmod o+x %s`",
+                "host %s: %s is not accessible to other users: if QEMU doesn't run as root, %s won't start; `chmod o+x %s`",
                 self._host, closed, disk.domain, closed,
             )  # fmt: skip
         return path

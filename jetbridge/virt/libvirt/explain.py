@@ -12,7 +12,7 @@ def explain_start_failure(text: str, state_dir: Path) -> str:
     if "firmware" in text and "efi" in text:
         return _joined(text, ["The image asks for UEFI (hw_firmware_type=uefi): install ovmf on the host"])
     if "Permission denied" in text and (folder := closed_folder(state_dir / "x")) is not None:
-        fix = f"{folder} can't be passed by QEMU's user: `chmod o+x {folder}`, or use another --state-dir"
+        fix = f"{folder} is not accessible to QEMU's user: `chmod o+x {folder}`, or use another --state-dir"
         return _joined(text, [fix])
     return text
 

@@ -159,7 +159,7 @@ def test_the_server_that_found_no_host_is_named_and_who_was_first(cloud: Cloud, 
         reported(cloud, ledger, name, gpus=1)
     scheduler = scheduler_of(cloud, transport_of(ledger))
     scheduler.select(CONTEXT, [built(cloud, gpus=1)])
-    told = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server on the way to hosts counted"
+    told = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server with pending builds counted"
     with pytest.raises(NoValidHost, match=told):
         scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
 

@@ -143,7 +143,7 @@ def test_no_address_of_a_nic_may_have_a_zone(shared: Cloud) -> None:
     answer = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
     assert answer.status_code == 400
     assert "fixed_ip" in message(answer)
-    assert "leave out the %" in message(answer)
+    assert "remove the %" in message(answer)
     assert shared.client.get(f"{PREFIX}/servers/detail").status_code == 200
 
 

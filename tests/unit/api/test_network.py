@@ -118,7 +118,7 @@ def test_a_port_from_making_to_deleting(door: Door) -> None:
         ({"mac_address": "nonsense"}, ["six pairs"]),
         ({"fixed_ips": [{"subnet_id": "x"}]}, ["subnet_id"]),
         ({"fixed_ips": [{"ip_address": "10.0.0.300"}]}, ["10.0.0.300"]),
-        ({"fixed_ips": [{"ip_address": "fe80::1%eth0"}]}, ["fixed_ips.0.ip_address", "leave out the %"]),
+        ({"fixed_ips": [{"ip_address": "fe80::1%eth0"}]}, ["fixed_ips.0.ip_address", "remove the %"]),
         ({"numa_affinity_policy": "near"}, ["numa_affinity_policy", "near"]),
         ({"security_groups": ["default"]}, ["security_groups"]),
         ({"device_id": "x"}, ["device_id"]),

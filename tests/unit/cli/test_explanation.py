@@ -158,8 +158,8 @@ def test_what_was_chosen_is_told_with_its_devices() -> None:
 
 def test_who_may_not_see_host_names_is_told_so() -> None:
     refused = verdict(filter="PciPassthroughFilter", rule="pci.count", text="the host has no free device")
-    assert "for administrators to see" in told({**refused, "hosts": None})
-    assert "for administrators to see" not in told(refused)
+    assert "only administrators see" in told({**refused, "hosts": None})
+    assert "only administrators see" not in told(refused)
 
 
 def test_audit_says_nothing_of_hosts_that_could_not_be_asked() -> None:
@@ -191,5 +191,5 @@ def test_a_reload_of_many_hosts_counts_most_of_them() -> None:
 def test_a_reload_names_the_options_that_wait_for_the_next_start() -> None:
     answer = {"added": [], "changed": [], "removed": [], "waiting": ["[pci]alias", "[filter_scheduler]enabled_filters"]}
     assert reload_lines(answer) == [
-        "waiting: [pci]alias, [filter_scheduler]enabled_filters (of the whole service: count from its next start on)"
+        "waiting: [pci]alias, [filter_scheduler]enabled_filters (restart the service to apply these options)"
     ]

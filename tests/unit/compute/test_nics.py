@@ -126,5 +126,5 @@ def test_a_network_service_that_does_not_answer_stops_no_host(
     service[0].refusing = 403
     tell_changed_ports(host)
     (told,) = warned(caplog)
-    assert "Whether ports of host h1 have changed can't be seen" in told
+    assert "Could not check the ports of host h1" in told
     assert service[1] in told

@@ -205,7 +205,7 @@ def test_a_claim_overcommits_no_cell_beyond_the_ratios_though_the_host_has_room(
 
     for _ in range(2):
         claim(host, server(*first))
-    with pytest.raises(ComputeResourcesUnavailable, match=f"on host h1: a guest cell wants {words}"):
+    with pytest.raises(ComputeResourcesUnavailable, match=f"on host h1: a guest NUMA node needs {words}"):
         claim(host, server(*last))
 
 

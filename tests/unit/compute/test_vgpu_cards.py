@@ -65,7 +65,7 @@ def test_options_that_the_host_contradicts_stop_a_start_and_not_a_pass(
         host.host, settings=replace(host.host.settings, enabled_mdev_types=("mtty-2",), mdev_types=wanted.mdev_types)
     )
     take_inventory(changed)
-    assert "The vGPUs of host h1 stay as they are" in caplog.text
+    assert "Could not update the vGPUs of host h1" in caplog.text
     assert totals(host) == {CARD: {"VGPU": 4}}
 
 

@@ -65,7 +65,7 @@ def test_the_hint_is_of_the_cell_that_came_nearest_and_equal_wants_are_told_once
     answer = fit_server(cells, guest(dedicated=4), (), ())
     assert not isinstance(answer, ServerFit)
     assert [(reason.text, reason.hint) for reason in answer.reasons] == [
-        ("a guest cell wants 4 free dedicated CPUs in one host cell", "the most free in one host cell is 3 of 4")
+        ("a guest NUMA node needs 4 free dedicated CPUs in one host node", "the most free in one host node is 3 of 4")
     ]
 
 
@@ -73,7 +73,7 @@ def test_of_cells_that_came_equally_near_the_first_gives_the_hint() -> None:
     cells = host(host_cell(0, dedicated=4, pinned=3), host_cell(1, dedicated=2, pinned=1))
     answer = fit_server(cells, guest(dedicated=3), (), ())
     assert not isinstance(answer, ServerFit)
-    assert [reason.hint for reason in answer.reasons] == ["the most free in one host cell is 1 of 4"]
+    assert [reason.hint for reason in answer.reasons] == ["the most free in one host node is 1 of 4"]
 
 
 @pytest.mark.parametrize("pages", [(), [(4, 262144 + 256 * 255)]])

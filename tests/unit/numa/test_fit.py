@@ -55,8 +55,8 @@ def test_a_guest_topology_needs_a_host_with_cells() -> None:
             (
                 Reason(
                     "numa.cells",
-                    "the server wants a guest topology and the host has no NUMA cells",
-                    hint="use a host that reports NUMA cells, or a flavor without hw:numa_nodes, page size and pinned CPUs",
+                    "the server wants a guest topology and the host has no NUMA nodes",
+                    hint="use a host that reports NUMA nodes, or a flavor without hw:numa_nodes, page size and pinned CPUs",
                 ),
             )
         )
@@ -64,7 +64,7 @@ def test_a_guest_topology_needs_a_host_with_cells() -> None:
 
 def test_more_cells_than_the_host_has() -> None:
     answer = fit_server(host(host_cell(0, shared=4)), guest(2, shared=1), (), ())
-    reason = Reason("numa.cells", "the server wants 2 NUMA cells, the host has 1", hint="use hw:numa_nodes=1 or less")
+    reason = Reason("numa.cells", "the server wants 2 NUMA nodes, the host has 1", hint="use hw:numa_nodes=1 or less")
     assert answer == Refusal((reason,))
 
 
@@ -72,10 +72,10 @@ def test_cells_that_fit_one_by_one_only() -> None:
     answer = fit_server(host(host_cell(0, shared=4), host_cell(1)), guest(2, shared=1), (), ())
     reason = Reason(
         "numa.cells",
-        "the 2 guest cells fit on host cells one by one, not all at once",
+        "the 2 guest NUMA nodes fit on host nodes one by one, not all at once",
         hint="use fewer or smaller NUMA nodes",
     )
-    left_out = "host cell 1 left out: a guest cell wants 1 shared CPU in one host cell"
+    left_out = "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
     hint = "the most there is 0: use a larger [compute]cpu_shared_set"
     assert answer == Refusal((reason, Reason("numa.cpu", left_out, hint=hint)))
 
@@ -93,7 +93,7 @@ def test_host_cells_that_are_left_out_for_one_reason_are_named_together() -> Non
     answer = fit_server(cells, guest(2, shared=1), (), ())
     assert isinstance(answer, Refusal)
     assert [why.text for why in answer.reasons[1:]] == [
-        "host cells 1, 2 left out: a guest cell wants 1 shared CPU in one host cell"
+        "host nodes 1, 2 left out: a guest NUMA node needs 1 shared CPU in one host node"
     ]
 
 
@@ -101,7 +101,7 @@ def test_of_host_cells_left_out_for_one_reason_the_one_that_came_nearest_gives_t
     cells = host(host_cell(0, dedicated=4), *(host_cell(at, dedicated=4, pinned=5 - at) for at in (1, 2)))
     answer = fit_server(cells, guest(2, dedicated=2), (), ())
     assert isinstance(answer, Refusal)
-    assert answer.reasons[1].hint == "the most free in one host cell is 1 of 4"
+    assert answer.reasons[1].hint == "the most free in one host node is 1 of 4"
 
 
 def test_a_device_without_node_is_named_when_required_refuses_it() -> None:
@@ -138,8 +138,8 @@ def test_what_the_cell_of_the_devices_lacks_is_told_with_the_policy() -> None:
     assert policy.rule == "pci.numa"
     assert lacking == Reason(
         "numa.cpu",
-        "host cell 1 left out: a guest cell wants 2 free dedicated CPUs in one host cell",
-        hint="the most free in one host cell is 1 of 4",
+        "host node 1 left out: a guest NUMA node needs 2 free dedicated CPUs in one host node",
+        hint="the most free in one host node is 1 of 4",
     )
 
 

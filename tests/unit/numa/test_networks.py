@@ -65,12 +65,12 @@ def test_the_refusal_names_network_cells_and_fix() -> None:
     assert told == (
         Reason(
             "numa.network",
-            "one of the guest's cells has to lie on host cell 1 or 2, which has the NICs of physical network net12",
+            "one guest NUMA node must be on host node 1 or 2, which has the NICs of physical network net12",
             hint="free CPUs and memory there, use more NUMA nodes, or correct [neutron_physnet_net12]numa_nodes of the host",
         ),
         Reason(
             "numa.network",
-            "one of the guest's cells has to lie on host cell 0, which has the NICs of tunnelled networks",
+            "one guest NUMA node must be on host node 0, which has the NICs of tunnelled networks",
             hint="free CPUs and memory there, use more NUMA nodes, or correct [neutron_tunnel]numa_nodes of the host",
         ),
     )
@@ -80,7 +80,7 @@ def test_a_full_cell_at_the_network_is_told_with_it() -> None:
     cells = wired(host(host_cell(0, shared=1), host_cell(1), host_cell(2, shared=1)))
     told = reasons(fit_server(cells, asking(1, "net1"), (), ()))
     assert [reason.rule for reason in told] == ["numa.network", "numa.cpu"]
-    assert told[1].text == "host cell 1 left out: a guest cell wants 1 shared CPU in one host cell"
+    assert told[1].text == "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
 
 
 def test_a_device_that_is_elsewhere_is_told_before_the_network() -> None:

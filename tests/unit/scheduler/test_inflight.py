@@ -51,15 +51,15 @@ def test_several_servers_are_all_built_or_none_beside_others(cloud: Cloud) -> No
 
     assert len(ask(scheduler, *several())) == 2
     with pytest.raises(
-        NoValidHost, match=r"For server 2 of 2 in .*no free device.* 2 servers on the way to hosts counted"
+        NoValidHost, match=r"For server 2 of 2 in .*no free device.* 2 servers with pending builds counted"
     ):
         ask(scheduler, *several())
     assert first_host(scheduler, cloud.server(spec(request()))) == "h1"
-    with pytest.raises(NoValidHost, match=r"no free device.* 3 servers on the way to hosts counted"):
+    with pytest.raises(NoValidHost, match=r"no free device.* 3 servers with pending builds counted"):
         ask(scheduler, cloud.server(spec(request())))
     with pytest.raises(NoValidHost) as caught:
         ask(scheduler, cloud.server(spec(request(4))))
-    assert "on the way" not in caught.value.message, "it has no room on the empty host either"
+    assert "pending builds" not in caught.value.message, "it has no room on the empty host either"
 
 
 def test_the_log_of_who_is_refused_beside_others_ends_with_the_filter_that_left_no_host(
@@ -69,7 +69,10 @@ def test_the_log_of_who_is_refused_beside_others_ends_with_the_filter_that_left_
     scheduler = manager(cloud)
     ask(scheduler, *(cloud.server(spec(request()), index) for index in range(2)))
     refused = cloud.server(spec(request()))
-    with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"), pytest.raises(NoValidHost, match="on the way"):
+    with (
+        caplog.at_level(logging.INFO, logger="jetbridge.scheduler"),
+        pytest.raises(NoValidHost, match="pending builds"),
+    ):
         ask(scheduler, refused)
     assert [told for told in caplog.messages if "returned" in told][-1].endswith("returned 0 hosts")
 

@@ -85,7 +85,9 @@ def test_more_servers_than_devices_and_none_gets_a_host() -> None:
 def test_who_would_have_had_a_host_is_told_why_it_is_not_built() -> None:
     asked = [spec(request()) for _ in range(2)]
     outcome = choose([state("one", 1, pools=gpus(1))], asked)
-    assert failure(outcome, asked).endswith(". 1 server before it in the request counted as built: all are, or none")
+    assert failure(outcome, asked).endswith(
+        ". 1 server before it in the request counted as built: a request is scheduled as a whole"
+    )
     (first,) = outcome.verdicts[asked[0].instance_uuid]
     assert first.reason is not None
     assert first.reason.text.endswith("; not built, since server 2 of the request found none")

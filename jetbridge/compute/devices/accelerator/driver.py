@@ -101,7 +101,7 @@ class AcceleratorDriver(DeviceDriver):
         with self.host.database.read() as conn:
             arqs = server_arqs.of_host(conn, view.node.hypervisor_hostname)
         return [
-            Finding("devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which does not live here")
+            Finding("devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which is not on this host")
             for arq in arqs
             if arq.instance_uuid not in view.claimants | view.busy
         ]

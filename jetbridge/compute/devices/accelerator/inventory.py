@@ -111,4 +111,4 @@ def follow_accelerators(
     except InvalidConfiguration as error:
         if starting:
             raise
-        logger.error("Accelerators of host %s stay as they are: %s", host.name, error.message)
+        logger.error("Could not update the accelerators of host %s: %s", host.name, error.message)

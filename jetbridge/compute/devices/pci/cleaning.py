@@ -98,7 +98,7 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
                 "The cleaning of device %s on host %s %s: it is run again",
                 each.address,
                 host.name,
-                "ended while the database was unreachable" if unwritten else "was cut off when its process ended",
+                "ended while the database was unreachable" if unwritten else "was interrupted when its process ended",
             )
         host.unwritten_cleanings.discard(each.id)
 
@@ -182,7 +182,7 @@ def _run(
     if outcome.cut:
         host.database.write(partial(cleanings.cut, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(
-            "The cleaning of device %s on host %s is cut off as the service stops: the next start runs it again",
+            "The cleaning of device %s on host %s is interrupted because the service is stopping: the next start runs it again",
             address,
             host.name,
         )
@@ -212,10 +212,10 @@ def _run(
         changed()
     else:
         logger.error(
-            "Device %s of host %s stays out: %s. Its last lines: %s. Put it right, then: jetbridge devices clean %s %s",
+            "Device %s of host %s stays unavailable: %s. Last output: %s. Fix the cause, then run: jetbridge devices clean %s %s",
             address,
             host.name,
-            outcome.reason or "its cleaning was declared dead",
+            outcome.reason or "its cleaning was abandoned after a heartbeat timeout",
             outcome.output or "none",
             host.name,
             address,

@@ -73,9 +73,9 @@ def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
         if owner in view.busy:
             continue
         if device.owned and view.owner(device.claim_uuid, owner) is None:
-            yield Finding("devices", device.address, f"is {device.status} by server {owner}, which does not live here")
+            yield Finding("devices", device.address, f"is {device.status} by server {owner}, which is not on this host")
         elif _is_orphan(device, view.live):
-            yield Finding("devices", device.address, f"is claimed by server {owner}, which nobody builds")
+            yield Finding("devices", device.address, f"is claimed by server {owner}, which has no build in progress")
         # A function that moved to [pci]device_spec is held back while a guest still has it as an accelerator.
         accelerator = device.condition is Condition.ACCELERATOR and not device.owned
         if holder is not None and holder.uuid != owner and holder.uuid not in view.busy and not accelerator:

@@ -185,7 +185,7 @@ def tell_changed_ports(host: AgentHost) -> None:
     try:
         now = host.ports.vnic_types(host.name)
     except NetworkServiceFailed as error:
-        logger.warning("Whether ports of host %s have changed can't be seen: %s", host.name, error)
+        logger.warning("Could not check the ports of host %s for changes: %s", host.name, error)
         return
     for server_uuid, nics in bound.items():
         for nic in nics:
@@ -193,7 +193,7 @@ def tell_changed_ports(host: AgentHost) -> None:
             if found != nic.vnic_type:
                 logger.warning(
                     "Port %s of server %s on host %s was of VNIC type %s when the server got it, and is %s now: the server keeps what"
-                    " it has. Set the port back, or take it out of the server",
+                    " it has. Restore the VNIC type, or detach the port",
                     nic.port_id,
                     server_uuid,
                     host.name,

@@ -63,7 +63,10 @@ class PortDriver(DeviceDriver):
                 if not free or store.may_hold(host, uuid):
                     continue
                 logger.warning(
-                    "Ports on host %s belong to server %s, which isn't here", host.name, uuid, extra=about(None, uuid)
+                    "Ports on host %s belong to server %s, which is not on this host",
+                    host.name,
+                    uuid,
+                    extra=about(None, uuid),
                 )
                 server = store.server(host, uuid)
                 if server is None:
@@ -76,7 +79,7 @@ class PortDriver(DeviceDriver):
 
     def audit(self, view: HostView) -> Sequence[Finding]:
         return [
-            Finding("devices", nic.port_id or nic.mac, f"is a port bound for server {uuid}, which does not live here")
+            Finding("devices", nic.port_id or nic.mac, f"is a port bound for server {uuid}, which is not on this host")
             for uuid, nics in self._orphans(view).items()
             for nic in nics
         ]

@@ -61,7 +61,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
     except InvalidLibvirtMdevConfig as error:
         if starting:
             raise
-        logger.error("The vGPUs of host %s stay as they are: %s", host.name, error.message)
+        logger.error("Could not update the vGPUs of host %s: %s", host.name, error.message)
         return
     if starting:
         for warning in config.warnings:

@@ -117,7 +117,7 @@ class VgpuDriver(DeviceDriver):
         for vgpu in idle:
             owner, holder = vgpu.server, held.get(vgpu.held_as)
             if owner is not None and view.owner(vgpu.claim_uuid, owner) is None:
-                findings.append(Finding("vgpus", vgpu.uuid, f"is held by server {owner}, which does not live here"))
+                findings.append(Finding("vgpus", vgpu.uuid, f"is held by server {owner}, which is not on this host"))
             elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in seen.instances):
                 findings.append(Finding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
             if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:

@@ -211,7 +211,7 @@ def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
     if current_type(address, host.files) == vgpu.type and address not in unknown_holders(host):
         with host.library(context, "clear_vgpu_type", vgpu.server, device=address):
             host.files.write_text(type_file(address), NO_TYPE)
-        logger.info("Took type %s from %s of host %s", vgpu.type, address, host.name)
+        logger.info("Cleared vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
 
 def _vf(host: AgentHost, vgpu: Vgpu) -> str:
