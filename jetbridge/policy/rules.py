@@ -83,7 +83,7 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-simple-tenant-usage", READER, "show"),
     **_nova("os-simple-tenant-usage", ADMIN, "list"),
     **_nova("extensions", ANYONE),
-    **_nova("os-migrations", "rule:project_manager_or_admin", "index"),
+    **_nova("os-migrations", READER, "index"),
     **_nova("os-availability-zone", ANYONE, "list"),
     **_nova("os-availability-zone", ADMIN, "detail"),
     **_nova("os-aggregates", ADMIN, "index", "show", "create", "update", "delete"),
@@ -114,9 +114,9 @@ NETWORK: Mapping[str, str] = {
 
 ACCELERATOR: Mapping[str, str] = {
     **_each("cyborg:device_profile:", ADMIN, "create", "delete"),
-    **_each("cyborg:device:", SERVICE, "get_all", "get_one"),
+    **_each("cyborg:device:", ANYONE, "get_all", "get_one"),
     **_each("cyborg:device:", ADMIN, "enable", "disable"),
-    **_each("cyborg:deployable:", SERVICE, "get_all", "get_one"),
+    **_each("cyborg:deployable:", ANYONE, "get_all", "get_one"),
     "cyborg:arq:all_projects": SERVICE,
     "cyborg:arq:update": "rule:service_api",
 }

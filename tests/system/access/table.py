@@ -43,6 +43,7 @@ class Row:
     version: str = "latest"
     ok: int | None = None
     headers: dict | None = None
+    shows_hosts: bool = False
 
 
 def gets(expected, prefix, *paths, **more):

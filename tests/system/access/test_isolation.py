@@ -94,6 +94,7 @@ def test_failed_logins_are_logged_and_names_cannot_forge_log_lines(world):
 
 def test_input_past_a_limit_is_refused_with_the_limit(world):
     fixed_ips = [{"ip_address": "192.0.2.1"}] * 5000
+    many_keys = {f"key{number}": "1" for number in range(5000)}
     for limit, response in (
         (limits.METADATA, boot(world, "owner", metadata={str(key): "" for key in range(20_000)})),
         (limits.SERVER_TAGS, boot(world, "owner", tags=[str(tag) for tag in range(51)])),
@@ -101,9 +102,25 @@ def test_input_past_a_limit_is_refused_with_the_limit(world):
         (limits.NICS, boot(world, "owner", networks=[{"uuid": "default"}] * 5000)),
         (limits.FIXED_IPS, world.send("owner", f"PUT {NETWORK}/ports/<port>", {"port": {"fixed_ips": fixed_ips}})),
         (limits.IMAGE_TAGS, world.send("owner", f"POST {IMAGE}/images", {"tags": ["t"] * 5000})),
+        (limits.IMAGE_PROPERTIES, world.send("owner", f"POST {IMAGE}/images", many_keys)),
+        (
+            limits.EXTRA_SPECS,
+            world.send("admin", f"POST {C}/flavors/<flavor>/os-extra_specs", {"extra_specs": many_keys}),
+        ),
+        (limits.USER_DATA, boot(world, "owner", user_data="A" * 70_000)),
+        (limits.NAME_PATTERN, world.send("reader", f"GET {C}/servers?name={'n' * 256}")),
         (limits.FILTER_VALUES, world.send("reader", f"GET {C}/servers?tags={'t,' * 5000}")),
     ):
         assert (response.status_code, f" {limit.maximum}" in response.text) == (400, True), response.text
+
+
+def test_a_member_sees_only_the_own_migrations_without_hosts(world):
+    larger = world.ok("admin", f"POST {C}/flavors", {"flavor": {"name": "larger", "ram": 768, "vcpus": 1, "disk": 2}})
+    world.ok("owner", f"POST {S}/action", {"resize": {"flavorRef": larger["flavor"]["id"]}})
+    latest = world.ok("owner", f"GET {C}/os-migrations")["migrations"][0]
+    world.cloud.wait(latest["instance_uuid"], "VERIFY_RESIZE")
+    assert latest["source_compute"] is None
+    assert world.ok("stranger", f"GET {C}/os-migrations")["migrations"] == []
 
 
 def test_another_site_can_link_to_the_api_but_not_embed_it(world):

@@ -21,7 +21,8 @@ def service(world):
 ROWS = [
     *gets(ADMIN, f"{C}/os-hypervisors", "", "/detail", "/statistics", "/1", "/1/uptime", version="2.1"),
     *gets(ADMIN, f"{C}/os-hypervisors/{HOST}", "/search", "/servers", version="2.1"),
-    *gets(ADMIN, C, "/os-services", "/os-migrations", "/os-availability-zone/detail"),
+    *gets(ANY_USER, C, "/os-migrations"),
+    *gets(ADMIN, C, "/os-services", "/os-availability-zone/detail"),
     Row(f"GET {C}/os-availability-zone", ANY_USER),
     Row(f"PUT {C}/os-services/disable", ADMIN, SERVICE, "2.11"),
     Row(f"PUT {C}/os-services/disable-log-reason", ADMIN, {**SERVICE, "disabled_reason": "fan"}, "2.11"),
