@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
 from jetbridge.cli import completion
 from jetbridge.cli.failures import FAILURE
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.reasons import some
 
 Host = Annotated[
     str | None,
@@ -139,7 +140,13 @@ def health(
     if as_json:
         print_json(found)
     else:
-        lines = ["{host} {address} {condition}: {health[reason]} {health[fix]}".format_map(each) for each in found]
+        first: dict[tuple[str, str], dict[str, Any]] = {}
+        for each in found:  # the VFs and companions of a card repeat its problem
+            first.setdefault((each["host"], str(each["health"])), {**each, "addresses": []})["addresses"].append(
+                each["address"]
+            )
+        template = "{host} {0} {condition}: {health[reason]} {health[fix]}"
+        lines = [template.format(some(each["addresses"]), **each) for each in first.values()]
         typer.echo("\n".join(lines) or "No device is held back.")
     if found:
         raise typer.Exit(FAILURE)

@@ -1,4 +1,4 @@
-"""jetbridge api, conductor, scheduler, compute: the services as processes of their own."""
+"""jetbridge api, conductor, scheduler and compute: each runs one service as a separate process."""
 
 from __future__ import annotations
 

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.errors import PlacementRefused
+from jetbridge.mdev.config import DEFAULT_CLASS
+from jetbridge.mdev.values import address_of
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_group import RequestGroup
+from jetbridge.pci.problem import Problem
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS
 from jetbridge.scheduler.placement_reasons import CardRoom
@@ -24,6 +27,7 @@ class Card:
     provider: str
     name: str
     classes: frozenset[str]
+    problem: Problem | None = None
 
 
 CardsOf = Callable[[HostState], Sequence[Card]]
@@ -35,21 +39,31 @@ def no_cards(state: HostState) -> Sequence[Card]:
     return ()
 
 
-def cards_of(records: Iterable[ProviderRecord], hypervisor_hostname: str) -> tuple[Card, ...]:
-    """Those of a host's providers that are cards in Placement."""
-    return tuple(
-        Card(record.uuid, record.name.removeprefix(f"{hypervisor_hostname}_"), frozenset(record.inventories))
+def cards_of(
+    records: Iterable[ProviderRecord], hypervisor_hostname: str, problems: Mapping[str, Problem]
+) -> tuple[Card, ...]:
+    """Return the host's providers that are vGPU cards. ``problems`` are by PCI address."""
+    by_name = {
+        record.name.removeprefix(f"{hypervisor_hostname}_"): record
         for record in records
         if record.kind == VGPU_CARD and record.generation is not None
+    }
+    return tuple(
+        Card(record.uuid, name, frozenset(record.inventories), problems.get(address_of(name) or name))
+        for name, record in by_name.items()
     )
 
 
-def rooms_of(client: PlacementClient, cards: Iterable[Card], groups: Sequence[RequestGroup]) -> tuple[CardRoom, ...]:
+def rooms_of(client: PlacementClient, cards: Sequence[Card], groups: Sequence[RequestGroup]) -> tuple[CardRoom, ...]:
     """What the cards have of the classes and traits that are asked for. Those beyond the first few have no numbers; those that Placement
     doesn't have any more are left out."""
     wanted = frozenset(name for group in groups for name in group.resources)
-    asked = [card for card in cards if card.classes & wanted]
-    found = []
+    asked = [card for card in cards if card.classes & wanted and not card.problem]
+    found = [
+        CardRoom(card.name, condition=card.problem.condition)
+        for card in cards
+        if card.problem and wanted & (card.classes or {DEFAULT_CLASS})  # an idle card that is held back has no class
+    ]
     for card in asked[:MOST_ASKED_ABOUT]:
         try:
             found.append(_room(client, card, wanted, groups))

@@ -18,6 +18,7 @@ from jetbridge.db import (
     aggregates,
     claims,
     consumers,
+    device_health,
     device_kinds,
     pci_devices,
     providers,
@@ -460,7 +461,8 @@ class SchedulerManager:
 
     def _cards(self, state: HostState) -> Sequence[Card]:
         with self._database.read() as conn:
-            return cards_of(providers.of_node(conn, state.compute_node_id), state.hypervisor_hostname)
+            problems = device_health.problems(conn, state.compute_node_id)
+            return cards_of(providers.of_node(conn, state.compute_node_id), state.hypervisor_hostname, problems)
 
     def _beside_others(self, spec: RequestSpec, placing: Placing, *, of_several: bool) -> Place:
         """``placing.place``, which waits for Placement, while others choose: they count the server where it tries. When two choose the same all

@@ -28,6 +28,7 @@ class CardRoom:
     room: Mapping[str, tuple[int, int]] = field(default_factory=dict)
     lacks: Collection[str] = ()
     has: Collection[str] = ()
+    condition: str | None = None  # set if the card is held back
 
 
 def described(group: RequestGroup) -> str:
@@ -74,13 +75,15 @@ def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[Card
 
 def _told(cards: Sequence[CardRoom]) -> str:
     """``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``; nothing where there is no card."""
-    known = [_of_card(card) for card in cards if card.room]
+    known = [_of_card(card) for card in cards if card.room or card.condition]
     others = len(cards) - len(known)
     parts = [*known, *([f"and {counted(others, 'other card')}"] if others and known else [])]
     return f": {', '.join(parts)}" if parts else ""
 
 
 def _of_card(card: CardRoom) -> str:
+    if card.condition:
+        return f"card {card.name} is {card.condition} (see jetbridge devices health)"
     room = " and ".join(f"{free} of {total} {name}" for name, (free, total) in sorted(card.room.items()))
     text = f"card {card.name} has {room} free"
     if card.lacks:

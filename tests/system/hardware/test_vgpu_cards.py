@@ -40,7 +40,7 @@ def test_an_idle_card_keeps_its_provider_without_vfs_and_while_disabled(rig, kin
     rig.reboot(devices=card(kind, vfs=0))
     rig.device("3b:00.0", "disable")
     rig.set(devices=card(kind))
-    assert "no free VGPU" in rig.refused(None, VGPU)
+    assert "no free VGPU: card pci_0000_3b_00_0 is disabled" in rig.refused(None, VGPU)
     rig.device("3b:00.0", "enable")
     rig.set()
     rig.boot(None, {**VGPU, "trait:HW_GPU_API_VULKAN": "required"})
@@ -50,6 +50,7 @@ def test_disabling_a_card_names_the_servers_with_a_vgpu_on_it(rig, kind):
     rig.set(devices=card(kind), config=CONFIG)
     server = rig.boot(None, VGPU)
     assert rig.device("3b:00.0", "disable")["vgpu_servers"] == [server]
+    assert "card pci_0000_3b_00_0 is disabled" in rig.refused(None, VGPU)
     rig.delete(server)
     assert rig.device("3b:00.0", "enable")["vgpu_servers"] == []
 

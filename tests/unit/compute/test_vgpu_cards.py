@@ -40,7 +40,7 @@ def told(bench: Bench) -> Contribution:
     return contribute(bench.host, node, {})
 
 
-def test_104_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) -> None:
+def test_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     assert totals(host) == {CARD: {"VGPU": 4}}
     _, [mine] = boot(host, ONE)
@@ -72,14 +72,14 @@ def test_options_that_the_host_contradicts_stop_a_start_and_not_a_pass(
 def test_a_type_that_no_card_has_is_told_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     bench(devices=[WHOLE], settings=settings("nvidia-22"))
     assert (
-        "no card that may carry type nvidia-22 of [devices]enabled_mdev_types has it: its cards have nvidia-222, nvidia-223"
+        "no usable card has type nvidia-22 of [devices]enabled_mdev_types: its cards have nvidia-222, nvidia-223"
         in caplog.text
     )
 
 
 def test_a_type_that_only_cards_given_away_have_is_told_so(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     bench(devices=[WHOLE], device_spec=[{"address": "0000:3b:00.0"}], settings=settings("nvidia-222"))
-    assert "nvidia-222 of [devices]enabled_mdev_types has it: the cards that have it are listed in no" in caplog.text
+    assert "nvidia-222 of [devices]enabled_mdev_types: its cards are held back" in caplog.text
 
 
 def test_an_address_without_a_card_is_told_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
@@ -124,7 +124,7 @@ def large(bus: int) -> dict[str, Any]:
     return {**WHOLE, "address": f"0000:{bus:02x}:00.0", "mdev_types": {"nvidia-222": {"available": "16"}}}
 
 
-def test_110_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeBench) -> None:
+def test_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeBench) -> None:
     """Two cards of 16: a cap of 10 is 10 and 0, and the second has no provider."""
     capped = settings("nvidia-222", nvidia_222=TypeOptions(max_instances=10))
     host = bench(devices=[large(0x3B), large(0x5E)], settings=capped)
@@ -143,7 +143,7 @@ def test_110_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeB
     assert totals(higher) == {CARD: {"VGPU": 16}, "pci_0000_5e_00_0": {"VGPU": 4}}
 
 
-def test_109_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_nor_used(bench: MakeBench) -> None:
+def test_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_nor_used(bench: MakeBench) -> None:
     other = {**WHOLE, "address": "0000:5e:00.0"}
     host = bench(
         devices=[WHOLE, other],

@@ -20,6 +20,7 @@ def test_cards_are_the_hosts_providers_of_that_kind_that_placement_has() -> None
             record("5", VGPU_CARD, "gpu_7_mtty_mtty"),
         ],
         "gpu_7",
+        {},
     )
     classes = frozenset({"VGPU"})
     assert found == (Card("3", "pci_0000_3b_00_0", classes), Card("5", "mtty_mtty", classes))
