@@ -1,4 +1,4 @@
-"""`GET /allocation_candidates` for servers of several devices, answered by the released Placement in a process that ends when it takes too long."""
+"""Measures Placement's `GET /allocation_candidates` for servers with several devices, with a timeout."""
 
 from __future__ import annotations
 

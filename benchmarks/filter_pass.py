@@ -1,4 +1,4 @@
-"""A decision over many hosts in memory, and what loading the hosts that changed costs: `python -m benchmarks.filter_pass --hosts 10000`.
+"""Measures a scheduling decision over many hosts, and the cost of reloading changed hosts.
 
 A host has eight GPUs and two NUMA cells. A pass is everything from the hosts' values to the chosen host: all filters that are on by default, weights, order,
 and the verdicts grouped by reason. The peer's pass is its PciPassthroughFilter alone.

@@ -1,4 +1,4 @@
-"""A `jetbridge up` of its own with simulated hypervisors, and a client that boots servers on it."""
+"""Starts `jetbridge up` with simulated hosts, and boots servers on it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The client of an accelerator service, the embedded one or a Cyborg at a URL: the calls of a Compute service.
+"""The client of the Accelerator API, for the embedded service or an external Cyborg.
 
 Source: Accelerator API v2 and nova.accelerator.cyborg. A call that the service refuses is an "invalid response", one that doesn't reach it
 "could not communicate".

@@ -1,4 +1,4 @@
-"""The connection to an accelerator service: the embedded one, or the one of the options ``[cyborg]``."""
+"""Connects to the embedded accelerator service, or to the one in ``[cyborg]``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The pools of hosts, made from the rows of their devices on demand: they are never stored."""
+"""Generates device pools from ``pci_devices``. Pools are never stored."""
 
 from __future__ import annotations
 

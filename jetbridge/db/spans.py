@@ -1,4 +1,4 @@
-"""The spans of requests, kept so that the way of each can be shown afterwards."""
+"""Stores the trace spans of requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Resource classes and traits as Placement names them, from what operators write. Pure.
+"""Normalises resource class and trait names for Placement. Pure.
 
 The rules are those by which nova-compute names them, so that providers, aliases and operators' commands agree (Nova Administration
 Guide, Attaching physical PCI devices to guests, PCI tracking in Placement).

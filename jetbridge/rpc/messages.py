@@ -1,4 +1,4 @@
-"""What every bus has in common: which values a message may hold, and what is said about one."""
+"""Validates message values and describes messages for tracing, on every transport."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a message holds when it travels between processes: JSON, with the context, the deadline, and errors by their code."""
+"""Encodes RPC messages as JSON, with their context, deadline and error codes."""
 
 from __future__ import annotations
 

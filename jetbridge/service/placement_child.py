@@ -1,4 +1,4 @@
-"""The process that serves the embedded Placement: it is started by another one, and ends with it.
+"""The child process that serves the embedded Placement. It exits with its parent.
 
 ``python -m jetbridge.service.placement_child FD``: listens on the socket that was handed over as ``FD``. The first line of its
 standard input says what to serve; that the input ends means that the parent has.

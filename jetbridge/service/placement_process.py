@@ -1,4 +1,4 @@
-"""jetbridge placement: the Placement of `jetbridge up` as a process of its own, for services that share it."""
+"""jetbridge placement: runs the embedded Placement for separate services."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where we answer otherwise than Nova's released package, one by one, and why."""
+"""The intended differences from Nova's released package, with their reasons."""
 
 from __future__ import annotations
 
@@ -53,14 +53,14 @@ def both(
     return fit(pools_of(devices_of(rows, lines)), asked, near), theirs["fits"], asked
 
 
-def test_1_the_numa_policy_is_asked_last(nova: Peer) -> None:
+def test_the_numa_policy_is_asked_last(nova: Peer) -> None:
     """A PF on the guest's node satisfies Nova's policy step and is dropped after it; the VF of unknown node would do."""
     rows = [row("0000:10:00.0", "type-PF", 0), row("0000:20:00.1", "type-VF", None, "0000:20:00.0")]
     ours, theirs, _ = both(nova, rows, [wanted()], [0])
     assert (isinstance(ours, Choice), theirs) == (True, False)
 
 
-def test_2_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
+def test_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
     """Nova's scheduler takes both for free; the claim finds out. Ours refuses at once."""
     rows = [row("0000:10:00.0", "type-PF"), row("0000:10:00.1", "type-VF", None, "0000:10:00.0")]
     ours, theirs, _ = both(nova, rows, [wanted(1, dev_type="type-PF"), wanted(2, dev_type="type-VF")])
@@ -80,7 +80,7 @@ def test_2_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
     assert nova.ask("time_filter_pass", states=states, requests=requests, repeat=1)["passed"] == 1
 
 
-def test_3_a_request_leaves_the_devices_that_a_later_one_needs(nova: Peer) -> None:
+def test_a_request_leaves_the_devices_that_a_later_one_needs(nova: Peer) -> None:
     """Nova serves the first request with the first device, the only one that the second could have."""
     rows = [row("0000:10:00.0"), row("0000:20:00.0", product_id="1eb9")]
     either = {**wanted(1), "spec": [IDS, {**IDS, "product_id": "1eb9"}]}
@@ -106,7 +106,7 @@ def guests(
     return isinstance(ours, ServerFit), theirs
 
 
-def test_4_two_aliases_of_one_name_without_device_type_are_alternatives(nova: Peer) -> None:
+def test_two_aliases_of_one_name_without_device_type_are_alternatives(nova: Peer) -> None:
     """Nova refuses them, with no other reason than the name of the key."""
     aliases = [json.dumps({"name": "GPU", "vendor_id": "10de", "product_id": product}) for product in ("1eb8", "1eb9")]
     assert len(parse_aliases(aliases)["GPU"].properties) == 2
@@ -114,7 +114,7 @@ def test_4_two_aliases_of_one_name_without_device_type_are_alternatives(nova: Pe
         nova.ask("ask_alias", aliases=aliases, term="GPU:1")
 
 
-def test_5_every_guest_cell_is_judged_for_itself(nova: Peer) -> None:
+def test_every_guest_cell_is_judged_for_itself(nova: Peer) -> None:
     """No host cell has pages enough for the third cell. Nova takes an answer about another cell for its."""
     pages = [[4, 524288, 0], [2048, 1024, 0]]
     host = [
@@ -129,7 +129,7 @@ def test_5_every_guest_cell_is_judged_for_itself(nova: Peer) -> None:
     assert (ours, theirs) == (False, True)
 
 
-def test_6_the_key_capability_type_is_no_property_of_a_device(nova: Peer) -> None:
+def test_the_key_capability_type_is_no_property_of_a_device(nova: Peer) -> None:
     """Nova keeps it among the properties, so that no device has them."""
     alias = json.dumps({"name": "GPU", **IDS, "capability_type": "pci"})
     (_, _, properties, _), *_ = nova.ask("ask_alias", aliases=[alias], term="GPU:1")
@@ -137,7 +137,7 @@ def test_6_the_key_capability_type_is_no_property_of_a_device(nova: Peer) -> Non
     assert parse_aliases([alias])["GPU"].properties == (IDS,)
 
 
-def test_7_devices_are_chosen_by_their_place(nova: Peer) -> None:
+def test_devices_are_chosen_by_their_place(nova: Peer) -> None:
     """Nova takes the first pools in order, over as many cards as it needs; ours the smallest card that holds them."""
     rows = [row(f"0000:10:00.{at}", "type-VF", None, "0000:10:00.0") for at in (1, 2)]
     rows += [row(f"0000:20:00.{at}", "type-VF", None, "0000:20:00.0") for at in (1, 2, 3)]
@@ -147,7 +147,7 @@ def test_7_devices_are_chosen_by_their_place(nova: Peer) -> None:
     assert {one.parent_addr for one in pick_devices(devices_of(rows, ["{}"]), ours)["r1"]} == {"0000:20:00.0"}
 
 
-def test_8_a_page_size_tried_on_one_host_cell_is_not_kept_for_the_next(nova: Peer) -> None:
+def test_a_page_size_tried_on_one_host_cell_is_not_kept_for_the_next(nova: Peer) -> None:
     """Nova writes the size that the first host cell would give into the guest cell, finds the memory used up there, and asks the
     second host cell for that size alone."""
     alike = {"memory_mb": 4096, "pinnable": [], "socket": 0}

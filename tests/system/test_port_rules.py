@@ -93,7 +93,7 @@ def create(openstack: OpenStack, cloud: Cloud, flavor: str, port: str) -> dict[s
     return cloud.wait(openstack.json("server", "create", *words)["id"], "ACTIVE", "ERROR")
 
 
-def test_15_7_placement_is_asked_for_the_flavor_s_device_and_pools_for_the_port_s(
+def test_placement_is_asked_for_the_flavor_s_device_and_pools_for_the_port_s(
     openstack: OpenStack, cloud: Cloud
 ) -> None:
     server = create(openstack, cloud, "gpu", make_port(openstack, "n1"))

@@ -177,7 +177,7 @@ def test_one_card_boots_its_sixteen_and_tells_the_next_why(clean: Cloud) -> None
             assert mdevs_of(guest(clean, server)) == (uuid,)
 
 
-def test_109_and_111_cards_of_two_types_are_asked_for_by_class(clean: Cloud) -> None:
+def test_cards_of_two_types_are_asked_for_by_class(clean: Cloud) -> None:
     small, big = boot(clean, "two", ONE, 5), boot(clean, "two", {"resources:CUSTOM_BIG": "1"}, 3)
     assert statuses(small) == ["ACTIVE"] * 4 + ["ERROR"]
     assert statuses(big) == ["ACTIVE"] * 2 + ["ERROR"]
@@ -216,7 +216,7 @@ def test_a_vendors_card_gives_vfs_with_a_type_and_takes_it_away(clean: Cloud) ->
     assert statuses(boot(clean, "vendor", ONE, 2)) == ["ACTIVE", "ACTIVE"]
 
 
-def test_107_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Cloud) -> None:
+def test_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Cloud) -> None:
     flavor_id = flavor(clean, FOUR)
     clean.boot(flavor_id, name="m", min_count=2, max_count=2, availability_zone="nova:pair")
     made = [row[0] for row in clean.sql("SELECT uuid FROM instances WHERE deleted = 0")]
@@ -237,7 +237,7 @@ def test_two_of_one_group_may_come_of_two_cards(clean: Cloud) -> None:
     assert "no free VGPU: card pci_0000_3b_00_0" in refusal(boot(clean, "pair", ONE))
 
 
-def test_108_isolated_groups_need_two_cards(clean: Cloud) -> None:
+def test_isolated_groups_need_two_cards(clean: Cloud) -> None:
     apart = {"resources1:VGPU": "1", "resources2:VGPU": "1", "group_policy": "isolate"}
     [server] = boot(clean, "pair", apart)
     assert server["status"] == "ACTIVE"
@@ -248,7 +248,7 @@ def test_108_isolated_groups_need_two_cards(clean: Cloud) -> None:
     assert together["status"] == "ACTIVE"
 
 
-def test_110_a_cap_fills_one_card_and_leaves_the_other_without_a_provider(clean: Cloud) -> None:
+def test_a_cap_fills_one_card_and_leaves_the_other_without_a_provider(clean: Cloud) -> None:
     shown = {name: total for name, (_, total) in usages(clean).items() if name.startswith("capped")}
     assert shown == {"capped_pci_0000_3b_00_0": 10}
     assert statuses(boot(clean, "capped", {"resources:VGPU": "10"})) == ["ACTIVE"]
@@ -429,7 +429,7 @@ def test_a_stopped_server_keeps_its_vgpu_through_a_restart_of_its_host(clean: Cl
     assert simulated(clean, "vendor")._machine.vendor_type(address) == "558"
 
 
-def test_113_a_hard_reboot_defines_a_lost_guest_again_with_the_vgpu_it_has(clean: Cloud) -> None:
+def test_a_hard_reboot_defines_a_lost_guest_again_with_the_vgpu_it_has(clean: Cloud) -> None:
     [server] = boot(clean, "two", ONE)
     [(_, _, uuid)] = held(clean, server["id"])
     connection = simulated(clean, "two")

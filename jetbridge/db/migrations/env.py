@@ -1,4 +1,4 @@
-"""Not used to run revisions (``runner`` hands Alembic its connection): only for ``alembic revision --autogenerate`` by developers.
+"""Supports ``alembic revision --autogenerate``. ``runner`` runs the migrations.
 
 .venv/bin/alembic -x url=sqlite:////tmp/new.sqlite3 -c jetbridge/db/migrations/alembic.ini revision --autogenerate -m "why"
 """

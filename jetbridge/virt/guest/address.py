@@ -1,4 +1,4 @@
-"""The reader of PCI addresses for guest XML: stricter in form than that of the options."""
+"""Parses PCI addresses for guest XML, more strictly than the configuration does."""
 
 from __future__ import annotations
 

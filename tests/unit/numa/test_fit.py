@@ -188,7 +188,7 @@ def test_several_requests_are_judged_together() -> None:
     assert sorted(map(str, host_cells(fit_server(cells, guest(2, shared=1), pools, both)))) == ["0", "1"]
 
 
-def test_1995153_the_socket_policy_still_works_beside_the_first_guest() -> None:
+def test_the_socket_policy_still_works_beside_the_first_guest() -> None:
     cells = host(host_cell(0, shared=2, socket=0), host_cell(1, shared=2, socket=0))
     first = fit_server(cells, guest(shared=1), [gpu(0)], [wants(policy="socket")])
     assert isinstance(first, ServerFit)
@@ -198,7 +198,7 @@ def test_1995153_the_socket_policy_still_works_beside_the_first_guest() -> None:
     assert isinstance(fit_server(used, guest(shared=1), [gpu(1)], [wants(policy="socket")]), ServerFit)
 
 
-def test_2144660_a_guest_without_requests_comes_to_the_same_cell_as_its_claim() -> None:
+def test_a_guest_without_requests_comes_to_the_same_cell_as_its_claim() -> None:
     cells = host(*(host_cell(number, shared=4) for number in range(3)))
     pools = [gpu(0, "0000:01:00.0"), gpu(1, "0000:02:00.0")]
     first = fit_server(cells, guest(shared=1), pools, ())
