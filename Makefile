@@ -2,10 +2,10 @@
 VENV := .venv
 BIN := $(VENV)/bin
 
-# Tests start hundreds of processes of ours: without bytecode each would compile the whole project, in more time than all else it does.
+# The tests start hundreds of processes. Without cached bytecode, each would compile the project again.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: demo test test-all setup-servers test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench test-peer setup-peer lock-peer
+.PHONY: demo test test-all test-slow setup-servers test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench test-peer setup-peer lock-peer
 
 demo: setup
 	@$(BIN)/jetbridge demo
@@ -13,15 +13,17 @@ demo: setup
 test: setup-test check
 	$(BIN)/pytest -n 3 --dist worksteal
 
-# `make test`, plus PostgreSQL, MariaDB, RabbitMQ and the slow system tests.
-test-all: setup-servers check
-	$(BIN)/pytest -n 3 --dist worksteal --all
+test-all: test test-slow
+
+# The tests that `make test` leaves out: PostgreSQL, MariaDB, RabbitMQ and the slow system tests.
+test-slow: setup-servers
+	$(BIN)/pytest -n 3 --dist worksteal --slow
 
 # The system tests once more, with every service in a process of its own.
 test-services: setup-servers
 	JETBRIDGE_TEST_DEPLOYMENT=separate $(BIN)/pytest --all tests/system
 
-# Those of Placement once more, with one that runs elsewhere with its own defaults, on PostgreSQL and on MariaDB.
+# The Placement tests against an external Placement, on PostgreSQL and on MariaDB.
 test-placement: setup-servers
 	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest --all tests/system/test_placement_*.py || exit 1; done
 
@@ -35,7 +37,7 @@ test-load: setup-servers
 	$(BIN)/pytest --all tests/long/test_load.py
 	$(BIN)/pytest --long tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_pages.py "tests/system/test_vgpu.py::$(COME_AND_GO)"
 
-# Hours of chance. SEED=NUMBER has a run again.
+# Randomised tests that take hours. SEED=NUMBER repeats a run.
 test-long: setup-servers
 	$(BIN)/pytest --all tests/long $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
 	$(BIN)/pytest --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py
@@ -46,9 +48,9 @@ check: setup-test
 	$(BIN)/mypy jetbridge
 	$(BIN)/lint-imports
 
-# Thousands of questions, asked of Nova's released package too: docs/development/tests.md.
-test-peer: setup-test setup-peer
-	$(BIN)/pytest tests/peer
+# Compares results with Nova's released package: docs/development/tests.md.
+test-peer: setup-servers setup-peer
+	$(BIN)/pytest --all tests/peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
 BENCHMARKS := filter_pass dry_run aggregates server_pages pools numa_fit claim boots "boots --mode placement" placement_boot disk_transfer console

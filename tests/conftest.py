@@ -28,6 +28,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--all", action="store_true", help="also run slow tests and those on PostgreSQL, MariaDB or RabbitMQ"
     )
+    parser.addoption("--slow", action="store_true", help="run only the tests that --all adds")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -42,11 +43,13 @@ def pytest_collection_finish() -> None:
 def _selected(item: pytest.Item) -> bool:
     if item.get_closest_marker("at_length"):
         return item.config.getoption("--long")
-    return _runs_all(item.config) or not (item.get_closest_marker("slow") or _needs_server(item))
+    if item.get_closest_marker("slow") or _needs_server(item):
+        return _runs_all(item.config)
+    return not item.config.getoption("--slow")
 
 
 def _runs_all(config: pytest.Config) -> bool:
-    return config.getoption("--all") or config.getoption("--long")
+    return any(map(config.getoption, ("--all", "--long", "--slow")))
 
 
 def _needs_server(item: pytest.Item) -> bool:
@@ -58,7 +61,7 @@ def _needs_server(item: pytest.Item) -> bool:
 
 def _require_all(config: pytest.Config, server: str) -> None:
     if not _runs_all(config):
-        pytest.skip(f"needs {server}: pass --all")
+        pytest.fail(f"This test needs {server}. Mark it slow, or pass --all.")  # a skip would keep it out of CI
 
 
 @pytest.fixture(scope="session")
