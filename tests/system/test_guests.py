@@ -93,17 +93,17 @@ def test_a_hard_reboot_falls_back_to_the_previous_definition(cloud, boot):
     assert f"Server {server['id']} keeps its previous definition" in cloud.log()
 
 
-def test_a_fixed_ip_is_given_or_the_fault_says_why_not(boot):
+def test_a_fixed_ip_is_given_or_the_fault_says_why_not(cloud, boot):
     def with_ip(ip):
         return boot(networks=[{"uuid": "default", "fixed_ip": ip}])
 
     assert address(with_ip("192.168.122.9")) == "192.168.122.9"
-    for ip, why in (
-        ("192.168.122.9", "already in use"),
-        ("10.1.1.1", "192.168.122.0/24"),
-        ("192.168.122.1", "gateway"),
-    ):
-        assert why in with_ip(ip)["fault"]["message"]
+    with pytest.raises(AssertionError, match=r"badRequest.*already in use"):
+        cloud.boot(cloud.flavor("twin", {}), networks=[{"uuid": "default", "fixed_ip": "192.168.122.9"}])
+    for ip, why in (("10.1.1.1", "192.168.122.0/24"), ("192.168.122.1", "gateway")):
+        failed = with_ip(ip)
+        assert why in failed["fault"]["message"]
+        assert not any(failed["addresses"].values())
 
 
 def test_ephemeral_swap_and_a_mandatory_config_drive_are_attached(cloud, boot):

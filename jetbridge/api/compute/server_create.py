@@ -29,6 +29,7 @@ from jetbridge.api.compute.server_requests import (
 )
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.db import actions, compute_nodes, keypairs, request_specs, servers
+from jetbridge.db import ports as port_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, Invalid, NotFound
@@ -270,11 +271,17 @@ def _nics(call: Call, new: NewServer) -> tuple[Chosen, ...]:
 
 def _choose(call: Call, requested: Requested) -> tuple[Chosen, ...]:
     try:
-        return choose(call.services.ports, call.context, requested)
+        nics = choose(call.services.ports, call.context, requested)
     except NotFound as error:
         raise Invalid(
             f"{error.message} Name a network or port that `openstack network list` or `port list` shows."
         ) from None
+    # Only the host knows an embedded network's subnet, so it checks the address again.
+    for nic in (nic for nic in nics if nic.fixed_ips and call.services.neutron is None):
+        with call.services.database.read() as conn:
+            if taken := port_rows.addresses(conn, nic.network.id).intersection(nic.fixed_ips):
+                raise Invalid(f"Fixed IP {min(taken)} is already in use on network {nic.network.name}. Choose another.")
+    return nics
 
 
 def near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> GuestTopology | None:

@@ -204,7 +204,8 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
 def addresses(server: Server) -> dict[str, list[Any]]:
     """Return the server's IP addresses by network name."""
     found: dict[str, list[Any]] = {nic.network: [] for nic in server.networks}
-    for nic in server.networks:
+    never_built = server.vm_state is VmState.ERROR and server.launched_at is None
+    for nic in () if never_built else server.networks:
         found[nic.network] += [
             {
                 "version": 6 if ":" in address else 4,
