@@ -83,7 +83,11 @@ class ImageDirectory:
         """The file that holds the image's data. Raises ``NotFound`` when there is no such image, or no data yet."""
         path = self.folder / image_id
         if not _is_uuid(image_id) or not path.is_file():
-            raise NotFound(noun="The data of image", key=image_id)
+            raise NotFound(
+                f"The data of image {image_id} could not be found. Restore its file, or upload the image again.",
+                noun="The data of image",
+                key=image_id,
+            )
         return path
 
     def disk_format(self, image_id: str) -> str | None:
@@ -181,9 +185,13 @@ class ImageDirectory:
         self._recover()
         marker = self.folder / _INSTALLED
         with self.database.read() as conn:
-            if marker.exists() or rows.was_deleted(conn, TINY_ID):
-                return
+            deleted = rows.was_deleted(conn, TINY_ID)
         known = {image.id: image for image in self.list()}
+        if deleted or (marker.exists() and TINY_ID not in known):
+            return
+        active = TINY_ID in known and known[TINY_ID].status is ImageStatus.ACTIVE
+        if active and not (self.folder / TINY_ID).exists():  # restored from a backup without images
+            known[TINY_ID] = self.update(TINY_ID, lambda image: replace(image, status=ImageStatus.QUEUED))
         if TINY_ID not in known:
             self.create(
                 Image(
@@ -198,7 +206,7 @@ class ImageDirectory:
                     properties={"description": "Boots, writes one line on the serial console, halts"},
                 )
             )
-        if TINY_ID not in known or known[TINY_ID].status is not ImageStatus.ACTIVE:
+        if TINY_ID not in known or known[TINY_ID].status is ImageStatus.QUEUED:
             self.upload(TINY_ID, [tiny.tiny_disk()])
         marker.touch()
 

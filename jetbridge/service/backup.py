@@ -102,7 +102,10 @@ def _collect(
     manifest = Manifest(
         version=__version__,
         created=datetime.now(UTC).isoformat(timespec="seconds"),
-        left_out=["guest disks, NVRAM, TPM state and libvirt definitions", "tokens and logs"],
+        left_out=[
+            "guest disks, NVRAM, TPM state and libvirt definitions",
+            "tokens, logs, clouds.yaml and systemd units",
+        ],
     )
     sources = []
 
