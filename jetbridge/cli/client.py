@@ -14,6 +14,7 @@ from urllib.parse import quote, urlsplit
 from jetbridge.cli.clouds import DEFAULT_CLOUD, Login, read_cloud
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.cli.options import clouds_asked, state_dir_or_default
+from jetbridge.cli.output import warn
 
 if TYPE_CHECKING:
     import ssl
@@ -135,7 +136,8 @@ class Client:
         except (httpx.InvalidURL, httpx.UnsupportedProtocol, ValueError):
             raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except httpx.TransportError as error:
-            raise CliError(f"{self.base} did not return a valid HTTP response: {error}", UNREACHABLE) from None
+            fix = " If it has TLS, use https:// in clouds.yaml or --url." if self.base.startswith("http:") else ""
+            raise CliError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
         challenge = re.fullmatch(r'Keystone uri="(.+)"', answer.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in answer.headers)):
             self.log_in(challenge[1] if challenge else None)
@@ -224,6 +226,8 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
         login=Login(path if cloud else None, name, {**auth, **given}),
         from_catalog="auth_url" in auth and not override,
     )
+    if not user and environment.get("OS_USERNAME", client.user) != client.user:
+        warn(f"OS_USERNAME is ignored, because {path} names the user {client.user}. Use --user or JETBRIDGE_USER")
     if client.from_catalog and not (client.password and urlsplit(auth_url).path.startswith("/identity")):
         client.log_in()
     return client

@@ -129,10 +129,10 @@ def _check_machine(dry_run: bool) -> None:
     from jetbridge.install.machine import obstacles
 
     problems = [*obstacles(), *(["writing to /etc needs root. Use sudo, or --root FOLDER"] if os.geteuid() else [])]
+    if problems and not dry_run:
+        raise CliError(f"nothing was written: {'. Also, '.join(problems)}")
     for problem in problems:
         warn(problem)
-    if problems and not dry_run:
-        raise CliError("nothing was written. Fix the problems above")
 
 
 def _confirm(yes: bool) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -56,10 +57,18 @@ def passwd(name: Name, file: File = None, config_file: ConfigFile = None, state_
 
       jetbridge user passwd alice
     """
+    from jetbridge.cli.clouds import DEFAULT_CLOUD, read_cloud
+    from jetbridge.cli.output import warn
     from jetbridge.identity.editing import set_password
 
-    set_password(_password_file(file, config_file, state_dir), name, _new_password(name))
+    path = _password_file(file, config_file, state_dir)
+    set_password(path, name, _new_password(name))
     typer.echo(f"changed the password of {name}")
+    clouds = path.with_name("clouds.yaml")  # written by `jetbridge init`
+    with suppress(CliError):
+        auth = (read_cloud(clouds, DEFAULT_CLOUD) or {}).get("auth")
+        if isinstance(auth, dict) and auth.get("username") == name and "password" in auth:
+            warn(f"{clouds} still has the old password. Change it there, or remove it and set OS_PASSWORD")
 
 
 @user.command()

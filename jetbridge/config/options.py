@@ -262,7 +262,10 @@ def _compute() -> list[Setting]:
         Setting(
             "libvirt",
             "connection_uri",
-            cfg.StrOpt("connection_uri", help="The libvirt connection URI, for example qemu:///system."),
+            cfg.StrOpt(
+                "connection_uri",
+                help="The libvirt connection URI, for example qemu:///system. SASL credentials come from /etc/libvirt/auth.conf.",
+            ),
             "a libvirt URI such as qemu:///system",
         ),
         Setting(

@@ -48,7 +48,7 @@ def obstacles() -> Iterator[str]:
         yield "libvirt's Python binding is missing. Install Jetbridge with the extra [libvirt]"
     for path in (program(), Path(sys.executable).resolve()):
         if closed_folder(path) or any(path.is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
-            yield f"the service cannot read {path}. Install Jetbridge into /opt/jetbridge with the system's Python"
+            yield f"the service cannot read {path}: its unit hides /home, /root and /tmp, and it is not root. Install Jetbridge into /opt/jetbridge with the system's Python"
             return
     if program().stat().st_uid != 0:
         yield f"the helper would run {program()} as root, but another user owns it. Install Jetbridge as root"

@@ -36,5 +36,5 @@ class Certificate:
         except OSError as error:
             raise InvalidConfiguration(
                 reason=f"cannot load [api]ssl_cert_file={self.cert_file} with ssl_key_file={self.key_file or ''}: {error}."
-                " Give a readable PEM certificate and its key, without a passphrase"
+                " Give a PEM certificate and its key, without a passphrase. The service's user must be able to read both"
             ) from None

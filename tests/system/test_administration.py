@@ -8,6 +8,7 @@ import sys
 
 import pytest
 
+from jetbridge.cli.client import connect
 from jetbridge.cli.main import run
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
@@ -105,6 +106,27 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
     assert [server["id"] for server in cloud.client.get("/servers").json()["servers"]] == [old]
     assert cloud.client.get(f"{cloud.url}/placement/allocations/{old}").json()["allocations"]
     assert (len(cloud.domains("gpu1")), image.exists()) == (2, True)
+
+
+def test_the_built_in_image_returns_after_a_restore_without_images(cloud):
+    cloud.client.auth = ("root", "pw")
+    file = cloud.state / "images" / cloud.image()
+    content = file.read_bytes()
+    cloud.stop()
+    file.unlink()
+    cloud.start()
+    assert file.read_bytes() == content
+
+
+def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(people, tmp_path, monkeypatch, capsys):
+    auth = {"auth_url": "http://127.0.0.1:1/identity/v3", "username": "root", "password": "pw"}
+    (tmp_path / "clouds.yaml").write_text(json.dumps({"clouds": {"jetbridge": {"auth": auth}}}))
+    monkeypatch.setenv("OS_USERNAME", "bob")
+    assert connect(None, tmp_path).user == "root"
+    assert "OS_USERNAME is ignored" in capsys.readouterr().err
+    monkeypatch.setattr(sys, "stdin", io.StringIO("new"))
+    assert run(["user", "passwd", "root", "--file", str(people.path)]) == 0
+    assert "clouds.yaml still has the old password" in capsys.readouterr().err
 
 
 def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp_path):
