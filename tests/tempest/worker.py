@@ -61,8 +61,11 @@ def run_class(number):
 
 
 if __name__ == "__main__":
-    parallel = classes_of("api/compute")
-    CLASSES = parallel + classes_of("serial_tests/api/compute")
+    classes = classes_of("api/compute")
+    # These add 100 to every default quota, which turns "unlimited" (-1) into 99 for all projects.
+    alone = [tests for tests in classes if "QuotaClasses" in tests[0].id()]
+    parallel = [tests for tests in classes if tests not in alone]
+    CLASSES = parallel + alone + classes_of("serial_tests/api/compute")
     with Pool(4) as pool:
         results = pool.map(run_class, range(len(parallel)), chunksize=1)
     results += map(run_class, range(len(parallel), len(CLASSES)))
