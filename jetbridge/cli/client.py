@@ -217,13 +217,15 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     environment = os.environ if cloud.get("auth_type") == "http_basic" or "auth_url" in auth else {}
     override, auth_url = cloud.get("compute_endpoint_override"), str(auth.get("auth_url", DEFAULT_URL))
     given = {key: value for key, value in (("username", user), ("password", password)) if value}
+    # The state folder gives the address. A Keystone login still uses the caller's own cloud.
+    own_cloud = state_dir and os.environ.get("OS_CLOUD", name) != name
     client = Client(
         base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(override or auth_url))).rstrip("/"),
         user=user or auth.get("username") or environment.get("OS_USERNAME"),
         password=password or auth.get("password") or environment.get("OS_PASSWORD"),
         guessed=guessed,
         verify=cloud.get("verify") is not False and (cloud.get("cacert") or os.environ.get("OS_CACERT") or True),
-        login=Login(path if cloud else None, name, {**auth, **given}),
+        login=Login(None, name, given) if own_cloud else Login(path if cloud else None, name, {**auth, **given}),
         from_catalog="auth_url" in auth and not override,
     )
     if not user and environment.get("OS_USERNAME", client.user) != client.user:

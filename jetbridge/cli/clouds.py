@@ -59,6 +59,8 @@ class Login:
         try:
             config = OpenStackConfig(config_files=[str(self.path)], load_yaml_config=self.path is not None)
             region = config.get_one(self.name if self.path else None, auth=self._completed(keystone_url))
+            if "password" in region.config["auth_type"] and not region.auth.get("password"):
+                raise ConfigException("no password is set")
             session = region.get_session()
             token = str(session.get_token())
             if keystone_url:
@@ -72,7 +74,8 @@ class Login:
                 UNREACHABLE if isinstance(error, exceptions.ConnectionError | exceptions.DiscoveryFailure) else FAILURE
             )
             raise CliError(
-                f"the Keystone login failed: {error}. Set OS_CLOUD, or OS_USERNAME, OS_PASSWORD and OS_PROJECT_NAME",
+                f"the Keystone login failed: {str(error).rstrip('.')}. Check username, password and project_name in"
+                " the cloud that OS_CLOUD names, or set OS_USERNAME, OS_PASSWORD and OS_PROJECT_NAME",
                 code,
             ) from None
 

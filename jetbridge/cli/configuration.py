@@ -32,6 +32,11 @@ def announce_outside_services(settings: Settings, *, simulated_fix: str | None) 
         note(f"will write to {service}")
     if simulated_fix and (names := [service.name for service in services if service.optional]):
         warn(f"the fleet is simulated, but its changes in {', '.join(names)} are real; {simulated_fix}")
+    if settings.auth_strategy == "keystone":
+        from jetbridge.identity.service_users import login_problems
+
+        for problem in login_problems(settings):
+            warn(problem)
 
 
 def note_replaced(fleet: Path, before: Settings, effective: Settings) -> None:

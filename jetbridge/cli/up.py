@@ -128,6 +128,8 @@ def up(
         memory.settle()
         if settings.auth_strategy == "http_basic":
             note(f"clients need OS_USERNAME and OS_PASSWORD too, of a user in {settings.http_basic_auth_user_file}")
+        elif settings.auth_strategy == "keystone":
+            note("clients need OS_USERNAME, OS_PASSWORD and OS_PROJECT_NAME too, or your usual Keystone cloud")
         note(f"the web console is at {(settings.api_public_endpoint or base_url).rstrip('/')}/ui/")
         typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(str(folder / 'clouds.yaml'))} OS_CLOUD=jetbridge")
         typer.echo(f"ready {base_url}")

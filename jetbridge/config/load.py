@@ -90,6 +90,11 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
             location = assigned[f"[neutron_physnet_{name}]numa_nodes".lower()][1][-1].location
             cause = f"section [neutron_physnet_{name}] has no effect: {name} is not in [neutron]physnets"
             findings.append(Finding("config.unused-section", WARNING, location, cause, "add it there"))
+    if settings.keystone_authtoken_auth_url and settings.auth_strategy != "keystone":
+        location = assigned["[keystone_authtoken]auth_url"][1][-1].location
+        result = ", so every caller is an administrator" if settings.auth_strategy == "none" else ""
+        cause = f"section [keystone_authtoken] has no effect: [api]auth_strategy is {settings.auth_strategy}{result}"
+        findings.append(Finding("config.unused-section", WARNING, location, cause, "set auth_strategy = keystone"))
     by_option = {(setting.group, setting.name): entries for setting, entries in assigned.values()}
     sections = frozenset(entry.section for file in files for entry in file)
     return LoadedSettings(settings, tuple(map(str, findings)), tuple(findings), by_option, sections)

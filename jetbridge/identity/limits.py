@@ -45,7 +45,7 @@ class UnifiedLimits:
         except (exceptions.ClientException, SDKException, SessionInitError, ValueError) as error:
             if limits is None:
                 raise ServiceUnavailable(
-                    reason=f"could not read the limits from Keystone: {error}. Check [oslo_limit]endpoint_id, and that"
+                    reason=f"could not read the limits from Keystone: {str(error).rstrip('.')}. Check [oslo_limit]endpoint_id, and that"
                     " the service user has the role reader on the system"
                 ) from error
             logger.warning("Could not refresh the limits of project %s from Keystone: %s", project_id, error)

@@ -80,6 +80,9 @@ class ImageClient:
                 global_request_id=context.request_id if context else None,
                 **arguments,
             )
+        except exceptions.Unauthorized as error:
+            reason = "Keystone rejected the user for the Image service. Check its password and project in [glance]"
+            raise ServiceUnavailable(reason=reason) from error
         except exceptions.ClientException as error:
             raise ServiceUnavailable(reason=f"The Image service is unreachable: {error}. Check [glance]") from error
         if response.ok:

@@ -78,7 +78,7 @@ class NeutronClient:
         except (exceptions.ClientException, ValueError) as error:
             cause = "no connection" if isinstance(error, exceptions.ConnectFailure) else str(error)
             raise NetworkServiceFailed(url=self.url, reason=cause) from error
-        if response.status_code == 403 and auth is self._auth:
+        if response.status_code == (403 if auth is self._auth else 401):  # 401: the service token was refused
             self.require_roles()
         try:
             message = response.json()["NeutronError"]["message"]

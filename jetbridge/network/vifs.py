@@ -28,7 +28,7 @@ def check_binding(port: Port, host: str) -> None:
 
 def _refusal(port: Port) -> str | None:
     if port.vif_type in ("binding_failed", "unbound"):
-        return f"its vif_type is {port.vif_type}"
+        return f"its vif_type is {port.vif_type}. Check that Neutron has a live agent under this host name"
     supported = SUPPORTED[port.vnic_type]
     if port.vif_type not in supported:
         return (

@@ -17,4 +17,5 @@ def cloud_entry(base_url: str, auth_strategy: str, keystone_url: str | None = No
             "project_name": "admin",
             "project_domain_name": "Default",
         }
-    return {"auth_type": "password", "auth": auth, "compute_endpoint_override": f"{base_url}/compute/v2.1"}
+    domain = {"identity_api_version": "3"} if keystone_url else {}  # `openstack` then assumes the default domain
+    return {"auth_type": "password", "auth": auth, **domain, "compute_endpoint_override": f"{base_url}/compute/v2.1"}

@@ -158,3 +158,9 @@
     timeout = 5
       password = secret
   findings: [3 config.value, 3 config.swallowed]
+- name: Keystone is configured but not selected
+  files:
+    jetbridge.conf: |
+      [keystone_authtoken]
+      auth_url = http://controller:5000/v3
+  findings: [2 config.unused-section]

@@ -1,4 +1,4 @@
-"""Cases of the specification's catalogue of servers (13.7), from the request to all ledgers."""
+"""Typical servers, checked from the request to the database, Placement and the hypervisor."""
 
 from __future__ import annotations
 

@@ -32,7 +32,9 @@ def _active(call: Call, image_id: str, field: str) -> Image:
     try:
         image = call.services.image_catalog.get(call.context, image_id)
     except NotFound:
-        raise Invalid(f"Image {image_id} could not be found: give the id of an image as {field}.") from None
+        embedded = call.context.token and not call.services.glance
+        note = " Glance is not used, because the service has no [glance] section." if embedded else ""
+        raise Invalid(f"Image {image_id} could not be found: give the id of an image as {field}.{note}") from None
     if image.status is not ImageStatus.ACTIVE:
         raise Invalid(f"Image {image_id} is not active: its status is {image.status}. Upload its data first.")
     if image.disk_format not in DISK_FORMATS:

@@ -28,7 +28,8 @@ class Names:
         project = key if key in self.projects else by_name.get(key, key)
         call.require_owner(project, call.context.user)
         if project not in self.projects and not is_uuid(project):
-            raise NotFound(f"Project {key!r} could not be found. Use a project id, or one of: {some(by_name, 10)}.")
+            others = "from `openstack project list`" if call.context.token else f"or one of: {some(by_name, 10)}"
+            raise NotFound(f"Project {key!r} could not be found. Use a project id, {others}.")
         return project
 
 

@@ -1,4 +1,4 @@
-"""The client's calls as a Cyborg gets them, and what it makes of answers; the cases are numbered as in the specification's catalogue."""
+"""The requests that the client sends to Cyborg, and its handling of the responses."""
 
 from __future__ import annotations
 

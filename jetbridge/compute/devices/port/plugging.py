@@ -74,6 +74,9 @@ def wait_until_active(host: AgentHost, server_uuid: str, check_cancelled: Callab
                     raise failure
                 logger.warning("%s", failure.message, extra=about(None, server_uuid))
                 return
+            logger.info(
+                "Waiting up to %.0f s for Neutron to activate port %s", left, down[0].id, extra=about(None, server_uuid)
+            )
             seen = host.events.wait(server_uuid, seen, min(left, POLL_SECONDS))
     finally:
         host.events.forget(server_uuid)
