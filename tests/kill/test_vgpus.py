@@ -51,7 +51,7 @@ def check_nobody_has_any(cloud: MortalCloud) -> None:
     assert {mdev["uuid"] for mdev in state["mdevs"].values()} == {row[0] for row in rows if row[1] == "mdev"}
     assert [row for row in rows if row[1] == "vfio"] == []
     assert {text.strip() for text in state["files"].values()} <= {"0"}
-    assert state["domains"] == {}
+    assert cloud.domains("h1") == {}
 
 
 def boot(cloud: MortalCloud) -> str:
