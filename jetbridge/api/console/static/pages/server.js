@@ -205,7 +205,7 @@ function events(server, signal) {
     at === 0 && isBusy(server)
       ? badge("Running", "info")
       : each.message
-        ? badge("Had an error", "bad")
+        ? [badge("Had an error", "bad"), hint(each.message.replace(/^Error:? ?/, ""))]
         : badge("Done", "good"),
     time(each.start_time),
     can(JOURNEY)
