@@ -15,6 +15,8 @@ from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 from tests.unit.api.doors import PasswordFile
 
+pytestmark = pytest.mark.slow
+
 FLEET = fleet(host("gpu1", [gpu(0x10), gpu(0x11)]))
 
 
@@ -140,7 +142,6 @@ def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp
     assert "wrote" in jetbridge("backup", archive, "--force")
 
 
-@pytest.mark.slow
 def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, people, jetbridge, request):
     cloud, files, config = Cloud(tmp_path), Certificates(tmp_path), tmp_path / "jetbridge.conf"
     cloud.write_fleet(FLEET)

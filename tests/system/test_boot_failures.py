@@ -12,6 +12,8 @@ from jetbridge.steps.runtime import Moment
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch, on_both_deployments
 
+pytestmark = pytest.mark.slow
+
 FAILS = {"simulate": {"fail": {"start_domain": {"error": "internal error: qemu unexpectedly closed the monitor"}}}}
 FAILS_ONCE = {"simulate": {"fail": {"start_domain": {"times": 1, "error": "internal error: out of luck"}}}}
 

@@ -11,7 +11,7 @@ from jetbridge.errors import PciInvalidAlias
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 
 def boot(cloud: Cloud, alias: str = "GPU:1") -> str:

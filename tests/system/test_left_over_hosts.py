@@ -11,7 +11,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 FIRST = fleet(host("a1", [gpu(1)]), host("a2", [gpu(1), gpu(2)]))
 SECOND = fleet(host("b1", [gpu(1)]))

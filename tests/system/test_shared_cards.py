@@ -14,6 +14,8 @@ from jetbridge.config.settings import Settings
 from tests.system.cloud import Cloud, fleet, host, running
 from tests.system.test_accelerators import ALIASES, BOTH_WAYS, Accelerators
 
+pytestmark = pytest.mark.slow
+
 NO_PASSES = Settings(update_resources_interval=3600)
 WHOLE = {"pci_passthrough:alias": "CARD:1"}
 

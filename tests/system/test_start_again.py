@@ -5,8 +5,12 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
+
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch, on_both_deployments
+
+pytestmark = pytest.mark.slow
 
 CARD = {
     "address": "0000:3b:00.0",

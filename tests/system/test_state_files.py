@@ -13,7 +13,7 @@ from tests.servers.external_placement import CHOSEN
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.ledger import consumers
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 
 @pytest.mark.parametrize("name", ["clouds.yaml", "jetbridge.log", "database.url"])

@@ -11,7 +11,7 @@ from jetbridge.model.verdict import Selection
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 
 def again(cloud: Cloud, server_id: str, method: str, **payload: Any) -> None:

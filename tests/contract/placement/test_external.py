@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from jetbridge.config.settings import Settings
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import ConsumerAllocations
@@ -15,6 +17,7 @@ from tests.servers.external_placement import ExternalPlacement
 from tests.unit.scheduler.build import new_id
 
 
+@pytest.mark.slow
 def test_allocations_are_healed_in_one_step_with_inventories(database_server: DatabaseServers, tmp_path: Path) -> None:
     server = ExternalPlacement(database_server("postgresql").new_database(), tmp_path / "placement.log")
     try:

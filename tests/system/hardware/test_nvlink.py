@@ -10,7 +10,7 @@ from tests.servers import fmpm
 from tests.system.cloud import gpu
 from tests.system.hardware.conftest import in_both_modes
 
-pytestmark = in_both_modes
+pytestmark = [pytest.mark.slow, in_both_modes]
 MODULES = dict(enumerate((f"{bus}:00.0" for bus in ("52", "1b", "61", "43", "d1", "9d", "df", "c3")), start=1))
 """Module ids are not in PCI order."""
 

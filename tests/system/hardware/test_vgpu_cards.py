@@ -11,7 +11,7 @@ TYPES = {
     "mdev": {"mdev_types": {"nvidia-566": {"available": 1, "max_instance": 2}}},
     "vendor": {"vgpu_types": {566: {"name": "A40-24Q", "max_instance": 2}}},
 }
-pytestmark = pytest.mark.parametrize("kind", TYPES)
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("kind", TYPES)]
 
 
 def card(kind, vfs=4, bus=0x3B):

@@ -163,7 +163,7 @@ def test_who_may_not_see_host_names_is_told_so() -> None:
 
 
 def test_audit_says_nothing_of_hosts_that_could_not_be_asked() -> None:
-    assert agreement(5, 4) == "1 of 5 hosts agree, 4 can't be asked:"
+    assert agreement(5, 4) == "1 of 5 hosts agree, 4 can't be audited:"
     assert (agreement(1, 0), agreement(5, 0)) == (
         "1 host: the database, Placement and libvirt agree",
         "5 hosts: the database, Placement and libvirt agree",

@@ -11,6 +11,8 @@ from jetbridge.pci.fit import Choice, fit, pick_devices
 from jetbridge.pci.pool import pools_of
 from tests.unit.pci.build import device, request
 
+pytestmark = pytest.mark.slow
+
 Groups = list[frozenset[int]]
 
 HOSTS = {
