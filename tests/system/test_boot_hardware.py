@@ -188,7 +188,7 @@ def test_wrong_aliases_of_one_host_are_refused_at_start(launch: Launch) -> None:
         launch(fleet(host("h1", [gpu(1)], config={"pci": {"alias": twice}})))
 
 
-def test_case_25_other_aliases_count_from_the_next_start_on_and_reload_says_so(launch: Launch) -> None:
+def test_other_aliases_count_from_the_next_start_on_and_reload_says_so(launch: Launch) -> None:
     other = {"alias": [{"name": "OTHER", **T4, "device_type": "type-PCI"}]}
     cloud = launch(fleet(host("h1", [gpu(1)])))
     flavor = cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})

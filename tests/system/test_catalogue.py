@@ -44,7 +44,7 @@ def statuses(servers: list[dict[str, Any]]) -> list[str]:
     return [server["status"] for server in servers]
 
 
-def test_case_90_a_card_and_its_virtual_functions_exclude_each_other(launch: Launch) -> None:
+def test_a_card_and_its_virtual_functions_exclude_each_other(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [CARD]), pci=BY_ALIAS))
     pf, vf = (cloud.flavor(name, {"pci_passthrough:alias": f"{name}:1"}) for name in ("pf", "vf"))
     of_pf, of_vf = ["allocated", "unavailable", "unavailable"], ["allocated", "available", "unavailable"]
@@ -68,7 +68,7 @@ def test_both_of_one_card_are_one_refusal_and_no_storm(launch: Launch) -> None:
 
 
 @pytest.mark.parametrize("model", [{}, PIP], ids=["pools", "placement"])
-def test_case_94_two_servers_of_one_request_get_two_of_three_devices(launch: Launch, model: dict[str, Any]) -> None:
+def test_two_servers_of_one_request_get_two_of_three_devices(launch: Launch, model: dict[str, Any]) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2), gpu(3)]), **model))
     flavor = cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})
     two = boot(cloud, flavor, 2)
@@ -84,7 +84,7 @@ def test_case_94_two_servers_of_one_request_get_two_of_three_devices(launch: Lau
     check_at_rest(cloud)
 
 
-def test_case_100_pinned_guests_by_policy_and_the_device_s_node(launch: Launch) -> None:
+def test_pinned_guests_by_policy_and_the_device_s_node(launch: Launch) -> None:
     """The GPU is on node 0. A pinned guest without devices keeps off it, one with the GPU gets it; once node 0 has no CPUs left
     only policy preferred boots, and the flavor's policy overrides the alias' in both directions."""
     numa = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192, "sockets": 2}

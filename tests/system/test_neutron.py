@@ -90,7 +90,7 @@ def test_a_port_that_can_not_be_bound_on_one_host_is_bound_on_another(
     check_at_rest(cloud)
 
 
-def test_case_128_a_port_that_can_not_be_bound_when_it_is_put_in_leaves_its_device_free(
+def test_a_port_that_can_not_be_bound_when_it_is_put_in_leaves_its_device_free(
     cloud: Cloud, service: tuple[Neutron, str], data: str
 ) -> None:
     port = service[0].port(data, **{"binding:vnic_type": "direct"})
@@ -111,7 +111,7 @@ def test_case_128_a_port_that_can_not_be_bound_when_it_is_put_in_leaves_its_devi
     check_at_rest(cloud)
 
 
-def test_case_99_a_vnic_type_that_is_changed_under_a_server_changes_nothing_of_it(
+def test_a_vnic_type_that_is_changed_under_a_server_changes_nothing_of_it(
     cloud: Cloud, service: tuple[Neutron, str], data: str
 ) -> None:
     """What a port was when the server was made stands with the server, and the log says that it isn't so any more."""

@@ -114,9 +114,7 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
         ("fast:2", "1 of them is free in Placement"),
     ],
 )
-def test_case_85_what_nobody_has_is_no_host_and_changes_nothing(
-    cloud: Cloud, osc: Providers, alias: str, says: str
-) -> None:
+def test_what_nobody_has_is_no_host_and_changes_nothing(cloud: Cloud, osc: Providers, alias: str, says: str) -> None:
     used = {uuid: osc.usage(uuid) for uuid in osc.tree("gpu1").values()}
     server = boot(cloud, f"no-{alias[:-2]}", {"pci_passthrough:alias": alias})
     cloud.wait(server, "ERROR")
@@ -127,7 +125,7 @@ def test_case_85_what_nobody_has_is_no_host_and_changes_nothing(
     gone(cloud, server)
 
 
-def test_case_87_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc: Providers) -> None:
+def test_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "three-vfs", {"pci_passthrough:alias": "vf:3"})
     cloud.wait(server, "ACTIVE")
     allocated = osc.allocation_by_name(server)
@@ -140,7 +138,7 @@ def test_case_87_several_devices_of_one_provider_are_followed_exactly(cloud: Clo
     gone(cloud, server)
 
 
-def test_case_88_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Providers) -> None:
+def test_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "apart", {"pci_passthrough:alias": "vf:2", "group_policy": "isolate"})
     cloud.wait(server, "ACTIVE")
     assert {address[:7] for address in cloud.owned(server)} == {"0000:5e", "0000:5f"}

@@ -37,7 +37,7 @@ def told(bench: Bench, name: str) -> tuple[str, str | None]:
     return shown_status(device), cleaning_note(device)
 
 
-def test_case_86_one_time_use(request: pytest.FixtureRequest, bench: Bench) -> None:
+def test_one_time_use(request: pytest.FixtureRequest, bench: Bench) -> None:
     bench.host("once", [gpu(0x17)], ONCE)
     card = bench.providers.tree("once")["once_0000:17:00.0"]
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}

@@ -50,7 +50,7 @@ def test_every_host_is_a_provider_whatever_the_model(bench: Bench) -> None:
     assert "[pci]report_in_placement is off on host plain" in bench.cloud.log()
 
 
-def test_case_72_73_75_providers_classes_and_traits(bench: Bench) -> None:
+def test_providers_classes_and_traits(bench: Bench) -> None:
     specs = [
         {**T4, "address": "0000:17:00.0"},
         {**T4, "address": "0000:18:00.0", "resource_class": "gpu", "traits": "HW_GPU_API_VULKAN,red"},
@@ -85,7 +85,7 @@ def test_case_72_73_75_providers_classes_and_traits(bench: Bench) -> None:
     assert "update_provider_tree: host names: device 0000:19:00.0 [10de:1eb8] is not reported" in log
 
 
-def test_case_89_what_operators_set_stays(bench: Bench) -> None:
+def test_what_operators_set_stays(bench: Bench) -> None:
     bench.host("ops", [gpu(0x17), nic(3)], [{**T4, "traits": "red"}, VF])
     providers, tree = bench.providers, bench.providers.tree("ops")
     card, port = tree["ops_0000:17:00.0"], tree["ops_0000:3B:00.0"]
@@ -118,7 +118,7 @@ def test_case_89_what_operators_set_stays(bench: Bench) -> None:
         ([{"devname": "eth0"}], ["devname", "address"]),
     ],
 )
-def test_case_74_76_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], says: list[str]) -> None:
+def test_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], says: list[str]) -> None:
     if "wrong" not in bench.hosts:
         bench.host("wrong", [nic(2)], [VF])
     said = bench.refused("wrong", specs)
@@ -128,7 +128,7 @@ def test_case_74_76_contradictions_stop_the_agent(bench: Bench, specs: list[dict
     assert bench.totals("wrong") == {"wrong_0000:3B:00.0": {VF_CLASS: 2}}
 
 
-def test_case_74_a_contradiction_that_comes_while_the_agent_runs_is_told_and_changes_nothing(bench: Bench) -> None:
+def test_a_contradiction_that_comes_while_the_agent_runs_is_told_and_changes_nothing(bench: Bench) -> None:
     """SR-IOV is switched on on a card whose line matches the functions as well."""
     lines = [{"vendor_id": "8086"}, T4]
     bench.host("grown", [nic(0), gpu(0x17)], lines)
@@ -153,7 +153,7 @@ def test_case_74_a_contradiction_that_comes_while_the_agent_runs_is_told_and_cha
     bench.delete(server)
 
 
-def test_case_77_78_devices_that_go(bench: Bench) -> None:
+def test_devices_that_go(bench: Bench) -> None:
     bench.host("shrink", [gpu(0x17), gpu(0x18), nic(3)], [T4, VF])
     assert bench.totals("shrink")["shrink_0000:3B:00.0"] == {VF_CLASS: 3}
     bench.host("shrink", [gpu(0x18), nic(2)], [T4, VF])
@@ -162,7 +162,7 @@ def test_case_77_78_devices_that_go(bench: Bench) -> None:
     assert bench.totals("shrink") == {"shrink_0000:18:00.0": {T4_CLASS: 1}}
 
 
-def test_case_79_vfs_replaced_by_their_pf_and_back(bench: Bench) -> None:
+def test_vfs_replaced_by_their_pf_and_back(bench: Bench) -> None:
     vfs, pf = [{**VF, "traits": "part"}], [{**PF, "traits": "whole"}]
     bench.host("swap", [nic(4)], vfs)
     card = bench.providers.tree("swap")["swap_0000:3B:00.0"]
@@ -177,7 +177,7 @@ def test_case_79_vfs_replaced_by_their_pf_and_back(bench: Bench) -> None:
         assert bench.providers.traits(card) == MANAGED | {trait}
 
 
-def test_case_80_81_a_pf_in_use(bench: Bench) -> None:
+def test_a_pf_in_use(bench: Bench) -> None:
     bench.host("held", [nic(2), gpu(0x17)], [PF, T4])
     server = bench.boot("held", "PF")
     bench.settle("held")
@@ -196,7 +196,7 @@ def test_case_80_81_a_pf_in_use(bench: Bench) -> None:
     assert bench.totals("held") == {"held_0000:17:00.0": {T4_CLASS: 1}}
 
 
-def test_case_80_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
+def test_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
     bench.host("kept", [nic(2)], [VF])
     server = bench.boot("kept", "VF")
     bench.settle("kept")
@@ -207,14 +207,14 @@ def test_case_80_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
     bench.delete(server)
 
 
-def test_case_82_reporting_can_not_be_switched_off(bench: Bench) -> None:
+def test_reporting_can_not_be_switched_off(bench: Bench) -> None:
     bench.host("off", [gpu(0x17)], [T4])
     said = bench.refused("off", [T4], report=False)
     assert "can't be switched off again" in said
     assert "off_0000:17:00.0" in said
 
 
-def test_case_83_servers_that_were_there_before(bench: Bench) -> None:
+def test_servers_that_were_there_before(bench: Bench) -> None:
     cards = [gpu(0x17), gpu(0x18), nic(4)]
     bench.host("late", cards, [T4, VF], report=False)
     one, two = bench.boot("late", "GPU"), bench.boot("late", "VF", 2)
@@ -233,7 +233,7 @@ def test_case_83_servers_that_were_there_before(bench: Bench) -> None:
 
 
 @pytest.mark.parametrize("reserved", [1, 3], ids=["beside-the-server", "more-than-is-left"])
-def test_case_89_what_an_operator_reserved_outlives_healing(bench: Bench, reserved: int) -> None:
+def test_what_an_operator_reserved_outlives_healing(bench: Bench, reserved: int) -> None:
     name = f"heal-{reserved}"
     bench.host(name, [nic(4)], [VF])
     server = bench.boot(name, "VF", 2)

@@ -192,7 +192,7 @@ def test_a_guest_that_never_lets_go_keeps_its_port_also_when_it_starts_anew(
     assert "<interface" not in domain["live_xml"] + domain["xml"]
 
 
-def test_case_103_a_vdpa_guest_is_stopped_and_started_and_what_can_not_be_done_yet_is_refused(
+def test_a_vdpa_guest_is_stopped_and_started_and_what_can_not_be_done_yet_is_refused(
     openstack: OpenStack, cloud: Cloud
 ) -> None:
     port = make_port(openstack, "n3", kind="vdpa")

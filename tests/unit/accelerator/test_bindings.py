@@ -125,7 +125,7 @@ def test_nothing_is_deleted_while_a_guest_may_have_some_of_it(stage: Stage) -> N
     assert stage.nothing_left()
 
 
-def test_case_118_a_group_without_a_provider_binds_nothing(stage: Stage) -> None:
+def test_a_group_without_a_provider_binds_nothing(stage: Stage) -> None:
     server = new_id()
     stage.bindings.create(server, 1, "physics", [Wanted("infer")])
     with pytest.raises(AcceleratorRequestOpFailed, match="device_profile_1"):
@@ -135,7 +135,7 @@ def test_case_118_a_group_without_a_provider_binds_nothing(stage: Stage) -> None
     assert stage.nothing_left()
 
 
-def test_case_119_a_refused_binding_is_raised_and_all_can_be_deleted(stage: Stage) -> None:
+def test_a_refused_binding_is_raised_and_all_can_be_deleted(stage: Stage) -> None:
     server = new_id()
     (row, *_) = stage.bindings.create(server, 1, "physics", [Wanted("infer")])
     assert row.arq_uuid is not None

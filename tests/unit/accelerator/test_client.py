@@ -47,20 +47,20 @@ def nobody_there() -> AcceleratorClient:
 
 
 @pytest.mark.parametrize("status", [404, 500])
-def test_case_115_a_refusal_is_an_invalid_response(cyborg: FakeCyborg, status: int) -> None:
+def test_a_refusal_is_an_invalid_response(cyborg: FakeCyborg, status: int) -> None:
     cyborg.answer = lambda request: (status, {"error_message": {"faultstring": "so not"}})
     for error, call in CALLS:
         with pytest.raises(error, match=f"invalid response.*{status} so not"):
             call(cyborg.client)
 
 
-def test_case_115_no_answer_could_not_communicate() -> None:
+def test_no_answer_could_not_communicate() -> None:
     for error, call in CALLS:
         with pytest.raises(error, match="could not communicate"):
             call(nobody_there())
 
 
-def test_case_116_a_profile_is_there_exactly_once(cyborg: FakeCyborg) -> None:
+def test_a_profile_is_there_exactly_once(cyborg: FakeCyborg) -> None:
     one = {"uuid": "u", "name": "infer", "groups": [{"resources:PGPU": "1"}]}
     cyborg.answer = lambda request: (200, {"device_profiles": [one, one]})
     with pytest.raises(DeviceProfileError, match=r"expected one.*got 2"):
@@ -108,7 +108,7 @@ def test_binding_is_one_patch_of_all(cyborg: FakeCyborg) -> None:
     ]
 
 
-def test_case_120_deleting_by_uuid_fails_in_the_log_alone(cyborg: FakeCyborg, caplog: pytest.LogCaptureFixture) -> None:
+def test_deleting_by_uuid_fails_in_the_log_alone(cyborg: FakeCyborg, caplog: pytest.LogCaptureFixture) -> None:
     cyborg.answer = lambda request: (404, {})
     with caplog.at_level(logging.WARNING):
         cyborg.client.delete(["a1", "a2"])

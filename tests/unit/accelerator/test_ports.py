@@ -9,7 +9,7 @@ from jetbridge.model.accelerator import DeviceProfile
 HANDLE = {"domain": "0000", "bus": "3b", "device": "0", "function": "1", "physical_network": "n1"}
 
 
-def test_case_122_a_ports_binding_says_where_its_function_is() -> None:
+def test_a_ports_binding_says_where_its_function_is() -> None:
     assert binding_profile("a1", HANDLE) == {"pci_slot": "0000:3b:0.1", "physical_network": "n1", "arq_uuid": "a1"}
 
 

@@ -91,7 +91,7 @@ def stage(bench: MakeBench) -> Iterator[Stage]:
         yield stage
 
 
-def test_case_121_what_is_bound_already_is_not_waited_for(stage: Stage) -> None:
+def test_what_is_bound_already_is_not_waited_for(stage: Stage) -> None:
     stage.attach()
     assert [request.method for request in stage.cyborg.requests] == ["GET"]
     assert [row.identity for row in stage.rows()] == ["0000:01:00.0 [10de:1eb8]", "0000:02:00.0 [10de:1eb8]"]

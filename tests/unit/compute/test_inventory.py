@@ -145,7 +145,7 @@ def test_shadowed_and_misspelt_lines_are_told_at_start_only(bench: MakeBench, ca
     assert caplog.text == ""
 
 
-def test_case_66_a_device_that_vanishes_in_use_is_told_once_and_again_at_each_start(
+def test_a_device_that_vanishes_in_use_is_told_once_and_again_at_each_start(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     host = bench(devices=GPUS[:1])

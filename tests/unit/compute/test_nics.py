@@ -65,7 +65,7 @@ def test_a_port_takes_over_the_mac_address_of_its_card_where_it_can_be_read(
     assert (ports.port("p1").mac == MAC) is told
 
 
-def test_case_128_a_host_that_tracks_no_device_says_so(bench: MakeBench) -> None:
+def test_a_host_that_tracks_no_device_says_so(bench: MakeBench) -> None:
     made = bench(devices=[], device_spec=[])
     host, waiting, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
     active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": made.node_id}
@@ -95,7 +95,7 @@ def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[
     return made
 
 
-def test_case_99_a_port_that_is_of_another_kind_by_now_is_told_with_its_server(
+def test_a_port_that_is_of_another_kind_by_now_is_told_with_its_server(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     made = bench(devices=[])
