@@ -349,22 +349,22 @@
   cells: [0, 1]
   requests: [{port: p1, policy: required, want: [{}]}]
   refused: {rule: pci.numa, before: 1, after: 0, text: "1 device matches, on NUMA node unknown, but policy required allows only the guest's NUMA node 0, 1: 0 left", hint: "numa_affinity_policy legacy on the port would accept them"}
-- name: case 51, a node without devices, required
+- name: a node without devices, required
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [7]
   requests: [{alias: g, policy: required, want: [{}]}]
   refused: {rule: pci.numa, before: 3, after: 0}
-- name: case 51, a node without devices, legacy
+- name: a node without devices, legacy
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [7]
   requests: [{alias: g, policy: legacy, want: [{}]}]
   takes: {r-g: ["0000:19:00.0 type-PCI x1"]}
-- name: case 51, a node without devices, preferred
+- name: a node without devices, preferred
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [7]
   requests: [{alias: g, count: 2, policy: preferred, want: [{}]}]
   takes: {r-g: ["0000:19:00.0 type-PCI x1", "0000:17:00.0 type-PCI x1"]}
-- name: case 50, legacy takes the device near and the one of unknown node
+- name: legacy takes the device near and the one of unknown node
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [0]
   requests: [{alias: g, count: 2, policy: legacy, want: [{}]}]

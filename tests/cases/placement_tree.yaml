@@ -3,7 +3,7 @@
 # `providers`: total of the class, traits beside COMPUTE_MANAGED_PCI_DEVICE and OWNER_NOVA (which each has), reserved.
 
 # --- 6.2: one provider per device or physical function ---
-- name: case 72, a plain function and two VFs
+- name: a plain function and two VFs
   devices:
     - {address: "0000:17:00.0"}
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", ids: "8086:1520"}
@@ -39,7 +39,7 @@
     - {address: "0000:3b:00.4", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{}']
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 2}, n_0000:3B:00.1: {CUSTOM_PCI_10DE_1EB8: 1}}
-- name: case 75, devices of a physical network
+- name: devices of a physical network
   devices: [{address: "0000:17:00.0"}, {address: "0000:18:00.0", ids: "8086:1520"}]
   specs: ['{"vendor_id": "8086", "physical_network": "physnet0"}', '{}']
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
@@ -65,7 +65,7 @@
   providers: {}
 
 # --- 6.3, 6.4: names of classes and traits ---
-- name: case 73, class and traits of the line
+- name: class and traits of the line
   devices: [{address: "0000:17:00.0"}]
   specs: ['{"resource_class": "gpu", "traits": "HW_GPU_API_VULKAN,red"}']
   providers: {n_0000:17:00.0: {CUSTOM_GPU: 1}}
@@ -92,14 +92,14 @@
   providers: {n_0000:17:00.0: {CUSTOM_GPU: 1}}
 
 # --- 6.5: consistency on one provider ---
-- name: case 74, PF and one of its VFs
+- name: PF and one of its VFs
   devices:
     - {address: "0000:3b:00.0", type: type-PF}
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{}']
   error: PlacementPciDependentDeviceException
   says: ["offers 0000:3b:00.1 beside 0000:3b:00.0"]
-- name: case 74, VFs whose PF has a higher address
+- name: VFs whose PF has a higher address
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:01.0"}
     - {address: "0000:3b:00.2", type: vdpa, parent: "0000:3b:01.0"}
@@ -107,7 +107,7 @@
   specs: ['{}']
   error: PlacementPciDependentDeviceException
   says: ["offers 0000:3b:01.0 beside 0000:3b:00.1,0000:3b:00.2"]
-- name: case 74, siblings of different classes
+- name: siblings of different classes
   devices: &siblings
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}
@@ -129,7 +129,7 @@
   specs: ['{"resource_class": "gpu"}']
   providers: {n_0000:3B:00.0: {CUSTOM_GPU: 2}}
   warns: ["n_0000:3B:00.0", "their product"]
-- name: case 74, siblings with different traits
+- name: siblings with different traits
   devices: *siblings
   specs: ['{"address": "0000:3b:00.3", "traits": "slow,blue"}', '{"traits": "red"}']
   error: PlacementPciMixedTraitsException
@@ -217,14 +217,14 @@
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 2}}
   warns: ["0000:3b:00.1", "server a"]
-- name: case 78, one of three VFs is gone
+- name: one of three VFs is gone
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{}']
   seen: {n_0000:3B:00.0: {}}
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 2}}
-- name: cases 77 and 78, all of them are gone
+- name: all of them are gone
   devices: []
   specs: ['{}']
   seen: {n_0000:3B:00.0: {}}
@@ -234,13 +234,13 @@
   specs: ['{}']
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 2}, b: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 3}}
-- name: case 79, the VFs' lines replaced by the PF's
+- name: the VFs' lines replaced by the PF's
   devices: [{address: "0000:3b:00.0", type: type-PF, ids: "10de:26b9"}]
   specs: ['{"product_id": "26b9", "resource_class": "pf", "traits": "whole"}']
   seen: {n_0000:3B:00.0: {traits: [CUSTOM_RED]}}
   providers: {n_0000:3B:00.0: {CUSTOM_PF: 1}}
   traits: {n_0000:3B:00.0: [CUSTOM_WHOLE]}
-- name: case 80, a PF in use, its line replaced by one for its VFs
+- name: a PF in use, its line replaced by one for its VFs
   devices:
     - {address: "0000:3b:00.0", type: type-PF, owner: a}
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", status: unavailable}
@@ -262,7 +262,7 @@
   seen: {n_0000:17:00.0: {usage: {a: {CUSTOM_OLD: 1}}}}
   error: PlacementPciException
   says: ["n_0000:17:00.0", CUSTOM_NEW, CUSTOM_OLD, "server a", "inventory in use"]
-- name: case 81, a PF in use that vanished from the host
+- name: a PF in use that vanished from the host
   devices: [{address: "0000:5e:00.0", type: type-PF, owner: a, condition: lost}]
   specs: ['{}']
   seen: {n_0000:5E:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
@@ -278,7 +278,7 @@
   providers: {}
 
 # --- 6.7: allocations of servers that were there before ---
-- name: case 83, several guests with several devices
+- name: several guests with several devices
   devices:
     - {address: "0000:17:00.0", owner: a}
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", owner: a}
@@ -291,7 +291,7 @@
     - [a, n_0000:17:00.0, CUSTOM_PCI_10DE_1EB8, 1]
     - [a, n_0000:3B:00.0, CUSTOM_PCI_10DE_1EB8, 2]
     - [b, n_0000:3B:00.0, CUSTOM_PCI_10DE_1EB8, 1]
-- name: case 83, one of two healed already
+- name: one of two healed already
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", owner: a}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0", owner: a}
@@ -306,7 +306,7 @@
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
 
 # --- 6.9: errors of the whole host ---
-- name: case 76, devname
+- name: devname
   devices: []
   specs: ['{"devname": "eth7"}']
   error: PlacementPciException

@@ -175,6 +175,7 @@ def check_concurrent_boots(teams):
         teams.delete_all()
 
 
+@pytest.mark.slow
 def test_concurrent_boots_keep_hard_policies(teams):
     check_concurrent_boots(teams)
 

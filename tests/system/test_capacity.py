@@ -14,6 +14,7 @@ def capacity(cloud):
 
 
 @pytest.mark.parametrize("in_placement", [False, True])
+@pytest.mark.slow
 def test_exactly_as_many_servers_boot_as_are_said_to_fit(launch, in_placement):
     cloud = launch(
         fleet(

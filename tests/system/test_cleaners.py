@@ -15,6 +15,7 @@ pytestmark = pytest.mark.all_in_one
 BUSY = 40
 
 
+@pytest.mark.slow
 def test_servers_are_built_and_the_service_stops_while_more_devices_are_cleaned_than_there_are_workers(
     tmp_path: Path,
 ) -> None:

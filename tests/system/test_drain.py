@@ -14,6 +14,7 @@ def gpus(count):
 
 
 @pytest.mark.parametrize("in_placement", [True, pytest.param(False, marks=pytest.mark.slow)])
+@pytest.mark.slow
 def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, in_placement):
     full = {"fail": {"fetch_disk": {"error": "No space left on device", "times": 1}}}
     hosts = host("h1", [gpu(1), gpu(2), gpu(3)]), host("h2", [gpu(4), gpu(5)], simulate=full)

@@ -227,6 +227,7 @@ def test_a_wrong_or_expired_ticket_is_refused(cloud, boot):
         connect(url, proxy=None).close()
 
 
+@pytest.mark.slow
 def test_the_console_command_finds_a_server_by_name(cloud, boot):
     boot(name="by name")
     command = [Path(sys.executable).with_name("jetbridge"), "console", "by name", "--url", cloud.url]

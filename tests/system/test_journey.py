@@ -175,6 +175,7 @@ def test_what_is_under_way_at_the_stop_is_stored(launch: Launch) -> None:
     assert {"POST /compute/v2.1/servers", "build_servers", "build_server", "start_domain"} <= stored
 
 
+@pytest.mark.slow
 def test_the_command_shows_the_way_as_a_tree(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}), name="mine")

@@ -125,6 +125,7 @@ def test_a_resize_reuses_the_servers_own_gpus_and_memory(cloud):
     assert (guest.devices, guest.read()) == (all_four, guest.id)
 
 
+@pytest.mark.slow
 def test_a_resize_goes_from_one_model_to_another(cloud):
     guest = Guest.boot(cloud, {})
     for specs, count in (
@@ -211,6 +212,7 @@ def test_deleting_an_unconfirmed_or_shelved_server_leaves_nothing(cloud, action)
     ledger.check_allocations(cloud, ())
 
 
+@pytest.mark.slow
 def test_a_claim_on_a_second_host_survives_reconciliation_and_a_restart(cloud):
     guest = Guest.boot(cloud, EVERYTHING, "port")
     first = guest.devices

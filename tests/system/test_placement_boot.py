@@ -206,6 +206,7 @@ def test_a_vgpu_of_something_that_is_no_card_ends_the_build(cloud: Cloud) -> Non
     client.set_inventories(root, generation, inventories)
 
 
+@pytest.mark.slow
 def test_eight_at_once_on_eight_free_devices_of_one_host(tmp_path: Path) -> None:
     with running(tmp_path, in_placement(host("gpu1", [gpu(0x30 + n) for n in range(8)]))) as cloud:
         flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
@@ -224,6 +225,7 @@ def test_eight_at_once_on_eight_free_devices_of_one_host(tmp_path: Path) -> None
             assert [f"gpu1_{address.upper()}" for address in cloud.owned(server)] == [device]
 
 
+@pytest.mark.slow
 def test_eight_of_sixteen_on_the_free_cell_are_found_at_once(tmp_path: Path) -> None:
     """Of 16 providers there are 518,918,400 ordered choices of eight, and those that a list of candidates begins with are on the cell
     that has no CPU left."""

@@ -41,7 +41,7 @@ def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:
 
 
 def test_every_host_is_a_provider_whatever_the_model(bench: Bench) -> None:
-    """Case 82, first half: no children where devices aren't reported."""
+    """No children where devices aren't reported."""
     tree = bench.providers.tree("plain")
     assert set(tree) == {"plain"}
     inventory = bench.providers.inventory(tree["plain"])

@@ -60,6 +60,7 @@ def hours_left(teams, server):
     return seconds and round(seconds / 3600)
 
 
+@pytest.mark.slow
 def test_the_periodic_pass_shelves_an_expired_server(launch):
     cloud = launch(fleet(host("h1", T4S), DEFAULT={"update_resources_interval": 1}))
     cloud.reported()

@@ -372,6 +372,7 @@ def test_what_cant_be_done_with_a_vgpu_is_refused_and_the_guest_runs_on(clean: C
     assert (clean.show(server["id"])["status"], held(clean, server["id"])) == ("ACTIVE", kept)
 
 
+@pytest.mark.slow
 def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
     clean: Cloud, request: pytest.FixtureRequest
 ) -> None:
@@ -472,6 +473,7 @@ def test_a_host_that_leaves_the_fleet_leaves_no_rows_and_its_mdevs_are_nobodys_w
     )
 
 
+@pytest.mark.slow
 def test_many_at_once_for_a_full_card_are_each_decided_about_once(launch: Launch) -> None:
     """Each waited for the others, who wait as well, and asked Placement again and again, while deletes had to wait for their threads."""
     full = host("full", [card(0x3B, mdev_types=types(nvidia_222=1))], config=offering("nvidia-222"))

@@ -15,7 +15,7 @@ PLAIN = {"total": 1, "reserved": 0, "min_unit": 1, "max_unit": 1, "step_size": 1
     ("wanted", "current", "result"),
     [
         (Inventory(1, 1), {}, PLAIN),
-        # Case 89: an operator's reserved stays, whatever else changes.
+        # An operator's reserved stays, whatever else changes.
         (Inventory(1, 1), {**PLAIN, "reserved": 1}, {**PLAIN, "reserved": 1}),
         (Inventory(3, 3), {**PLAIN, "reserved": 1}, {**PLAIN, "total": 3, "max_unit": 3, "reserved": 1}),
         (Inventory(1, 1), {**PLAIN, "total": 3, "max_unit": 3, "reserved": 2}, {**PLAIN, "reserved": 1}),
