@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import T4, fleet, gpu, host
-from tests.system.moves import EVERYTHING, Guest, every_kind, prepare
+from tests.system.moves import Guest, every_kind, prepare
 from tests.system.test_accelerators import GRID, Accelerators, mediated
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -59,12 +59,12 @@ def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
 def test_a_guest_that_is_newer_than_the_database_keeps_running(launch, tmp_path, change):
     cloud = launch(every_kind())
     prepare(cloud)
-    guest = Guest.boot(cloud, EVERYTHING)
+    guest, image = Guest.boot(cloud, {"pci_passthrough:alias": "GPU:1", "resources:VGPU": "1"}), cloud.image()
     if change == "unshelve":
         guest.do("shelve")
     (backup := tmp_path / "backup").mkdir()
     copy_databases(cloud, cloud.state, backup)
-    if guest.do(change, {"imageRef": cloud.image()} if change == "rebuild" else None) == "VERIFY_RESIZE":
+    if guest.do(change, {"imageRef": image} if change == "rebuild" else None) == "VERIFY_RESIZE":
         guest.do("confirmResize")
     guest.write("after the backup")
     name, disk, devices = guest.host, guest.disk, guest.devices
@@ -73,11 +73,13 @@ def test_a_guest_that_is_newer_than_the_database_keeps_running(launch, tmp_path,
     copy_databases(cloud, backup, cloud.state)
     cloud.update_resources(name)
     guest.attempt(*{"unshelve": ("unshelve", {"host": name})}.get(change, ("migrate",)))
-    assert guest.message.startswith("Error")
+    assert ("is missing" if change == "rebuild" else "newer than the database") in guest.message
     assert (cloud.domains(name), read_data(disk)) == (before, "after the backup")
     findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
     assert any(guest.id in each["text"] and f"rm -r {disk.parent}" in each["text"] for each in findings)
-    assert not Guest.boot(cloud, {"pci_passthrough:alias": "GPU:3"}, on=name).devices & devices
+    other = cloud.boot(cloud.flavor("rest", {"pci_passthrough:alias": "GPU:3"}), imageRef=image, host=name)
+    cloud.wait(other, "ACTIVE")
+    assert devices.isdisjoint(cloud.owned(other))
 
 
 def copy_databases(cloud, source, target):
