@@ -12,7 +12,12 @@ USERS = "/etc/jetbridge/users"
 Section = tuple[str, ...]
 
 EVERYWHERE: Mapping[str, Section] = {
-    "DEFAULT": ("reserved_host_memory_mb = 256", "update_resources_interval = 30", "service_down_time = 300"),
+    "DEFAULT": (
+        "reserved_host_memory_mb = 256",
+        "update_resources_interval = 30",
+        "service_down_time = 300",
+        "disk_allocation_ratio = 10",  # L1 has 2 GiB, and each guest's tiny image counts as 1 GiB
+    ),
     "libvirt": ("virt_type = qemu",),
     "api": ("auth_strategy = http_basic", f"http_basic_auth_user_file = {USERS}"),
 }
