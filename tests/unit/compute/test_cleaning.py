@@ -212,13 +212,15 @@ def test_what_a_cleaner_says_can_be_stored_anywhere(tmp_path: Path) -> None:
 
 def test_a_cleaner_is_not_waited_for_when_the_service_stops(bench: MakeBench, tmp_path: Path) -> None:
     """It says nothing of the device: the next start cleans it."""
-    made = given_back(bench, script(tmp_path, f"echo begun >> {tmp_path}/log; test -e {tmp_path}/quick || sleep 50"))
+    made = given_back(
+        bench, script(tmp_path, f"cd {tmp_path}; echo begun >> log; touch running; test -e quick || sleep 50")
+    )
     pool = Later()
     cleaning.clean_waiting(made.host, pool, lambda: None)
     thread = threading.Thread(target=pool.tasks.pop())
     thread.start()
     end = time.monotonic() + 30
-    while not (tmp_path / "log").exists():
+    while not (tmp_path / "running").exists():
         assert time.monotonic() < end
         time.sleep(0.01)
     made.host.stopping.set()
