@@ -36,8 +36,8 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
 from jetbridge.network.nics import Wish
-from jetbridge.rpc import payloads
-from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.rpc import payloads, replies
+from jetbridge.rpc.bus import Handler
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.scan import scan
 
@@ -289,7 +289,7 @@ class ComputeAgent:
 
     # --- NICs ---
 
-    def _attach_interface(self, context: RequestContext, payload: payloads.AttachInterface) -> Payload:
+    def _attach_interface(self, context: RequestContext, payload: payloads.AttachInterface) -> replies.AttachedPort:
         """Attach synchronously, so that errors reach the caller."""
         uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
         wish = Wish(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
@@ -335,7 +335,7 @@ class ComputeAgent:
 
     # --- questions ---
 
-    def _console_output(self, context: RequestContext, payload: payloads.ConsoleOutput) -> Payload:
+    def _console_output(self, context: RequestContext, payload: payloads.ConsoleOutput) -> replies.ConsoleLog:
         server = self._existing(payload["server_uuid"])
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
@@ -346,12 +346,12 @@ class ComputeAgent:
             text = "\n".join(text.removesuffix("\n").split("\n")[-length:]) if length > 0 else ""
         return {"output": text}
 
-    def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> Payload:
+    def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> replies.DomainXml:
         server = self._existing(payload["server_uuid"])
         with self.host.library(context, "domain_xml", server.uuid, domain=server.domain_name):
             return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
-    def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> Payload:
+    def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
         self.inventory()
         reconcile(self.host)
         self._clean()
@@ -359,25 +359,25 @@ class ComputeAgent:
             self.report()
         return {}
 
-    def _scan(self, context: RequestContext, payload: payloads.Empty) -> Payload:
+    def _scan(self, context: RequestContext, payload: payloads.Empty) -> replies.Scan:
         with self.host.library(context, "node_devices"):
             documents = self.host.connection.node_devices()
         return {"functions": [function.to_json() for function in scan(documents, self.host.files)]}
 
-    def _set_device_enabled(self, context: RequestContext, payload: payloads.SetDeviceEnabled) -> Payload:
+    def _set_device_enabled(self, context: RequestContext, payload: payloads.SetDeviceEnabled) -> replies.Done:
         quarantine.set_enabled(self.host, context, payload["address"], payload["reason"], enabled=payload["enabled"])
         self.inventory()
         self._report_providers()
         return {}
 
-    def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> Payload:
+    def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> replies.Replacements:
         self.inventory()
         with self.host.locks.hold(payload["server_uuid"]), self.providers.paused():
             pairs = replace_devices(self.host, context, payload["server_uuid"])
         self._follow_up()
         return {"replaced": [{"old": old, "new": new} for old, new in pairs]}
 
-    def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> Payload:
+    def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> replies.Cleaning:
         state = cleaning.clean(
             self.host, payload["address"], self._cleaning, self._report_providers, by_hand=payload["by_hand"]
         )

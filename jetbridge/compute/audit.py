@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import Finding, HostView
@@ -18,6 +17,7 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import Resources
 from jetbridge.placement.sizes import server_resources
+from jetbridge.rpc import replies
 from jetbridge.virt.connection import DomainInfo
 
 
@@ -183,7 +183,7 @@ def _provider_allocations(
     return findings
 
 
-def audit_message(host: AgentHost) -> dict[str, Any]:
+def audit_message(host: AgentHost) -> replies.Audit:
     """Return the RPC response. A side that cannot be read becomes a finding."""
     try:
         return {"findings": [finding.to_json() for finding in audit(host)]}

@@ -17,19 +17,18 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
-from jetbridge.rpc import payloads
-from jetbridge.rpc.bus import Payload
+from jetbridge.rpc import payloads, replies
 from jetbridge.virt.consoles import CHUNK
 
 CONNECT_SECONDS = 30.0
 SECRET_SECONDS = 5.0
 
 
-def list_consoles(host: AgentHost, context: RequestContext, payload: payloads.OneServer) -> Payload:
+def list_consoles(host: AgentHost, context: RequestContext, payload: payloads.OneServer) -> replies.ConsoleKinds:
     return {"kinds": [kind.value for kind in host.connection.consoles.kinds(_domain(host, payload))]}
 
 
-def open_console(host: AgentHost, context: RequestContext, payload: payloads.OpenConsole) -> Payload:
+def open_console(host: AgentHost, context: RequestContext, payload: payloads.OpenConsole) -> replies.ConsoleEndpoint:
     with host.library(context, "open_console", payload["server_uuid"]):
         console = host.connection.consoles.open(_domain(host, payload), ConsoleKind(payload["kind"]))
     address, secret = host.settings.console_relay_address, secrets.token_hex()

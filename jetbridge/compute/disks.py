@@ -11,7 +11,7 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
-from jetbridge.rpc import payloads
+from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Payload
 from jetbridge.virt.disks import DiskExport
 from jetbridge.virt.transfer import Progress, Remote
@@ -20,7 +20,7 @@ from jetbridge.virt.xml import parse_xml
 logger = logging.getLogger(__name__)
 
 
-def handle_export(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> Payload:
+def handle_export(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.ExportedDisks:
     """Serve ``export_disks``: describe a stopped guest's files to the host that copies them."""
     _require_owner(host, payload["server_uuid"], payload["storage"])
     with host.library(context, "export_disks", payload["server_uuid"]):
@@ -52,7 +52,7 @@ def copy(
     """
     request = payloads.ExportDisks(server_uuid=server.uuid, storage=source)
     if source_host in (None, host.name):
-        exported = handle_export(host, context, request)
+        exported: Payload = handle_export(host, context, request)
     else:
         exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
     remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])

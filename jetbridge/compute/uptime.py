@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.rpc.bus import Payload
+from jetbridge.rpc import replies
 
 
-def uptime_message(host: AgentHost) -> Payload:
+def uptime_message(host: AgentHost) -> replies.Uptime:
     """Return a line like that of uptime(1), or None if /proc cannot be read."""
     uptime, load = ((host.files.read_text(f"/proc/{name}") or "").split() for name in ("uptime", "loadavg"))
     if not uptime or not load:

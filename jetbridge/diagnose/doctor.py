@@ -6,7 +6,6 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from jetbridge.diagnose.lint import lint
 from jetbridge.diagnose.machine import Machine
@@ -16,6 +15,7 @@ from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Report, Reports, companions_of, is_gpu, is_vfio
 from jetbridge.reasons import counted, some
+from jetbridge.rpc import replies
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.open_devices import open_devices
@@ -27,7 +27,7 @@ _CONSOLE_VENDORS = ("1a03", "102b", "1234")
 _NOT_ABOUT_THE_HOST = ("config.not-read", "config.unsupported", "filter.", "alias.unsatisfiable")
 
 
-def examine(configured: Machine, probe: Probe, guest_folder: Path | None = None) -> dict[str, Any]:
+def examine(configured: Machine, probe: Probe, guest_folder: Path | None = None) -> replies.Examination:
     """Return ``host``, ``checks``, ``devices`` and ``findings``, ready for JSON."""
     hardware, files = probe.hardware, probe.hardware.files
     machine = replace(configured, hardware=hardware if hardware.documents else None)

@@ -9,6 +9,7 @@ from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe, probe_through
 from jetbridge.diagnose.record import record
 from jetbridge.model.context import RequestContext
+from jetbridge.rpc import replies
 from jetbridge.rpc.bus import Handler, Payload
 
 
@@ -16,7 +17,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
     def probe() -> Probe:
         return probe_through(host.connection, host.files, host.settings)
 
-    def doctor(context: RequestContext, payload: Payload) -> Payload:
+    def doctor(context: RequestContext, payload: Payload) -> replies.Examination:
         with host.database.read() as conn:
             records = device_health.of_node(conn, compute_nodes.of_host(conn, host.name).id)
         holds = {address: each.hold for address, each in records.items() if each.hold}

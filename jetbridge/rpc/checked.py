@@ -1,11 +1,11 @@
-"""A bus wrapper that checks the type and version of each payload, at the sender and at the receiver."""
+"""A bus wrapper that checks the type and version of each payload at both ends, and each reply at the caller."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, partial
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -35,7 +35,9 @@ class CheckedBus:
         self.transport.cast(context, topic, method, _versioned(topic, method, payload), **routing)
 
     def call(self, context: RequestContext, topic: str, method: str, payload: Payload, **routing: Any) -> Payload:
-        return self.transport.call(context, topic, method, _versioned(topic, method, payload), **routing)
+        reply = self.transport.call(context, topic, method, _versioned(topic, method, payload), **routing)
+        _check(reply, _method(topic, method).reply, f"reply from {topic}.{method}", extra="ignore")
+        return reply
 
     def stop(self) -> None:
         self.transport.stop()
@@ -66,13 +68,17 @@ def _receive(topic: str, name: str, handler: Handler, context: RequestContext, m
 
 
 def _validate(topic: str, name: str, payload: Payload) -> None:
+    _check(payload, _method(topic, name).payload, f"payload for {topic}.{name}", extra="forbid")
+
+
+def _check(message: Payload, declared: type, label: str, extra: Literal["forbid", "ignore"]) -> None:
     try:
-        _adapter(topic, name).validate_python(dict(payload), strict=True, extra="forbid")
+        _adapter(declared).validate_python(dict(message), strict=True, extra=extra)
     except ValidationError as error:
         problems = "; ".join(f"{'.'.join(map(str, each['loc']))}: {each['msg']}" for each in error.errors())
-        raise JetbridgeError(f"Malformed payload for {topic}.{name}: {problems}") from None
+        raise JetbridgeError(f"Malformed {label}: {problems}") from None
 
 
 @cache
-def _adapter(topic: str, name: str) -> TypeAdapter[Any]:
-    return TypeAdapter(_method(topic, name).payload)
+def _adapter(declared: type) -> TypeAdapter[Any]:
+    return TypeAdapter(declared)

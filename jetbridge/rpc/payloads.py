@@ -1,4 +1,4 @@
-"""The payload type and version of every RPC method. ``CheckedBus`` enforces them.
+"""The payload type, reply type and version of every RPC method. ``CheckedBus`` enforces them.
 
 Payloads hold IDs; the state is in the database. Handlers are idempotent, because a message may arrive twice or never.
 Adding an optional field increments a method's minor version. Any other change increments the major version.
@@ -9,6 +9,8 @@ from dataclasses import dataclass
 from typing import Any, Literal, NotRequired
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
+
+from jetbridge.rpc import replies
 
 
 class Empty(TypedDict):
@@ -133,6 +135,7 @@ class ReloadFleet(TypedDict):
 @dataclass(frozen=True)
 class Method:
     payload: type
+    reply: type = replies.Done
     version: tuple[int, int] = (1, 0)
 
 
@@ -145,13 +148,13 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "retire_hosts": Method(Empty),
     },
     "scheduler": {
-        "select_destinations": Method(SelectDestinations),
-        "select_move": Method(SelectMove),
-        "dry_run": Method(DryRunRequest),
-        "plan_drain": Method(PlanDrain),
-        "count_capacity": Method(RequestSpecs),
-        "check_image": Method(CheckImage),
-        "describe_filters": Method(Empty),
+        "select_destinations": Method(SelectDestinations, replies.Destinations),
+        "select_move": Method(SelectMove, replies.MoveDestination),
+        "dry_run": Method(DryRunRequest, replies.DryRun),
+        "plan_drain": Method(PlanDrain, replies.DrainPlan),
+        "count_capacity": Method(RequestSpecs, replies.Capacity),
+        "check_image": Method(CheckImage, replies.ImageRefusals),
+        "describe_filters": Method(Empty, replies.Filters),
     },
     "compute": {
         "build_server": Method(BuildServer),
@@ -162,24 +165,24 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "run_operation": Method(RunOperation),
         "pause_server": Method(OneServer),
         "unpause_server": Method(OneServer),
-        "replace_devices": Method(OneServer),
-        "list_consoles": Method(OneServer),
-        "open_console": Method(OpenConsole),
-        "attach_interface": Method(AttachInterface),
+        "replace_devices": Method(OneServer, replies.Replacements),
+        "list_consoles": Method(OneServer, replies.ConsoleKinds),
+        "open_console": Method(OpenConsole, replies.ConsoleEndpoint),
+        "attach_interface": Method(AttachInterface, replies.AttachedPort),
         "detach_interface": Method(DetachInterface),
-        "console_output": Method(ConsoleOutput),
-        "domain_xml": Method(OneServer),
+        "console_output": Method(ConsoleOutput, replies.ConsoleLog),
+        "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),
-        "export_disks": Method(ExportDisks),
+        "export_disks": Method(ExportDisks, replies.ExportedDisks),
         "update_resources": Method(Empty),
-        "scan": Method(Empty),
-        "doctor": Method(Empty),
-        "record_host": Method(Empty),
-        "uptime": Method(Empty),
-        "audit": Method(Empty),
+        "scan": Method(Empty, replies.Scan),
+        "doctor": Method(Empty, replies.Examination),
+        "record_host": Method(Empty, replies.Recording),
+        "uptime": Method(Empty, replies.Uptime),
+        "audit": Method(Empty, replies.Audit),
         "set_device_enabled": Method(SetDeviceEnabled),
-        "clean_device": Method(CleanDevice),
-        "reload_fleet": Method(ReloadFleet),
+        "clean_device": Method(CleanDevice, replies.Cleaning),
+        "reload_fleet": Method(ReloadFleet, replies.FleetChanges),
     },
 }
 """By topic and method name."""

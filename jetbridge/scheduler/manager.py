@@ -38,8 +38,8 @@ from jetbridge.pci.existing import Existing
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.names import resource_class_name
 from jetbridge.reasons import Reason
-from jetbridge.rpc import payloads
-from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.rpc import payloads, replies
+from jetbridge.rpc.bus import Handler
 from jetbridge.scheduler.absent import with_absent_devices
 from jetbridge.scheduler.capacity import CapacityCounter
 from jetbridge.scheduler.cards import Card, cards_of
@@ -162,7 +162,7 @@ class SchedulerManager:
             "count_capacity": self.handle_count_capacity,
         }
 
-    def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> Payload:
+    def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> replies.DryRun:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
 
         def refine(outcome: Outcome, specs: Sequence[RequestSpec]) -> Outcome:
@@ -182,7 +182,7 @@ class SchedulerManager:
             "findings": [finding.to_message() for finding in result.findings],
         }
 
-    def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> Payload:
+    def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:
         """Return how many more servers fit for each request spec, and the reason if none does."""
         with self._database.read() as conn:
             specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
@@ -190,12 +190,12 @@ class SchedulerManager:
         existing = cache(self._existing)
         return {
             "capacity": [
-                {"fits": each.fits, "reason": each.refusal and failure(each.refusal, [spec], existing)}
+                {"fits": each.fits, "reason": failure(each.refusal, [spec], existing) if each.refusal else None}
                 for spec, each in zip(specs, counted, strict=True)
             ]
         }
 
-    def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> Payload:
+    def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> replies.DrainPlan:
         with self._database.read() as conn:
             specs = [resolved(conn, request_specs.from_json(spec), self._settings) for spec in payload["specs"]]
         fleet, existing = self._snapshot.hosts(), cache(self._existing)
@@ -204,28 +204,30 @@ class SchedulerManager:
             return failure(with_absent_devices(outcome, refused, self._device_kinds), refused, existing)
 
         moves = plan_drain(context, fleet, payload["host"], specs, self._choosing, self._placement, explain)
-        return {"moves": [move._asdict() for move in moves]}
+        return {"moves": [{"server": server, "destination": host, "reason": reason} for server, host, reason in moves]}
 
-    def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> Payload:
+    def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> replies.ImageRefusals:
         """Return the reasons why a host refuses the image of a rebuild."""
         spec, fleet = request_specs.from_json(payload["spec"]), self._snapshot.hosts()
         filters = [one for one in self._choosing.filters if one.name in ON_REBUILD]
         reasons = (one.check(fleet[place], spec) for place in fleet.named([payload["host"]]) for one in filters)
         return {"refusals": [reason.text for reason in reasons if reason is not None]}
 
-    def handle_describe_filters(self, context: RequestContext, payload: payloads.Empty) -> Payload:
+    def handle_describe_filters(self, context: RequestContext, payload: payloads.Empty) -> replies.Filters:
         """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""
         active = [one.name for one in self._choosing.filters]
         with self._database.read() as conn:
             ignored = ignored_properties(aggregates.metadata_keys(conn), active)
         return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored}
 
-    def handle_select_destinations(self, context: RequestContext, payload: payloads.SelectDestinations) -> Payload:
+    def handle_select_destinations(
+        self, context: RequestContext, payload: payloads.SelectDestinations
+    ) -> replies.Destinations:
         """Return the host and its alternates for each server. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
         chosen = self.select(context, payload["server_uuids"], payload.get("exclude_hosts", ()))
         return {"selections": [[selection.to_message() for selection in hosts] for hosts in chosen]}
 
-    def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> Payload:
+    def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
         assert self._placement is not None
         uuid, excluded = payload["server_uuid"], frozenset(payload["exclude_hosts"])
@@ -257,7 +259,7 @@ class SchedulerManager:
         return {
             "selection": selection.to_message(),
             "spec": request_specs.to_json(_served(spec, selection)),
-            "allocation": client.chosen,
+            "allocation": {provider: dict(amounts) for provider, amounts in client.chosen.items()},
         }
 
     def select(self, context: RequestContext, server_uuids: Sequence[str], exclude_hosts: Sequence[str] = ()) -> Hosts:

@@ -28,8 +28,7 @@ from jetbridge.model.fleet import FleetHost
 from jetbridge.numa.networks import check_physnets
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device_spec import parse_device_specs
-from jetbridge.rpc import payloads
-from jetbridge.rpc.bus import Payload
+from jetbridge.rpc import payloads, replies
 from jetbridge.service.agents import AgentKit, Agents, naming_host
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import HostFiles
@@ -99,7 +98,7 @@ class FleetAgents:
     def start(self) -> None:
         self._agents.start([self._open(host) for host in self._fleet.hosts])
 
-    def reload(self, context: RequestContext, payload: payloads.ReloadFleet) -> Payload:
+    def reload(self, context: RequestContext, payload: payloads.ReloadFleet) -> replies.FleetChanges:
         """Handler of ``compute.reload_fleet``: the file is read and checked whole before anything changes, or with ``check_only`` nothing
         does. ``left_out`` of the answer: its hosts that are not for this process; ``kept``: those of ``removed`` that have servers;
         ``waiting``: options of the whole service (aliases, filters) that the file has otherwise than at the start, and that count from the
@@ -107,7 +106,7 @@ class FleetAgents:
         with self._reloading:
             return self._reload(context, bool(payload.get("check_only", False)))
 
-    def _reload(self, context: RequestContext, check_only: bool) -> Payload:
+    def _reload(self, context: RequestContext, check_only: bool) -> replies.FleetChanges:
         whole = load_fleet(self._fleet.path)
         fleet = self._part(whole)
         wanted = {host.name: host for host in fleet.hosts}
@@ -124,7 +123,7 @@ class FleetAgents:
             self._check(wanted[name], settings[name])
         left_out = [host.name for host in whole.hosts if host.name not in wanted]
         waiting = self._waiting(fleet)
-        answer = {
+        answer: replies.FleetChanges = {
             "added": added,
             "removed": removed,
             "changed": changed,

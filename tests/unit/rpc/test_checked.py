@@ -60,3 +60,18 @@ def test_an_undeclared_method_cannot_be_called(bus):
     bus.serve("compute", {"echo": echo})
     with pytest.raises(UnknownDestination, match=r"compute\.echo is not declared"):
         bus.cast(CONTEXT, "compute", "echo", {}, source="test")
+
+
+def uptime(bus, reply):
+    bus.serve("compute", {"uptime": lambda context, payload: reply})
+    return bus.call(CONTEXT, "compute", "uptime", {}, source="test")
+
+
+@pytest.mark.parametrize("reply", [None, {}, {"uptime": 3}])
+def test_the_caller_names_a_bad_field_of_the_reply(bus, reply):
+    with pytest.raises(JetbridgeError, match=r"Malformed reply from compute\.uptime: uptime: "):
+        uptime(bus, reply)
+
+
+def test_a_newer_service_may_add_a_field_to_its_reply(bus):
+    assert uptime(bus, {"uptime": "1 day", "load": 2})["uptime"] == "1 day"

@@ -1,0 +1,135 @@
+"""The reply types of RPC calls. ``payloads.METHODS`` assigns them to methods.
+
+A caller ignores fields that it does not know. Removing or changing a field increments the method's major version.
+"""
+
+from typing import Any
+
+from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
+
+
+class Done(TypedDict):
+    pass
+
+
+class Destinations(TypedDict):
+    selections: list[list[dict[str, Any]]]  # for each server, its host and the alternates: Selection.to_message
+
+
+class MoveDestination(TypedDict):
+    selection: dict[str, Any]  # from Selection.to_message
+    spec: dict[str, Any]  # from db.request_specs.to_json
+    allocation: dict[str, dict[str, int]]
+
+
+class ServersOnHost(TypedDict):
+    host: str
+    servers: int
+
+
+class DryRun(TypedDict):
+    placeable: int
+    placements: list[ServersOnHost]
+    findings: list[dict[str, str]]  # from Finding.to_message
+
+
+class PlannedMove(TypedDict):
+    server: str
+    destination: str | None
+    reason: str | None
+
+
+class DrainPlan(TypedDict):
+    moves: list[PlannedMove]
+
+
+class FlavorCapacity(TypedDict):
+    fits: int
+    reason: str | None
+
+
+class Capacity(TypedDict):
+    capacity: list[FlavorCapacity]
+
+
+class ImageRefusals(TypedDict):
+    refusals: list[str]
+
+
+class Filters(TypedDict):
+    active: list[str]
+    missing: list[str]
+    ignored_properties: dict[str, str]
+
+
+class Replacement(TypedDict):
+    old: str | None
+    new: str | None
+
+
+class Replacements(TypedDict):
+    replaced: list[Replacement]
+
+
+class ConsoleKinds(TypedDict):
+    kinds: list[str]
+
+
+class ConsoleEndpoint(TypedDict):
+    address: str
+    port: int
+    secret: str
+
+
+class AttachedPort(TypedDict):
+    port_id: str | None
+
+
+class ConsoleLog(TypedDict):
+    output: str
+
+
+class DomainXml(TypedDict):
+    xml: str
+
+
+class ExportedDisks(TypedDict):
+    address: str
+    root: str
+    files: list[dict[str, Any]]  # the fields of DiskExport
+
+
+class Scan(TypedDict):
+    functions: list[dict[str, Any]]
+
+
+class Examination(TypedDict):
+    host: str
+    checks: dict[str, str]
+    devices: list[dict[str, Any]]
+    findings: list[dict[str, str]]  # from Finding.to_message
+
+
+class Recording(TypedDict):
+    files: dict[str, str]
+
+
+class Uptime(TypedDict):
+    uptime: str | None
+
+
+class Audit(TypedDict):
+    findings: list[dict[str, Any]]
+
+
+class Cleaning(TypedDict):
+    state: str
+
+
+class FleetChanges(TypedDict):
+    added: list[str]
+    removed: list[str]
+    changed: list[str]
+    left_out: list[str]
+    kept: list[str]
+    waiting: list[str]
