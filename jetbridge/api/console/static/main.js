@@ -14,6 +14,7 @@ import { current, href } from "./lib/route.js";
 const PAGES = [
   ["fleet", "fleet", () => import("./pages/fleet.js")],
   ["hosts/*", "fleet", () => import("./pages/host.js")],
+  ["hosts/*/drain", "fleet", () => import("./pages/host-drain.js")],
   ["hosts/*/devices/*", "fleet", () => import("./pages/device.js")],
   ["servers", "servers", () => import("./pages/servers.js")],
   ["servers/*", "servers", () => import("./pages/server.js")],

@@ -8,6 +8,7 @@ import { CONSOLE, get, OURS, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, size } from "../lib/format.js";
 import { href } from "../lib/route.js";
+import { hostActions } from "./host-actions.js";
 import { partitionCard } from "./host-partitions.js";
 
 /** Returns a function that loads the host. @param {string} name @returns {() => Promise<Host>} */
@@ -39,7 +40,7 @@ export function hostLoader(name) {
 export default function hostPage({ params: [name], signal }) {
   const partitions = partitionCard(name, signal);
   return live(signal, hostLoader(name), (host) => [
-    heading(name, { trail: [link("Fleet", ["fleet"])], badges: hostBadge(host) }),
+    heading(name, { trail: [link("Fleet", ["fleet"])], badges: hostBadge(host), actions: hostActions(host) }),
     host.state === "down" &&
       notice(
         "bad",
@@ -51,7 +52,7 @@ export default function hostPage({ params: [name], signal }) {
         "warn",
         "The host takes no new servers",
         host.disabled_reason,
-        "Enable it with openstack compute service set --enable.",
+        "Select Enable to put it back into service.",
       ),
     host.probe_error && notice("bad", "Device discovery failed", host.probe_error),
     host.report_error && notice("bad", "The report to Placement failed", host.report_error),

@@ -1,0 +1,35 @@
+// The controls that enable, disable and drain a host.
+
+import { dialog, field } from "../components/forms.js";
+import { refreshAll } from "../components/live.js";
+import { button } from "../components/ui.js";
+import { COMPUTE, can, get, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { href } from "../lib/route.js";
+
+/** An empty reason keeps the stored one. @param {string} host @param {"enabled" | "disabled"} status @param {string} [reason] */
+export async function setService(host, status, reason) {
+  const [service] = (await get(`${COMPUTE}/os-services`, { host, binary: "nova-compute" })).services;
+  const disabled_reason = (status === "disabled" && (reason || service.disabled_reason)) || undefined;
+  await send("PUT", url(COMPUTE, "os-services", service.id), { status, disabled_reason });
+}
+
+/** @param {Host} host */
+export function hostActions({ host, state, servers }) {
+  if (state === "down" || !can("os_compute_api:os-services:update")) return null;
+  const enable = state === "disabled";
+  const label = enable ? "Enable" : "Disable";
+  function ask() {
+    const body = enable
+      ? h("p", "", "The host takes new servers again.")
+      : [
+          h("p", "", "The host takes no new servers. Its servers keep running."),
+          field("Reason", h("input", { name: "reason" })),
+        ];
+    dialog(`${label} ${host}`, body, label, ({ reason }) =>
+      setService(host, enable ? "enabled" : "disabled", reason).then(refreshAll),
+    );
+  }
+  const drain = h("a", { class: "button", href: href(["hosts", host, "drain"]) }, "Drain");
+  return [button(label, ask), servers > 0 && can("jetbridge:hosts:drain") && drain];
+}

@@ -1,0 +1,49 @@
+"""Draining and enabling a host."""
+
+from playwright.sync_api import expect
+
+from tests.console.steps import button, link, serious_violations, visit
+from tests.system.cloud import fleet, gpu, host, running
+
+
+def confirm(page, label):
+    button(page, label).click()
+    button(page.get_by_role("dialog"), label).click()
+
+
+def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
+    full = {"fail": {"fetch_disk": {"error": "No space left on device", "times": 1}}}
+    content = fleet(host("old", [gpu(bus) for bus in range(3)]), host("new", [gpu(0)], simulate=full))
+    with running(tmp_path, content) as cloud:
+        cloud.reported()
+        servers = {}
+        for name, count in (("large", 2), ("small", 1), ("web", 0)):
+            flavor = cloud.flavor(name, {"pci_passthrough:alias": f"GPU:{count}"} if count else {})
+            servers[name] = cloud.boot(flavor, name, host="old")
+            cloud.wait(servers[name], "ACTIVE")
+
+        def hosts():
+            return [cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:host"] for server in servers.values()]
+
+        visit(page, cloud, "hosts/old")
+        link(page, "Drain").click()
+        expect(page.locator("tr", has_text="Cannot move")).to_contain_text("large")
+        expect(page.locator("tr", has_text="Restarts on new")).to_have_count(2)
+
+        moves = page.locator("main [role=status]")
+        confirm(page, "Drain")
+        expect(moves.locator(".badge")).to_have_text(["Failed", "Moved"])
+        expect(moves).to_contain_text("No space left on device")
+        expect(page.locator("tr", has_text="Restarts on new")).to_have_count(1)
+        assert hosts() == ["old", "old", "new"]
+        assert serious_violations(page) == []
+
+        confirm(page, "Drain")
+        expect(moves.locator(".badge")).to_have_text(["Moved"])
+        assert hosts() == ["old", "new", "new"]
+
+        link(page, "old").click()
+        expect(page.locator(".heading .badge")).to_have_text("Disabled")
+        confirm(page, "Enable")
+        expect(page.locator(".heading .badge")).to_have_text("Up")
+        page.goto("about:blank")
