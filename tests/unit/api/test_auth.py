@@ -1,7 +1,9 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -215,3 +217,27 @@ def test_admins_keep_what_was_made_before_authentication_was_switched_on(people:
     entries = read_password_file(people.path)
     assert entries["admin"].principal.project_id == ADMIN_ID
     assert entries["other"].principal.project_id != ADMIN_ID
+
+
+def test_token_requests_and_basic_auth_share_two_bcrypt_threads(door, monkeypatch):
+    running, seen = [], []
+
+    def slow_check(password, hashed):
+        running.append(password)
+        seen.append(len(running))
+        time.sleep(0.1)
+        running.pop()
+        return False
+
+    def log_in(number):
+        if number % 2:
+            return door.get("/jetbridge/v1/me", headers=basic("ann", "wrong")).status_code
+        user = {"name": "ann", "password": "wrong", "domain": {"id": "default"}}
+        body = {"auth": {"identity": {"methods": ["password"], "password": {"user": user}}}}
+        return door.post("/identity/v3/auth/tokens", json=body).status_code
+
+    monkeypatch.setattr(bcrypt, "checkpw", slow_check)
+    with ThreadPoolExecutor(8) as pool:
+        assert list(pool.map(log_in, range(8))) == [401] * 8
+    assert len(seen) == 8
+    assert max(seen) <= 2
