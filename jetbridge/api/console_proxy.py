@@ -16,6 +16,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
+from jetbridge.api.host_names import hiding
 from jetbridge.api.services import ApiServices
 from jetbridge.db import console_tickets, servers
 from jetbridge.db.clock import utcnow
@@ -81,7 +82,10 @@ class ConsoleProxy:
         context = RequestContext(ticket.user_id, server.project_id, frozenset(), f"req-{self._services.new_id()}")
         logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
         request = {"server_uuid": server.uuid, "kind": ticket.kind.value}
-        return self._services.bus.call(context, "compute", "open_console", request, source="api", server=server.host)
+        with hiding(context, server.host):
+            return self._services.bus.call(
+                context, "compute", "open_console", request, source="api", server=server.host
+            )
 
 
 async def _connect(relay: Payload) -> SocketStream:

@@ -11,7 +11,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Narrowed
+from jetbridge.db.batches import Narrowed, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
 from jetbridge.db.tables import claims, compute_nodes, pci_devices
@@ -134,6 +134,13 @@ def of_host(conn: Connection, host: str) -> ComputeNode:
     if row is None:
         raise HostNotFound(host=host)
     return _node(row, host_topology_from_text(row.numa_topology))
+
+
+def names_among(conn: Connection, words: Collection[str]) -> set[str]:
+    """Return the words that are the name of a host, also of a removed one."""
+    return {
+        name for batch in batches(list(words)) for name in conn.scalars(sa.select(_t.host).where(_t.host.in_(batch)))
+    }
 
 
 def by_uuid(conn: Connection, uuid: str) -> ComputeNode:

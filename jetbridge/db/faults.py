@@ -33,6 +33,14 @@ class Fault:
     host: str | None
     created_at: datetime
 
+    @property
+    def whole_message(self) -> str:
+        return self.details if self.details and shortened(self.details) == self.message else self.message
+
+
+def shortened(message: str) -> str:
+    return message if len(message) <= LONGEST_MESSAGE else message[: LONGEST_MESSAGE - 3] + "..."
+
 
 def add(
     conn: Connection,
@@ -45,7 +53,7 @@ def add(
     now: datetime | None = None,
 ) -> None:
     """A message longer than the column is cut, and stands whole in the details."""
-    cut = message if len(message) <= LONGEST_MESSAGE else message[: LONGEST_MESSAGE - 3] + "..."
+    cut = shortened(message)
     whole = message if cut != message and details is None else details
     conn.execute(
         instance_faults.insert().values(

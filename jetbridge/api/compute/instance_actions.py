@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Annotated, Any
 
@@ -9,6 +11,7 @@ from fastapi import APIRouter, Query, Request
 
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
+from jetbridge.api.host_names import hidden_hosts, without
 from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
 from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
@@ -45,7 +48,7 @@ def index(
 ) -> dict[str, Any]:
     refuse_unknown(call, request.query_params, {"limit", "marker", "changes-since", "changes-before"})
     with call.services.database.read() as conn:
-        found = list(db.of_server(conn, _server(call, conn, server_id).uuid))
+        found = _visible(call, conn, db.of_server(conn, _server(call, conn, server_id).uuid))
     if not call.at_least(PAGES_SINCE):
         return {"instanceActions": [_action(call, action) for action in found]}
     since, before = (
@@ -60,6 +63,11 @@ def index(
         path = f"/servers/{server_id}/os-instance-actions"
         answer["links"] = next_link(request, call, path, shown[-1].request_id)
     return answer
+
+
+def _visible(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
+    hosts = hidden_hosts(conn, call.context, (action.message for action in actions))
+    return [replace(action, message=action.message and without(hosts, action.message)) for action in actions]
 
 
 def _after(found: list[Action], marker: str | None) -> list[Action]:
@@ -87,6 +95,7 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
             action, events = db.get(conn, server.uuid, request_id)
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
+        (action,) = _visible(call, conn, [action])
     shown = _action(call, action)
     if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
         shown["events"] = [_event(call, server, event) for event in events]

@@ -12,6 +12,7 @@ from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.servers import SOURCE, find
 from jetbridge.api.console_proxy import NOVNC, NOVNC_PAGE, SOCKET, has_novnc
 from jetbridge.api.fields import Body, Line
+from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_route
 from jetbridge.api.policy import needs
 from jetbridge.db import console_tickets
@@ -71,9 +72,10 @@ def _require_console(call: Call, server: Server, kind: ConsoleKind) -> None:
         )
     request = {"server_uuid": server.uuid}
     try:
-        offered = call.services.bus.call(
-            call.context, "compute", "list_consoles", request, source=SOURCE, server=server.host
-        )
+        with hiding(call.context, server.host):
+            offered = call.services.bus.call(
+                call.context, "compute", "list_consoles", request, source=SOURCE, server=server.host
+            )
     except HypervisorError as error:
         raise ServiceUnavailable(reason=error.message) from error
     if kind not in offered["kinds"]:

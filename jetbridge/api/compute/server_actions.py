@@ -24,6 +24,7 @@ from jetbridge.api.compute.server_requests import SecurityGroup
 from jetbridge.api.compute.servers import SOURCE, find
 from jetbridge.api.compute.servers import refuse_locked as refuse_locked
 from jetbridge.api.fields import MAX_INT, Description
+from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import actions, faults, server_locks
@@ -103,14 +104,15 @@ def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> 
     assert server.host is not None
     logger.info("[%s] server %s: %s accepted", call.context.request_id, server.uuid, transition.name)
     try:
-        call.services.bus.cast(
-            call.context,
-            "compute",
-            f"{transition.name}_server",
-            {"server_uuid": server.uuid, **payload},
-            source=SOURCE,
-            server=server.host,
-        )
+        with hiding(call.context, server.host):
+            call.services.bus.cast(
+                call.context,
+                "compute",
+                f"{transition.name}_server",
+                {"server_uuid": server.uuid, **payload},
+                source=SOURCE,
+                server=server.host,
+            )
     except ServiceUnavailable as error:
         message = error.message
 
@@ -179,14 +181,15 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
     if server.host is None:
         raise Conflict(f"Instance {server.uuid} is not ready: it is on no host yet.")
     try:
-        answer = call.services.bus.call(
-            call.context,
-            "compute",
-            "console_output",
-            {"server_uuid": server.uuid, "length": None if length == -1 else length},
-            source=SOURCE,
-            server=server.host,
-        )
+        with hiding(call.context, server.host):
+            answer = call.services.bus.call(
+                call.context,
+                "compute",
+                "console_output",
+                {"server_uuid": server.uuid, "length": None if length == -1 else length},
+                source=SOURCE,
+                server=server.host,
+            )
     except HypervisorError as error:
         raise ServiceUnavailable(reason=error.message) from error
     return JSONResponse({"output": answer["output"]})

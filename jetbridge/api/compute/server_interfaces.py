@@ -13,6 +13,7 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.servers import SOURCE, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
+from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import actions
@@ -103,15 +104,16 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
         "tag": wanted.tag,
     }
     try:
-        answer = call.services.bus.call(
-            call.context,
-            "compute",
-            "attach_interface",
-            payload,
-            source=SOURCE,
-            server=server.host,
-            timeout=ATTACH_SECONDS,
-        )
+        with hiding(call.context, server.host):
+            answer = call.services.bus.call(
+                call.context,
+                "compute",
+                "attach_interface",
+                payload,
+                source=SOURCE,
+                server=server.host,
+                timeout=ATTACH_SECONDS,
+            )
     except ServiceUnavailable as error:
         _give_up(call, server, error)
         raise
@@ -133,7 +135,10 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     server = _begin(call, server_id, "detach_interface")
     payload = {"server_uuid": server.uuid, "port_id": port_id}
     try:
-        call.services.bus.cast(call.context, "compute", "detach_interface", payload, source=SOURCE, server=server.host)
+        with hiding(call.context, server.host):
+            call.services.bus.cast(
+                call.context, "compute", "detach_interface", payload, source=SOURCE, server=server.host
+            )
     except ServiceUnavailable as error:
         _give_up(call, server, error)
         raise

@@ -11,8 +11,9 @@ from typing import Any
 from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.compute.security_groups import names_of
+from jetbridge.api.host_names import visible_faults
 from jetbridge.api.policy import RULES
-from jetbridge.db import aggregates, faults, images, server_groups, services
+from jetbridge.db import aggregates, images, server_groups, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
@@ -90,7 +91,7 @@ def surroundings(call: Call, conn: Connection, servers: Sequence[Server]) -> Sur
     failed = [server.uuid for server in servers if status(server) in _WITH_FAULT]
     hosts = {server.host for server in servers if server.host}
     public = Surroundings(
-        faults=faults.latest(conn, failed),
+        faults=visible_faults(conn, call.context, failed),
         zones=aggregates.zones(conn, hosts),
         security_groups=names_of(call, servers),
         groups=server_groups.of_servers(conn, [server.uuid for server in servers]) if call.at_least(71) else {},

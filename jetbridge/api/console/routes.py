@@ -11,9 +11,9 @@ from jetbridge import __version__
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.console import fleet, journeys
+from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.names import NamesOf
-from jetbridge.api.jetbridge.servers import SHOW_HOST
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, holdings

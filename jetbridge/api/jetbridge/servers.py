@@ -9,11 +9,12 @@ from fastapi import APIRouter
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.compute.extra_specs import ineffective
+from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import faults, pci_devices, server_arqs, spans, verdicts, vgpus
+from jetbridge.db import pci_devices, server_arqs, spans, verdicts, vgpus
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Conflict
@@ -21,8 +22,6 @@ from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.span import Span
-
-SHOW_HOST = "jetbridge:servers:show:host"
 
 
 def router(services: ApiServices) -> APIRouter:
@@ -34,7 +33,7 @@ def router(services: ApiServices) -> APIRouter:
             devices = pci_devices.of_instances(conn, ids)
             slices = vgpus.of_servers(conn, ids)
             arqs = server_arqs.attached_to(conn, ids)
-            reasons = faults.latest(conn, ids)
+            reasons = visible_faults(conn, context, ids)
         return [
             server_view(
                 server,
@@ -76,7 +75,7 @@ def router(services: ApiServices) -> APIRouter:
         server = find_server(services, context, key, deleted_too=True)
         with services.database.read() as conn:
             stored = verdicts.of_server(conn, server.uuid)
-            fault = faults.latest(conn, [server.uuid]).get(server.uuid)
+            fault = visible_faults(conn, context, [server.uuid]).get(server.uuid)
         return {
             "server": server.uuid,
             "name": server.display_name,

@@ -1,0 +1,60 @@
+"""Removes host names from failure messages for callers who may not see hosts."""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+
+from jetbridge.api import policy
+from jetbridge.db import compute_nodes, faults
+from jetbridge.db.connection import Connection
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.context import RequestContext
+
+logger = logging.getLogger(__name__)
+
+SHOW_HOST = "jetbridge:servers:show:host"
+HIDDEN = "(hidden)"
+_WORD = re.compile(r"[\w-]+(?:\.[\w-]+)*")
+
+
+def without(hosts: Collection[str | None], text: str) -> str:
+    return _WORD.sub(lambda word: HIDDEN if word[0] in hosts else word[0], text)
+
+
+def hidden_hosts(conn: Connection, context: RequestContext, texts: Iterable[str | None]) -> set[str]:
+    """Return the host names in ``texts`` that the caller may not see."""
+    words = {word for text in texts for word in _WORD.findall(text or "")}
+    if not words or policy.allowed(context, SHOW_HOST):
+        return set()
+    return compute_nodes.names_among(conn, words)
+
+
+def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[str]) -> dict[str, faults.Fault]:
+    """Return the newest fault of each server, as the caller may see it."""
+    found = faults.latest(conn, servers)
+    hosts = hidden_hosts(conn, context, (fault.whole_message for fault in found.values()))
+    return {
+        uuid: replace(
+            fault,
+            message=faults.shortened(without(hosts, fault.whole_message)),
+            details=fault.details and without(hosts, fault.details),
+        )
+        for uuid, fault in found.items()
+    }
+
+
+@contextmanager
+def hiding(context: RequestContext, host: str | None) -> Iterator[None]:
+    """Wrap a message to a host's agent. If it fails, only the log names the host."""
+    try:
+        yield
+    except JetbridgeError as error:
+        visible = without({host}, error.message)
+        if visible != error.message and not policy.allowed(context, SHOW_HOST):
+            logger.warning("[%s] %s", context.request_id, error.message)
+            error.message = visible
+        raise
