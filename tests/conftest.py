@@ -14,8 +14,16 @@ from tests.servers.rabbitmq import RabbitNode
 DatabaseServers = Callable[[str], DatabaseServer]
 SERVER_VARIANTS = {*SERVERS, "separate", "rabbitmq"}
 
-hypothesis.settings.register_profile("no-clocks", deadline=None)  # a busy machine fails nothing
-hypothesis.settings.load_profile("no-clocks")
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Seed the property tests, except with --long. A busy machine fails none of them."""
+    hypothesis.settings.register_profile(
+        "no-clocks",
+        deadline=None,
+        derandomize=not config.getoption("--long"),
+        suppress_health_check=[hypothesis.HealthCheck.too_slow],
+    )
+    hypothesis.settings.load_profile("no-clocks")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

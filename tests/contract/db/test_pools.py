@@ -79,7 +79,9 @@ def hosts_devices(draw: st.DrawFn) -> list[dict[str, Any]]:
 
 
 @given(drawn=hosts_devices())
-@settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(
+    max_examples=40, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
+)
 def test_they_are_those_of_the_pure_function(database: Database, host: int, drawn: list[dict[str, Any]]) -> None:
     database.write(
         lambda conn: pci_devices.save(
