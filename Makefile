@@ -159,4 +159,4 @@ test-tempest: setup .venv-openstack/.ready
 	@touch $@
 
 lock-openstack: setup
-	$(BIN)/pip-compile -q --allow-unsafe --strip-extras --no-annotate --no-header --no-emit-options -o tests/openstack/requirements.lock tests/openstack/requirements.in
+	$(BIN)/pip-compile -q --generate-hashes --allow-unsafe --strip-extras --no-annotate --no-header --no-emit-options -o tests/openstack/requirements.lock tests/openstack/requirements.in
