@@ -28,7 +28,7 @@ from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
 from tests.system import foreign
 
-DEADLINE = 60.0
+DEADLINE = 120.0  # longer than the 60 s between periodic passes, which some waits depend on
 TLS = httpx.create_ssl_context()  # shared, because loading the certificates is slow
 T4 = {"vendor_id": "10de", "product_id": "1eb8"}
 T4_ALIAS = {"name": "GPU", **T4, "device_type": "type-PCI"}
