@@ -8,11 +8,11 @@ from urllib.parse import urlencode, urlsplit
 from fastapi import APIRouter, Response
 from fastapi.responses import JSONResponse
 
+from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall, at_version
-from jetbridge.api.compute.servers import SOURCE, find
+from jetbridge.api.compute.servers import find
 from jetbridge.api.console_proxy import NOVNC, NOVNC_PAGE, SOCKET, has_novnc
 from jetbridge.api.fields import Body, Line
-from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_route
 from jetbridge.api.policy import needs
 from jetbridge.db import console_tickets
@@ -72,10 +72,7 @@ def _require_console(call: Call, server: Server, kind: ConsoleKind) -> None:
         )
     request = {"server_uuid": server.uuid}
     try:
-        with hiding(call.context, server.host):
-            offered = call.services.bus.call(
-                call.context, "compute", "list_consoles", request, source=SOURCE, server=server.host
-            )
+        offered = call_agent(call, server, "list_consoles", request)
     except HypervisorError as error:
         raise ServiceUnavailable(reason=error.message) from error
     if kind not in offered["kinds"]:

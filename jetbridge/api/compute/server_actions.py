@@ -16,15 +16,15 @@ from pydantic import BeforeValidator, Field, StringConstraints
 
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
+from jetbridge.api.agents import call_agent, cast_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_requests import SecurityGroup
-from jetbridge.api.compute.servers import SOURCE, find
+from jetbridge.api.compute.servers import find
 from jetbridge.api.compute.servers import refuse_locked as refuse_locked
 from jetbridge.api.fields import MAX_INT, Description
-from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import actions, faults, server_locks
@@ -104,15 +104,7 @@ def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> 
     assert server.host is not None
     logger.info("[%s] server %s: %s accepted", call.context.request_id, server.uuid, transition.name)
     try:
-        with hiding(call.context, server.host):
-            call.services.bus.cast(
-                call.context,
-                "compute",
-                f"{transition.name}_server",
-                {"server_uuid": server.uuid, **payload},
-                source=SOURCE,
-                server=server.host,
-            )
+        cast_agent(call, server, f"{transition.name}_server", {"server_uuid": server.uuid, **payload})
     except ServiceUnavailable as error:
         message = error.message
 
@@ -181,15 +173,9 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
     if server.host is None:
         raise Conflict(f"Instance {server.uuid} is not ready: it is on no host yet.")
     try:
-        with hiding(call.context, server.host):
-            answer = call.services.bus.call(
-                call.context,
-                "compute",
-                "console_output",
-                {"server_uuid": server.uuid, "length": None if length == -1 else length},
-                source=SOURCE,
-                server=server.host,
-            )
+        answer = call_agent(
+            call, server, "console_output", {"server_uuid": server.uuid, "length": None if length == -1 else length}
+        )
     except HypervisorError as error:
         raise ServiceUnavailable(reason=error.message) from error
     return JSONResponse({"output": answer["output"]})

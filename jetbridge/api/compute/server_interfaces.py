@@ -9,11 +9,11 @@ from fastapi import APIRouter, Response
 from pydantic import Field
 
 from jetbridge import limits
+from jetbridge.api.agents import call_agent, cast_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_actions import refuse_locked
-from jetbridge.api.compute.servers import SOURCE, find
+from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
-from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import actions
@@ -104,16 +104,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
         "tag": wanted.tag,
     }
     try:
-        with hiding(call.context, server.host):
-            answer = call.services.bus.call(
-                call.context,
-                "compute",
-                "attach_interface",
-                payload,
-                source=SOURCE,
-                server=server.host,
-                timeout=ATTACH_SECONDS,
-            )
+        answer = call_agent(call, server, "attach_interface", payload, timeout=ATTACH_SECONDS)
     except ServiceUnavailable as error:
         _give_up(call, server, error)
         raise
@@ -135,10 +126,7 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     server = _begin(call, server_id, "detach_interface")
     payload = {"server_uuid": server.uuid, "port_id": port_id}
     try:
-        with hiding(call.context, server.host):
-            call.services.bus.cast(
-                call.context, "compute", "detach_interface", payload, source=SOURCE, server=server.host
-            )
+        cast_agent(call, server, "detach_interface", payload)
     except ServiceUnavailable as error:
         _give_up(call, server, error)
         raise
