@@ -48,14 +48,20 @@ def boot_as(cloud, user, name, flavor="t4.x1", status="ACTIVE", **more):
     return server
 
 
+def confirm(page, label, **fields):
+    button(page, label).click()
+    for name, value in fields.items():
+        page.get_by_label(name).fill(value)
+    button(page.get_by_role("dialog"), label).click()
+    expect(page.locator("dialog")).to_have_text([])
+
+
 def act(page, label, status=None):
     """Confirm an action of the server page with its default values."""
     expect(button(page, "More actions")).to_be_visible()
     if not button(page, label).is_visible():
         button(page, "More actions").click()
-    button(page, label).click()
-    button(page.get_by_role("dialog"), label).click()
-    expect(page.locator("dialog")).to_have_text([])
+    confirm(page, label)
     if status:
         expect(page.locator(".heading .badge")).to_have_text(status)
 

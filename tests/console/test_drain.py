@@ -2,13 +2,8 @@
 
 from playwright.sync_api import expect
 
-from tests.console.steps import button, link, serious_violations, visit
+from tests.console.steps import confirm, link, serious_violations, visit
 from tests.system.cloud import fleet, gpu, host, running
-
-
-def confirm(page, label):
-    button(page, label).click()
-    button(page.get_by_role("dialog"), label).click()
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.console.steps import act, button, link, serious_violations, visit
+from tests.console.steps import act, confirm, link, serious_violations, visit
 from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.hardware.test_nvlink import Board
 
@@ -28,14 +28,6 @@ def hardware(tmp_path_factory):
         yield cloud
 
 
-def switch(page, label, **fields):
-    button(page, label).click()
-    for name, value in fields.items():
-        page.get_by_label(name).fill(value)
-    button(page.get_by_role("dialog"), label).click()
-    expect(page.locator("dialog")).to_have_text([])
-
-
 def test_a_host_shows_its_partitions_and_the_functions_that_go_together(page, hardware):
     server = hardware.boot(hardware.flavor("pair", {"pci_passthrough:alias": "H100:2"}))
     hardware.wait(server, "ACTIVE")
@@ -54,7 +46,7 @@ def test_a_disabled_device_shows_its_reason_and_is_replaced(page, hardware):
     (before,) = hardware.owned(server)
     for address in ("0000:65:00.0", before):
         visit(page, hardware, f"hosts/desk/devices/{address}")
-        switch(page, "Disable", Reason="fan noise")
+        confirm(page, "Disable", Reason="fan noise")
         expect(page.locator(".notice")).to_contain_text("fan noise")
     link(page, "holder").click()
     act(page, "Stop", "Stopped")
@@ -65,5 +57,5 @@ def test_a_disabled_device_shows_its_reason_and_is_replaced(page, hardware):
     expect(page.locator(".tile", has_text="fan noise").locator(".badge")).to_have_text(["Disabled"] * 2)
     page.locator(".tile", has_text=before).click()
     expect(page.locator("tr", has_text="holder").locator("time")).to_have_count(2)
-    switch(page, "Enable")
+    confirm(page, "Enable")
     expect(page.locator(".heading .badge")).to_have_text("Free")
