@@ -30,7 +30,6 @@ logger = logging.getLogger(__name__)
 
 SEND_SECONDS = 40.0
 """Long enough for RabbitMQ to restart."""
-REPLY_SECONDS = 20.0
 POLL_SECONDS = 0.1
 RECONNECT_SECONDS = 1.0
 HEARTBEAT_SECONDS = 60
@@ -239,7 +238,7 @@ class Sender:
 
 def _reply(broker: Broker, call: Mapping[str, Any], result: Mapping[str, Any]) -> None:
     body = _envelope({"result": dict(result), "_msg_id": call["_msg_id"]}, {})
-    broker.publish(call["_reply_q"], body, seconds=REPLY_SECONDS)
+    broker.publish(call["_reply_q"], body, seconds=SEND_SECONDS)
 
 
 def _envelope(message: Mapping[str, Any], context: Mapping[str, object]) -> dict[str, str]:

@@ -26,6 +26,7 @@ from jetbridge.rpc.tls import Tls
 from tests.servers.certificates import Certificates
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
+from tests.servers.relay import Relay
 
 CONTEXT = RequestContext("u", "p", frozenset({"admin"}), "req-1")
 WAIT = 60
@@ -61,8 +62,8 @@ def processes(rabbit: RabbitNode) -> Iterator[Any]:
     with ExitStack() as stack:
         stack.callback(rabbit.forget, *QUEUES)
 
-        def start(**arguments: Any) -> Process:
-            process = Process(rabbit.url, **arguments)
+        def start(url: str = rabbit.url, **arguments: Any) -> Process:
+            process = Process(url, **arguments)
             process.bus.start()
             stack.callback(process.close)
             return process
@@ -158,8 +159,8 @@ def test_the_deadline_of_a_call_is_that_of_the_calls_it_makes(processes: Any) ->
     back.bus.serve("scheduler", {"slow": slow})
     with pytest.raises(MessageTimeout, match="No answer from"):
         front.call("ask", timeout=5)
+    middle.close()  # waits for the inner call's timeout
     go.set()
-    middle.close()
     assert len(seen) == 1
     assert re.search(r"within [0-4]\.\d", seen[0])
 
@@ -190,6 +191,19 @@ def test_a_rabbitmq_that_restarts_loses_nothing_and_nothing_runs_twice(
     assert server.arrived.empty()
     server.close()
     assert rabbit.waiting("conductor") == 0
+
+
+def test_a_reply_survives_an_outage_of_25_seconds(processes: Any, rabbit: RabbitNode) -> None:
+    with Relay(rabbit.port) as relay:
+        server, client = processes(url=f"rabbit://127.0.0.1:{relay.port}/"), processes()
+
+        def select(context: RequestContext, payload: Payload) -> Payload:
+            relay.refuse_for(25)
+            return {"host": "h1"}
+
+        server.bus.serve("scheduler", {"select": select})
+        assert client.call("select", topic="scheduler") == {"host": "h1"}
+        server.close()
 
 
 def test_two_hundred_hosts_need_one_connection_and_no_thread_each(processes: Any) -> None:

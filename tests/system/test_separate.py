@@ -15,6 +15,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import PATIENCE_SECONDS
+from jetbridge.rpc.rabbit import SEND_SECONDS
 from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
 from tests.system.cloud import T4, fleet, gpu, host
@@ -22,7 +23,7 @@ from tests.system.separate import SeparateCloud
 from tests.system.test_accelerators import Accelerators, accelerated
 from tests.system.test_boot_races import boot_at_once, check_journals, delete_all
 
-QUICK = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
+QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
 """Deaths are noticed soon."""
 
 Begin = Callable[..., SeparateCloud]
@@ -87,7 +88,7 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: R
     slow = {"simulate": {"delay": {"create_root_disk": 0.5}}}
     cloud = begin(
         fleet(host("h1", [gpu(bus) for bus in range(8)], **slow), host("h2", [gpu(bus) for bus in range(8)], **slow)),
-        replace(QUICK, service_down_time=20),
+        replace(QUICK, service_down_time=60),
     )
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
 
@@ -105,16 +106,22 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: R
     restarting = threading.Event()
     with ThreadPoolExecutor(20) as pool:
         booting = [pool.submit(boot, number) for number in range(20)]
-        cloud.until(lambda: "claimed" in cloud.statuses(), "builds are under way")
+        cloud.until(lambda: set(cloud.statuses()) != {"available"}, "builds are under way")
+        stopped = time.monotonic()
         rabbit.stop()
         restarting.set()
         rabbit.start()
+        outage = time.monotonic() - stopped
         ids = [server_id for server_id in (boot.result() for boot in booting) if server_id]
     servers = [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in ids]
     for server in servers:
         if server["status"] == "ERROR":
             assert server["fault"]["message"]
-    assert sum(server["status"] == "ACTIVE" for server in servers) == 16
+    if outage > SEND_SECONDS - 5:  # senders may have timed out, so users have to boot again
+        ids = [cloud.boot(flavor) for _ in range(cloud.statuses().count("available"))]
+        servers += [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in ids]
+    faults = {server["fault"]["message"] for server in servers if "fault" in server}
+    assert sum(server["status"] == "ACTIVE" for server in servers) == 16, f"outage of {outage:.0f} s: {faults}"
     assert cloud.statuses() == ["allocated"] * 16
     check_journals(cloud)
     delete_all(cloud, servers)
