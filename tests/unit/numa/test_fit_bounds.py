@@ -1,8 +1,9 @@
-"""Requests that are expensive to decide: what fits is found, and what doesn't is refused, in time."""
+"""Requests that are expensive to decide: what fits is found, and what doesn't is refused, with bounded work."""
 
 from __future__ import annotations
 
-import time
+import cProfile
+import pstats
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -15,6 +16,17 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.reasons import Reason
 from tests.unit.numa.build import gpu, guest, host, host_cell, host_cells, rules, wants
+
+MAX_CALLS = 150_000
+
+
+def fit_cheaply(*arguments):
+    """Bound the search by its function calls, which do not depend on the machine's speed."""
+    with cProfile.Profile() as profile:
+        answer = fit_server(*arguments)
+    assert pstats.Stats(profile).total_calls < MAX_CALLS
+    return answer
+
 
 F8_CELLS = host(*(host_cell(number, dedicated=4, shared=4) for number in range(16)))
 F8_CASES = {
@@ -42,15 +54,10 @@ F8_CASES = {
 
 
 @pytest.mark.parametrize("name", F8_CASES)
-def test_eight_cells_on_sixteen_within_50_ms(name: str) -> None:
+def test_eight_cells_on_sixteen_with_bounded_work(name: str) -> None:
     asked, pools, requests = F8_CASES[name]
-    took = []
-    for _ in range(3):
-        start = time.process_time()
-        answer = fit_server(F8_CELLS, asked, pools, requests)
-        took.append(time.process_time() - start)
-        assert isinstance(answer, ServerFit) or "numa.search" not in rules(answer)
-    assert min(took) < 0.05
+    answer = fit_cheaply(F8_CELLS, asked, pools, requests)
+    assert isinstance(answer, ServerFit) or "numa.search" not in rules(answer)
 
 
 CARDS = [
@@ -117,18 +124,13 @@ F8_SHARED = {
 
 
 @pytest.mark.parametrize("name", F8_SHARED)
-def test_requests_that_want_the_same_devices_are_answered_within_50_ms(name: str) -> None:
+def test_requests_that_want_the_same_devices_are_answered_with_bounded_work(name: str) -> None:
     pools, requests, right = F8_SHARED[name]
-    took = []
-    for _ in range(3):
-        start = time.process_time()
-        answer = fit_server(F8_CELLS, guest(4, dedicated=4), pools, requests)
-        took.append(time.process_time() - start)
-        if right is None:
-            assert rules(answer)[0] in ("pci.numa", "pci.taken")
-        else:
-            assert host_cells(answer) == right
-    assert min(took) < 0.05
+    answer = fit_cheaply(F8_CELLS, guest(4, dedicated=4), pools, requests)
+    if right is None:
+        assert rules(answer)[0] in ("pci.numa", "pci.taken")
+    else:
+        assert host_cells(answer) == right
 
 
 def near_sockets(count: int, name: str, **properties: str) -> PciRequest:
@@ -169,20 +171,15 @@ F8_SOCKETS: Mapping[str, tuple[int, int, Sequence[Pool], Sequence[PciRequest], l
 
 
 @pytest.mark.parametrize("name", F8_SOCKETS)
-def test_devices_near_several_sockets_are_found_within_50_ms(name: str) -> None:
+def test_devices_near_several_sockets_are_found_with_bounded_work(name: str) -> None:
     """Devices beside the guest counted as within reach of every guest: the first took seconds, the second was given up."""
     cells, wanted, pools, requests, right = F8_SOCKETS[name]
     topology = host(*(host_cell(number, dedicated=4, socket=number * 8 // cells) for number in range(cells)))
-    took = []
-    for _ in range(3):
-        start = time.process_time()
-        answer = fit_server(topology, guest(wanted, dedicated=4), pools, requests)
-        took.append(time.process_time() - start)
-        if right is None:
-            assert rules(answer)[0] == "pci.numa"
-        else:
-            assert host_cells(answer) == right
-    assert min(took) < 0.05
+    answer = fit_cheaply(topology, guest(wanted, dedicated=4), pools, requests)
+    if right is None:
+        assert rules(answer)[0] == "pci.numa"
+    else:
+        assert host_cells(answer) == right
 
 
 def test_a_search_that_gives_up_says_so() -> None:
