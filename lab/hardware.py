@@ -116,11 +116,15 @@ def device_options(folder: Path) -> list[str]:
     return options
 
 
+CPU = "max,-erms,-la57,-avx,-avx2,-smap,-pku"
+"""Without the features that are slower to emulate than their fallbacks."""
+
+
 def machine_options(memory_mb: int) -> Sequence[str]:
     """A machine of two NUMA nodes whose IOMMU can be used by guests of guests."""
     half = memory_mb // 2
     return [
-        *("-machine", "q35", "-accel", "tcg,thread=multi", "-cpu", "max", "-smp", "2", "-m", f"{half * 2},maxmem=16G"),
+        *("-machine", "q35", "-accel", "tcg,thread=multi", "-cpu", CPU, "-smp", "2", "-m", f"{half * 2},maxmem=16G"),
         *("-object", f"memory-backend-ram,id=memory0,size={half}M"),
         *("-object", f"memory-backend-ram,id=memory1,size={half}M"),
         *("-numa", "node,nodeid=0,cpus=0,memdev=memory0", "-numa", "node,nodeid=1,cpus=1,memdev=memory1"),
@@ -131,5 +135,5 @@ def machine_options(memory_mb: int) -> Sequence[str]:
 KERNEL_OPTIONS = (
     "intel_iommu=on iommu=pt",
     "console=ttyS0 panic=-1 quiet",
-    "mitigations=off nokaslr tsc=reliable no_timer_check audit=0",  # only speed: nobody attacks L1
+    "mitigations=off nokaslr tsc=reliable no_timer_check audit=0 norandmaps init_on_alloc=0",  # only speed: nobody attacks L1
 )

@@ -43,11 +43,12 @@ def wait_for(what: str, look: Callable[[], T | None], seconds: float = SECONDS, 
     """What ``look`` answers once it isn't None. Raises ``AssertionError`` naming ``what``."""
     deadline = time.monotonic() + seconds
     while True:
+        began = time.monotonic()
         found = look()
         if found is not None:
             return found
         assert time.monotonic() < deadline, f"not within {seconds:g} s: {what}"
-        time.sleep(pause)
+        time.sleep(pause + min(3 * (time.monotonic() - began), 3))  # each poll takes emulated CPU from the service
 
 
 def stop_service(machine: Machine) -> None:
