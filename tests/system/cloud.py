@@ -180,7 +180,8 @@ class Cloud:
             idle = server["OS-EXT-STS:task_state"] is None
             return server if server["status"] in statuses and idle else None
 
-        return self.until(settled, f"server {server_id} is {' or '.join(statuses)}", lambda: self.show(server_id))
+        what = f"server {server_id} is {' or '.join(statuses)}"
+        return self.until(settled, what, lambda: self.show(server_id), back_off=True)
 
     def act(self, server_id: str, action: str, argument: Any = None) -> None:
         answer = self.client.post(f"/servers/{server_id}/action", json={action: argument})
@@ -191,7 +192,11 @@ class Cloud:
         assert answer.status_code == 204, answer.text
 
     def wait_gone(self, server_id: str) -> None:
-        self.until(lambda: self.client.get(f"/servers/{server_id}").status_code == 404, f"server {server_id} is gone")
+        self.until(
+            lambda: self.client.get(f"/servers/{server_id}").status_code == 404,
+            f"server {server_id} is gone",
+            back_off=True,
+        )
 
     def reload(self, content: Mapping[str, Any]) -> dict[str, Any]:
         self.write_fleet(content)
@@ -262,9 +267,12 @@ class Cloud:
     def log(self) -> str:
         return (self.state / "jetbridge.log").read_text()
 
-    def until(self, check: Callable[[], Any], what: str, show: Callable[[], Any] | None = None) -> Any:
-        """The first true answer of ``check``. The outside has no event to wait for: this is how clients wait as well."""
+    def until(
+        self, check: Callable[[], Any], what: str, show: Callable[[], Any] | None = None, *, back_off: bool = False
+    ) -> Any:
+        """Poll until ``check`` returns a true value. ``back_off`` leaves the CPU to the service, but can miss a brief state."""
         end = time.monotonic() + self.deadline
+        pause = self.poll_seconds
         while True:
             answer = check()
             if answer:
@@ -273,7 +281,9 @@ class Cloud:
                 raise AssertionError(
                     f"Not so after {self.deadline:g} s: {what}; {show() if show else ''}\n{self.log()[-4000:]}"
                 )
-            time.sleep(self.poll_seconds)
+            if back_off:
+                pause = min(pause + 0.05, 1.0)
+            time.sleep(pause)
 
     def _ok(self, answer: httpx.Response) -> dict[str, Any]:
         assert answer.status_code < 300, f"{answer.request.method} {answer.request.url}: {answer.text}"

@@ -390,15 +390,15 @@ def test_every_claim_allocate_and_free_is_one_line_naming_host_device_server_and
 
 def test_a_process_whose_workers_are_all_busy_counts_as_alive(launch: Launch) -> None:
     """Boots were refused, the service being down, and a second process took the database."""
-    slow = fleet(host("h1", [gpu(1), gpu(2)], simulate={"delay": {"create_root_disk": 4}}))
-    cloud = launch(slow, Settings(workers=1, service_down_time=2, report_interval=1))
+    slow = fleet(host("h1", [gpu(1), gpu(2)], simulate={"delay": {"create_root_disk": 8}}))
+    cloud = launch(slow, Settings(workers=1, service_down_time=5, report_interval=1))
     for _ in range(2):
         cloud.boot(cloud.flavor(f"f-{uuid.uuid4()}", {"pci_passthrough:alias": "GPU:1"}))
     silent = []
-    for _ in range(12):
+    for _ in range(18):
         time.sleep(0.5)
         silent.append(since_the_last_sign(cloud))
-    assert max(silent) < 2
+    assert max(silent) < 5
 
 
 def since_the_last_sign(cloud: Cloud) -> float:

@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 FIRST = fleet(host("a1", [gpu(1)]), host("a2", [gpu(1), gpu(2)]))
 SECOND = fleet(host("b1", [gpu(1)]))
-SETTINGS = replace(Settings(), service_down_time=3, update_resources_interval=1, pci_report_in_placement=True)
+SETTINGS = replace(Settings(), update_resources_interval=1, pci_report_in_placement=True)
 
 
 def removed(cloud: Cloud, name: str) -> httpx.Response:

@@ -32,7 +32,7 @@ def in_build(cloud: Cloud, ids: list[str]) -> int:
 
 def test_a_host_gets_other_options_before_and_under_builds(launch: Launch) -> None:
     def content(*specs: dict[str, str]) -> dict[str, object]:
-        slow = {"simulate": {"delay": {"start_domain": 1.5}}, "config": {"pci": {"device_spec": list(specs)}}}
+        slow = {"simulate": {"delay": {"start_domain": 4}}, "config": {"pci": {"device_spec": list(specs)}}}
         return fleet(host("h1", [gpu(number) for number in range(6)], **slow))
 
     cloud = launch(content(T4), Settings(workers=2))
@@ -49,7 +49,7 @@ def test_a_host_gets_other_options_before_and_under_builds(launch: Launch) -> No
 
 def test_a_host_answers_while_its_options_change(launch: Launch) -> None:
     def content(*specs: dict[str, str]) -> dict[str, object]:
-        slow = {"simulate": {"delay": {"node_devices": 1}}, "config": {"pci": {"device_spec": list(specs)}}}
+        slow = {"simulate": {"delay": {"node_devices": 3}}, "config": {"pci": {"device_spec": list(specs)}}}
         return fleet(host("h1", [gpu(number) for number in range(6)], **slow))
 
     cloud = launch(content(T4))
@@ -66,7 +66,7 @@ def test_a_host_answers_while_its_options_change(launch: Launch) -> None:
 
 
 def test_a_host_that_is_added_under_builds_can_be_used_before_they_end(launch: Launch) -> None:
-    slow = host("h1", [gpu(number) for number in range(6)], simulate={"delay": {"start_domain": 1.5}})
+    slow = host("h1", [gpu(number) for number in range(6)], simulate={"delay": {"start_domain": 4}})
     cloud = launch(fleet(slow), Settings(workers=2))
     ids = six_builds(cloud)
     cloud.reload(fleet(slow, host("h2", [gpu(1)])))

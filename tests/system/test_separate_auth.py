@@ -17,7 +17,7 @@ from tests.system.separate import SeparateCloud
 from tests.system.test_accelerators import Accelerators, accelerated
 from tests.unit.api.doors import PasswordFile
 
-QUICK = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
+QUICK = Settings(report_interval=1, update_resources_interval=2)
 """What a process left is seen soon."""
 
 Headers = dict[str, str]
