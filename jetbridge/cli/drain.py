@@ -55,7 +55,7 @@ def drain(
             restarts = counted(sum(server["restarts"] for server in servers), "server")
             typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
         _disable(client, host, reason)
-        _move_all(client, servers)
+        _move_all(client, host, servers)
         remaining = len(_plan(client, host))  # includes servers that arrived before the host was disabled
     if as_json:
         print_json({"host": host, "dry_run": dry_run, "remaining": remaining, "servers": servers})
@@ -98,7 +98,7 @@ def _disable(client: Client, host: str, reason: str | None) -> None:
     note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
 
 
-def _move_all(client: Client, servers: Sequence[dict[str, Any]]) -> None:
+def _move_all(client: Client, host: str, servers: Sequence[dict[str, Any]]) -> None:
     """Carry out the plan, and add ``moved`` to each server. One failure does not stop the other moves."""
     for server in servers:
         server["moved"] = False
@@ -109,6 +109,10 @@ def _move_all(client: Client, servers: Sequence[dict[str, Any]]) -> None:
             f"the move of {server['id']} continues. Afterwards run: openstack server resize confirm {server['id']}"
         )
         try:
+            if client.get(f"{COMPUTE}/servers/{server['id']}")["server"].get("OS-EXT-SRV-ATTR:host", host) != host:
+                server["reason"] = f"it has already left {host}"
+                print(f"{label}: skipped: {server['reason']}", file=sys.stderr)
+                continue
             with _progress(f"{label}: moving to {server['destination']}") as show:
                 _run_action(client, server["id"], {"migrate": {"host": server["destination"]}}, show)
                 _run_action(client, server["id"], {"confirmResize": None}, show)

@@ -33,8 +33,12 @@ def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
         assert hosts() == ["old", "old", "new"]
         assert serious_violations(page) == []
 
+        cloud.act(servers["small"], "migrate")  # makes the displayed plan stale
+        cloud.wait(servers["small"], "VERIFY_RESIZE")
+        cloud.act(servers["small"], "confirmResize")
+        cloud.wait(servers["small"], "ACTIVE")
         confirm(page, "Drain")
-        expect(moves.locator(".badge")).to_have_text(["Moved"])
+        expect(moves.locator(".badge")).to_have_text(["Skipped"])
         assert hosts() == ["old", "new", "new"]
 
         link(page, "old").click()

@@ -1,5 +1,6 @@
 """jetbridge hosts drain."""
 
+import io
 import json
 
 import pytest
@@ -60,6 +61,28 @@ def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, 
     assert (large.settle(), large.running_on, large.read(), stopped.read()) == ("ACTIVE", ["h2"], large.id, stopped.id)
     assert cloud.statuses("h1") == ["available"] * 3
     check_agreement(cloud)
+
+
+@pytest.mark.slow
+def test_a_server_that_left_after_the_plan_is_not_restarted(launch, capsys, monkeypatch):
+    cloud = launch(fleet(host("h1", []), host("h2", []), host("h3", [])))
+    guest = Guest.boot(cloud, {})
+    elsewhere = []
+
+    class Terminal(io.StringIO):
+        def isatty(self):
+            return True
+
+        def readline(self):
+            elsewhere.append("h3" if "restarts on h2" in capsys.readouterr().out else "h2")
+            guest.do("migrate", {"host": elsewhere[0]})
+            guest.do("confirmResize")
+            return "y\n"
+
+    monkeypatch.setattr("sys.stdin", Terminal())
+    assert run(["hosts", "drain", "h1", "--url", cloud.url]) == 0
+    assert [guest.host] == elsewhere
+    assert "skipped: it has already left h1" in capsys.readouterr().err
 
 
 def test_an_option_before_the_subcommand_is_not_silently_ignored(capsys):

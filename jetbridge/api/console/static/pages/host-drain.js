@@ -26,7 +26,7 @@ export default function drainPage({ params: [host], signal }) {
     fill(planned);
     for (const [index, move] of moves.entries()) {
       if (signal.aborted) break;
-      await migrate(move, (state) => {
+      await migrate(host, move, (state) => {
         rows[index][2] = state;
         fill(progress, card("Moves", table(["Server", "Destination", "State"], rows)));
       });
@@ -88,9 +88,12 @@ function outlook({ destination, restarts, reason }) {
   return restarts ? `Restarts on ${destination}` : `Moves to ${destination} and stays off`;
 }
 
-/** @param {Move} move @param {(state: Child) => void} show */
-async function migrate(move, show) {
+/** @param {string} host @param {Move} move @param {(state: Child) => void} show */
+async function migrate(host, move, show) {
   try {
+    const { server } = await get(url(COMPUTE, "servers", move.id));
+    const { "OS-EXT-SRV-ATTR:host": current = host } = server;
+    if (current !== host) return show([badge("Skipped", "quiet"), hint(`It has already left ${host}.`)]);
     show(badge("Moving", "info"));
     await runAction(move.id, "migrate", { host: move.destination }, (percent) =>
       show(badge(`Moving: ${percent}%`, "info")),
