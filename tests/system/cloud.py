@@ -208,6 +208,7 @@ class Cloud:
 
         assert self.service is not None
         context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
+        self.service.agents.settle_reports(10)  # the pass skips a server that a running report has locked
         self.service.bus.call(context, "compute", "update_resources", {}, source="test", server=host_name)
 
     # --- what there is ---

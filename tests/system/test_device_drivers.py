@@ -96,10 +96,13 @@ class TestOrphans:
         yield
         cloud.update_resources("h1")
 
-    def test_the_audit_reports_them_and_reconciliation_frees_them(self, driver):
+    def test_the_audit_reports_them_and_reconciliation_frees_them(self, cloud, driver):
+        def freed():
+            driver.reconcile(store.view(driver.host), starting=False)
+            return not driver.audit(store.view(driver.host))
+
         assert driver.audit(store.view(driver.host))
-        driver.reconcile(store.view(driver.host), starting=False)
-        assert not driver.audit(store.view(driver.host))
+        cloud.until(freed, "the orphans are freed")  # a pass skips a server that the Placement report has locked
 
 
 def test_a_fifth_kind_needs_no_change_to_any_operation(tmp_path, monkeypatch):
