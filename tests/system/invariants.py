@@ -11,6 +11,7 @@ from typing import Any
 
 import sqlalchemy as sa
 
+from jetbridge.model.server import PowerState
 from tests.system import foreign
 from tests.system.cloud import Cloud
 from tests.system.ledger import disagreements
@@ -178,6 +179,7 @@ def check_at_rest(cloud: Cloud) -> None:
         files -= {
             ".storage-id",
             *(row["folder"] for row in tables.servers + tables.claims if row["host"] == folder.name),
+            *(_first_folder(row) for row in tables.servers if row["host"] == folder.name and _has_no_domain(row)),
         }
         assert files <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
     cloud.until(
@@ -185,6 +187,15 @@ def check_at_rest(cloud: Cloud) -> None:
     )
     missing = [row["uuid"] for row in tables.servers if row["vm_state"] == "active" and row["uuid"] not in seen]
     assert not missing, f"ACTIVE without a domain: {missing}"
+
+
+def _has_no_domain(server: Row) -> bool:
+    """A rollback that cannot get the server's devices leaves it so. The next start defines the domain."""
+    return server["folder"] is None and server["power_state"] == PowerState.NOSTATE
+
+
+def _first_folder(server: Row) -> str:
+    return server["instance_name"] or f"instance-{server['id']:08x}"
 
 
 def holdings(cloud: Cloud) -> dict[str, Any]:
