@@ -63,7 +63,11 @@ class ComputeAgent:
         cleaning: Background | None = None,
         later: Later = lambda name, seconds, work: None,
     ) -> None:
-        """``of_process`` are extra handlers that the process serves for each host. ``cleaning`` runs long work: device cleaners and workflow steps."""
+        """Create the agent.
+
+        ``of_process`` has extra handlers that the process serves for each host. ``cleaning`` runs long work: device
+        cleaners and workflow steps.
+        """
         self.host = host
         self._of_process = of_process or {}
         self.providers = ProviderReport(host)
@@ -152,7 +156,7 @@ class ComputeAgent:
 
     def report(self) -> None:
         """Reconcile the host's allocations and providers in Placement. Raises ``JetbridgeError``."""
-        reconcile_allocations(self.host)  # first: a provider can be deleted only when it has no allocations
+        reconcile_allocations(self.host)  # before the report: a provider can be deleted only when it has no allocations
         self.providers.run()
 
     def renew(self) -> None:
@@ -172,7 +176,7 @@ class ComputeAgent:
         self._ask_report(self.providers.run)
 
     def handlers(self) -> Mapping[str, Handler]:
-        """For ``Bus.serve("compute", ..., server=HOST)``."""
+        """Return the handlers for ``Bus.serve("compute", ..., server=HOST)``."""
         return {
             "build_server": self._build_server,
             "delete_server": self._delete_server,
@@ -205,7 +209,7 @@ class ComputeAgent:
     def _external_event(self, context: RequestContext, payload: payloads.ExternalEvent) -> None:
         self.host.events.tell(payload["server_uuid"])
 
-    # --- life of a server ---
+    # --- server operations ---
 
     def _build_server(self, context: RequestContext, payload: payloads.BuildServer) -> None:
         uuid = payload["server_uuid"]
@@ -279,7 +283,7 @@ class ComputeAgent:
             self._run_steps(partial(self._workflows.resume, operation, gone_owners))
 
     def _run_steps(self, steps: Callable[[], None]) -> None:
-        """A transfer can take hours, so it must not occupy a worker of the bus."""
+        """Run workflow steps off the bus's workers, because a disk transfer can take hours."""
         trace = copy_context()
 
         def run() -> None:
@@ -340,7 +344,10 @@ class ComputeAgent:
 
     @contextmanager
     def _change_nics(self, context: RequestContext, uuid: str, event: str) -> Iterator[None]:
-        """Raises ``Conflict`` when the message came twice, or so late that the request was given up."""
+        """Lock the server and record the action event.
+
+        Raises ``Conflict`` if the message is a duplicate or its request has already ended.
+        """
         with self.host.locks.hold(uuid):
             with self.host.database.read() as conn:
                 if actions.is_answered(conn, uuid, context.request_id):
@@ -349,13 +356,13 @@ class ComputeAgent:
                 yield
 
     def _present(self, uuid: str, action: str) -> Server:
-        """Raises ``ServerInvalidState`` when the server isn't on this host (any more)."""
+        """Return the server. Raises ``ServerInvalidState`` if it is not on this host."""
         server = self._existing(uuid)
         if server.host != self.host.name:
             raise ServerInvalidState(action=action, server=uuid, attr="host", state=str(server.host))
         return server
 
-    # --- questions ---
+    # --- queries and host maintenance ---
 
     def _console_output(self, context: RequestContext, payload: payloads.ConsoleOutput) -> replies.ConsoleLog:
         server = self._existing(payload["server_uuid"])
@@ -389,7 +396,7 @@ class ComputeAgent:
 
     def _discard_disk(self, context: RequestContext, payload: payloads.DiscardDisk) -> replies.Done:
         recovery.discard(self.host, context, payload)
-        self._look_again()  # its guest may have held devices
+        self._look_again()  # the discarded disk's guest may have held devices
         self._background(self.periodic)
         return {}
 
@@ -417,7 +424,7 @@ class ComputeAgent:
         )
         return {"state": state}
 
-    # --- devices between two servers ---
+    # --- follow-up work ---
 
     def _follow_up(self) -> None:
         """Do the work that drivers requested during an operation."""
@@ -432,7 +439,7 @@ class ComputeAgent:
                 with suppress(HostNotFound):  # the host was removed meanwhile
                     run()
 
-    # --- what the hypervisor tells ---
+    # --- hypervisor events ---
 
     def _on_event(self, event: HypervisorEvent) -> None:
         if self._retired:
@@ -473,7 +480,7 @@ class ComputeAgent:
             with self._guard:
                 self._stopped.discard(name)
         elif server.task_state is None and server.vm_state is not VmState.BUILDING:
-            self._catch_up(server.uuid)  # otherwise whoever works on it looks when done
+            self._catch_up(server.uuid)  # for a busy server, the running operation calls _catch_up when it ends
 
     def _catch_up(self, uuid: str) -> None:
         """Record a domain stop that happened while the server was busy."""
@@ -503,7 +510,7 @@ class ComputeAgent:
                     extra=about(None, uuid),
                 )
 
-    # --- rows ---
+    # --- database lookups ---
 
     def _existing(self, uuid: str) -> Server:
         server = store.server(self.host, uuid)

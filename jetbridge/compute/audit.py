@@ -24,9 +24,13 @@ from jetbridge.virt.connection import DomainInfo
 
 
 def audit(host: AgentHost) -> list[Finding]:
-    """Raises ``HypervisorError`` or ``PlacementUnavailable`` if one side cannot be read."""
+    """Return the differences found.
+
+    Raises ``HypervisorError`` or ``PlacementUnavailable`` if a source cannot be read.
+    """
     findings = _findings(host)
-    # The sides are read one after the other, so an operation in between looks like a difference. It does not recur.
+    # The sources are not read atomically, so a concurrent operation can look like a difference. Report only the
+    # findings that a second read confirms.
     return [finding for finding in _findings(host) if finding in findings] if findings else []
 
 
@@ -120,7 +124,7 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
         has_folder = info.name in unknown and owners[info.name] in (None, info.uuid)
         if has_folder:
             unknown.remove(info.name)
-        if info.uuid in known or info.uuid in owners.values():  # the latter is listed with its disk
+        if info.uuid in known or info.uuid in owners.values():  # a domain that owns a folder is reported as a lost disk
             continue
         commands = _removal_commands(info)
         if has_folder:

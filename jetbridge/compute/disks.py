@@ -40,7 +40,10 @@ def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.E
 
 
 def require_space_for_copy(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Raise ``HypervisorError`` unless this host has room for the server's disks and image. Its guest may be running."""
+    """Raise ``HypervisorError`` unless this host has space for the server's disks and image.
+
+    The guest may be running.
+    """
     request = payloads.ExportDisks(server_uuid=server.uuid, storage=server.folder)
     if server.host == host.name:
         usage: Payload = handle_measure(host, context, request)
@@ -96,7 +99,7 @@ def copy(
             links and disks.link(file, path)
         ):  # a file gets its name only after it is verified
             base = _same_image(host, context, Path(file.base)) if file.base else None
-            merged = file.base is not None and base is None  # both files are copied, and then converted to one
+            merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
             disks.clear_staging(path)
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
             with (

@@ -49,7 +49,7 @@ from jetbridge.virt.xml import passthrough_elements
 logger = logging.getLogger(__name__)
 
 HELD_SECONDS = 1.0
-"""How long a guest that is gone may still hold the IOMMU groups of its devices: its process ends before the kernel has let go."""
+"""Seconds to wait for a stopped guest's IOMMU groups. The kernel releases them some time after QEMU exits."""
 
 
 def wants_root_disk(server: Server) -> bool:
@@ -84,13 +84,17 @@ def wants_config_drive(server: Server) -> bool:
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
-    """Create the config drive if the guest needs a key or user data, even unasked: there is no metadata service."""
+    """Create the config drive if the server requests one or has a key, a password or user data.
+
+    There is no metadata service, so the drive is the only way to deliver these.
+    """
     if not wants_config_drive(server):
         return None
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
         server = replace(server, availability_zone=aggregates.zones(conn, [host.name]).get(host.name))
-        server = replace(server, networks=interfaces.of_server(conn, server.uuid))  # binding may have changed them
+        # port binding may have changed the NICs
+        server = replace(server, networks=interfaces.of_server(conn, server.uuid))
     networks = {nic.network_id: host.ports.network(nic.network_id) for nic in server.networks if host.neutron}
     files = config_drive_files(
         server, public_key=key["public_key"] if key else None, random_seed=host.random(512), networks=networks
@@ -100,7 +104,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
 
 
 def verify_devices(context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
-    """Call before every start: a host reboot may have moved or removed a device."""
+    """Verify the claim's devices. Call before every start: a host reboot may have moved or removed a device."""
     for driver in drivers:
         driver.verify(context, claim)
 
@@ -219,7 +223,10 @@ def _follow_device_changes(
 
 
 def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -> None:
-    """Raises ``HypervisorError`` with the drivers' explanations. ``tries`` applies only while an IOMMU group is still busy."""
+    """Start the domain, and retry up to ``tries`` times while an IOMMU group is still busy.
+
+    Raises ``HypervisorError`` with the drivers' explanations.
+    """
     server = claim.server
     if ownership.owns_folder(host, server):
         reset_console_log(host.connection.console_log_path(server.folder))
@@ -232,7 +239,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 text for driver in host.drivers_of(claim) for text in driver.explain(context, claim, error.message)
             ]
             if explanations:
-                # First what a person can do something about: the message of a fault is short.
+                # Put the actionable explanation first, because a fault's message is truncated.
                 reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error
             # A device that its previous guest has not released yet must not be quarantined at the first attempt.
@@ -281,5 +288,5 @@ def _image_file(host: AgentHost, context: RequestContext, server: Server, image_
     try:
         return host.image_files.fetch(context, image_id)
     except (NotFound, Forbidden, Invalid) as error:
-        # No host has it: another one would fail as well.
+        # The image is unusable on every host, so abort instead of rescheduling.
         raise BuildAborted(server=server.uuid, reason=error.message) from error

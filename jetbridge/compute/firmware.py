@@ -36,7 +36,10 @@ def _definition(host: AgentHost, server_uuid: str) -> _Definition | None:
 
 
 def park(host: AgentHost, server_uuid: str) -> None:
-    """Put all of a stopped guest's firmware state into its folder, where it counts until ``install`` or ``unpark``."""
+    """Save a stopped guest's firmware state in its folder.
+
+    That copy is authoritative until ``install`` or ``unpark``.
+    """
     if (definition := _definition(host, server_uuid)) is not None:
         _park(host, definition)
 
@@ -55,9 +58,10 @@ def _copy(host: AgentHost, definition: _Definition) -> None:
 
 
 def install(host: AgentHost, claim: Claim, xml: str) -> None:
-    """Give a stopped domain that is about to be defined with ``xml`` the TPM state of the claim's folder.
+    """Load the TPM state of the claim's folder into libvirt, before the stopped domain is defined with ``xml``.
 
-    libvirt keeps one TPM per server. If that belongs to another folder, it is saved there and is not inherited.
+    libvirt keeps one TPM state per server. If the current state belongs to another folder, it is saved there and is not
+    inherited.
     """
     firmware, folder = host.connection.firmware, claim.server.folder
     present = _definition(host, claim.server.uuid) if claim.server.launched_at else None
@@ -70,13 +74,19 @@ def install(host: AgentHost, claim: Claim, xml: str) -> None:
 
 
 def unpark(host: AgentHost, claim: Claim) -> None:
-    """Call before a start. A restored database may not know that the state was parked, and it would go stale."""
+    """Load parked TPM state back into libvirt before a start.
+
+    A restored database may not record that the state was parked. The parked copy would then become stale.
+    """
     if _wants_tpm(claim) and (definition := _definition(host, claim.server.uuid)) and has_tpm(definition.xml):
         host.connection.firmware.install_tpm(definition.folder)
 
 
 def back_up(host: AgentHost, server_uuid: str) -> None:
-    """Refresh the folder's copy of what libvirt keeps, for an evacuation or a backup. A failure is only logged."""
+    """Copy libvirt's UEFI variables and TPM state into the guest folder, for an evacuation or a backup.
+
+    A failure is only logged.
+    """
     try:
         if (definition := _definition(host, server_uuid)) is not None:
             _copy(host, definition)

@@ -25,7 +25,11 @@ from jetbridge.placement.groups import provider_choice
 def fit_claim(
     host: AgentHost, conn: Connection, spec: RequestSpec, selection: Selection, predecessor: Claim | None = None
 ) -> Fit:
-    """Raises ``ClaimLost`` if the host changed since it was selected, else ``ComputeResourcesUnavailable``."""
+    """Choose the claim's NUMA placement and devices.
+
+    If the claim does not fit, raises ``ClaimLost`` when the host changed since it was selected, and
+    ``ComputeResourcesUnavailable`` otherwise.
+    """
     node = compute_nodes.get(conn, selection.compute_node_id)
     if spec.pci_requests:
         require_discovered(node)
@@ -41,14 +45,15 @@ def fit_claim(
         packing=host.settings.packing_host_numa_cells_allocation_strategy,
     )
     fitted = fit_keeping(state.pools or (), owned_by(devices, predecessor.uuid) if predecessor else {}, fit)
-    topology = spec.numa_topology if isinstance(fitted, Refusal) else fitted.guest  # the fit has chosen its page sizes
+    # a fitted topology has concrete page sizes
+    topology = spec.numa_topology if isinstance(fitted, Refusal) else fitted.guest
     reasons = capacity_refusals(state, spec.flavor, topology, pins_memory=spec.pins_memory)
     if isinstance(fitted, Refusal):
         reasons += fitted.reasons
     elif not reasons:
         return Fit(node, fitted.guest, devices, fitted.choice, predecessor)
     text = f"on host {node.host}: " + "; ".join(reason.text for reason in reasons)
-    if node.generation - 1 != selection.generation:  # taking the lock added one
+    if node.generation - 1 != selection.generation:  # taking the lock incremented the generation
         raise ClaimLost(reason=text)
     raise ComputeResourcesUnavailable(reason=text)
 

@@ -22,7 +22,10 @@ RESUME_BYTES = 64 * MIB
 
 
 def follow_paused_guests(host: AgentHost, *, resume: bool) -> bool:
-    """Return whether to check again. The database may be on the same disk, so a failure is only logged."""
+    """Record paused guests and, with ``resume``, resume them if there is space. Return whether to check again.
+
+    A failure is only logged, because the database may be on the same full disk.
+    """
     try:
         paused = [info.uuid for info in host.connection.domains() if info.io_error]
         resume = resume and bool(paused) and measure(host.connection.folders.root, None).free >= RESUME_BYTES
@@ -45,7 +48,7 @@ def findings(host: AgentHost, domains: Iterable[DomainInfo]) -> list[Finding]:
 
 
 def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:
-    """Return whether this is a server's guest that may still be paused."""
+    """Record or resume one paused guest. Return whether it belongs to a server of this host and may still be paused."""
     with host.locks.try_hold(uuid) as free:
         try:
             server = store.server(host, uuid)

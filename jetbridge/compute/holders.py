@@ -75,7 +75,7 @@ def _was_sent_here(conn: Connection, host: AgentHost, server: Server) -> bool:
     if any(claim.host == host.name and claim.role is not Role.RETAINED for claim in claims.of_server(conn, server)):
         return True
     builds = [each for each in operations.of_server(conn, server.uuid) if each.kind == "build"]
-    # A build that failed for good does not record its last host.
+    # A build that failed permanently does not record its last host.
     return any(
         each.state == "failed" or host.name in each.tried_hosts or (each.host == host.name and each.state != "done")
         for each in builds

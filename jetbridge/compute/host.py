@@ -44,13 +44,15 @@ from jetbridge.virt.switch import Switch
 
 @dataclass(frozen=True)
 class AgentHost:
-    """One host and everything its agent may touch.
+    """One host and the dependencies of its agent.
 
-    ``owner`` names the process (``builds.owner``, ``services.owner``); ``now`` is UTC without zone; ``shutdown_seconds`` is how long a
-    guest may take to power off before the plug is pulled; ``random``
-    gives so many random bytes. ``observe`` watches every step (tests kill processes there). ``neutron`` None: networks and ports are
-    our own. ``unwritten_cleanings``: cleanings of this process that ended, which the database couldn't be told.
-    ``stopping`` is set when the process stops: a cleaner, which may take minutes, is not waited for.
+    - ``owner`` identifies the process (``builds.owner``, ``services.owner``).
+    - ``now`` returns naive UTC time, and ``random`` returns the given number of random bytes.
+    - ``observe`` is called at every step. Tests use it to simulate crashes.
+    - ``shutdown_seconds`` is how long a guest may take to shut down before it is powered off.
+    - ``neutron`` is None when the embedded network service provides networks and ports.
+    - ``unwritten_cleanings`` has the finished cleanings whose result could not be written to the database.
+    - ``stopping`` is set when the process stops, so that it does not wait minutes for a cleaner.
     """
 
     name: str
@@ -69,9 +71,9 @@ class AgentHost:
     seams: Seams = field(default_factory=Seams)
     observe: Observer = nobody
     shutdown_seconds: float = 60.0
-    accelerator_client: AcceleratorClient | None = None  # None: no accelerator service can be asked
+    accelerator_client: AcceleratorClient | None = None  # None: no accelerator service is configured
     events: ExternalEvents = field(default_factory=ExternalEvents)
-    placement: PlacementClient | None = None  # None: the host is in no Placement (tests of other things)
+    placement: PlacementClient | None = None  # None: do not report to Placement (only in tests)
     locks: ServerLocks = field(default_factory=ServerLocks)
     copies: RunningCopies = field(default_factory=RunningCopies)
     neutron: Ports | None = None
@@ -146,7 +148,7 @@ class AgentHost:
     def network(
         self, context: RequestContext | None, what: str, server: str, **essentials: str
     ) -> AbstractContextManager[object]:
-        """Record a call of Neutron or of the embedded network service."""
+        """Trace a call to Neutron or to the embedded network service."""
         seam, target = (Seam.LIBRARY, "network") if self.neutron is None else (Seam.REST, "neutron")
         return self.seams.crossing(
             seam,

@@ -1,6 +1,6 @@
-"""Refuses devices that the host uses, just before libvirt would take them from their drivers.
+"""Refuses devices that the host uses, just before libvirt would unbind them from their drivers.
 
-An unbind waits for ever for an open device, and blocks libvirt. The last inventory may be too old to know.
+Unbinding an open device hangs indefinitely and blocks libvirt. The last inventory may be too old to show the use.
 """
 
 from __future__ import annotations

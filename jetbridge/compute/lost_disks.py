@@ -33,7 +33,7 @@ def leave_note(host: AgentHost, claim: Claim) -> None:
 
 
 def find(host: AgentHost) -> list[UnusedDisk]:
-    """Raises ``HypervisorError``."""
+    """Return the guest folders that no claim names. Raises ``HypervisorError``."""
     folders = host.connection.folders
     # List the folders first: a new folder's claim is then in the database already.
     owners = {name: uuid for name, uuid in folders.owners().items() if uuid and not name.startswith(".")}

@@ -48,7 +48,7 @@ class _Change:
 
 
 def record_definition(host: AgentHost, claim: Claim) -> None:
-    """Store the domain that was just defined, in libvirt's wording, so that later changes show."""
+    """Store the new definition as libvirt returns it, so that later manual changes can be detected."""
     server = claim.server
     host.connection.folders.store_definition(
         server.folder, host.connection.domain_xml(server.domain_name, defined=True)
@@ -78,13 +78,13 @@ def _changes(host: AgentHost, claim: Claim) -> list[_Change]:
         changes += [
             _Change(f"libvirt snapshot {name}", Scope.FOLDER)
             for name, xml in connection.domain_snapshots(info.name).items()
-            if f"/{claim.server.folder}/" in xml  # libvirt still lists those of earlier folders
+            if f"/{claim.server.folder}/" in xml  # libvirt also lists the snapshots of earlier folders
         ]
     return changes
 
 
 def require_folder_replaceable(host: AgentHost, claim: Claim) -> None:
-    """Raise ``Conflict`` if data that was added by hand would go with the guest folder."""
+    """Raise ``Conflict`` if replacing the guest folder would destroy data that was added by hand."""
     if blocking := [change for change in _changes(host, claim) if change.blocks]:
         raise Conflict(
             f"Added by hand and would be lost: {_names(blocking)}. An administrator must move it out of the guest folder,"
@@ -93,7 +93,7 @@ def require_folder_replaceable(host: AgentHost, claim: Claim) -> None:
 
 
 def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending: Scope = Scope.DEFINITION) -> None:
-    """Name in the action's events the changes that do not outlast ``ending``. Call before the guest stops."""
+    """Record an action event that lists the manual changes lost when ``ending`` ends. Call before the guest stops."""
     lost, uuid = [change for change in _changes(host, claim) if change.scope <= ending], claim.server.uuid
     if not lost:
         return

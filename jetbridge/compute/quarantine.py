@@ -27,7 +27,7 @@ def problems(host: AgentHost) -> dict[str, Problem]:
 
 
 def set_enabled(host: AgentHost, context: RequestContext, address: str, reason: str | None, *, enabled: bool) -> None:
-    """Enabling also ends a quarantine. Raises ``NotFound``."""
+    """Enable or disable a device. Enabling also ends a quarantine. Raises ``NotFound``."""
     hold = None if enabled else health.disabled(host.name, address, reason)
     if not _change_holds(host, [address], lambda _address, _hold: hold):
         raise NotFound(f"Host {host.name} offers no device {address}. See `jetbridge devices --host {host.name}`.")
@@ -38,7 +38,7 @@ def set_enabled(host: AgentHost, context: RequestContext, address: str, reason: 
 
 
 def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
-    """Quarantine the devices that caused the error. Return all functions that it names."""
+    """Quarantine the devices that caused the error. Return all functions that the error names."""
     named: list[str] = []
     for driver in host.drivers_of(claim):
         functions = driver.functions(claim)
@@ -53,7 +53,7 @@ def now_held_back(host: AgentHost, error: JetbridgeError, renew: Callable[[], No
     """Return whether a new inventory stops offering a device that a failed start named."""
     if not error.facts.get("devices"):
         return False
-    with suppress(JetbridgeError):  # the periodic pass reports it
+    with suppress(JetbridgeError):  # the periodic pass reports the error
         renew()
     return not problems(host).keys().isdisjoint(error.facts["devices"])
 
@@ -68,7 +68,7 @@ def after_start(host: AgentHost, claim: Claim) -> None:
 def _change_holds(
     host: AgentHost, addresses: Collection[str], change: Callable[[str, Problem | None], Problem | None]
 ) -> bool:
-    """Return whether the host has any of the addresses."""
+    """Apply ``change`` to the hold of each address. Return whether the host has any of the addresses."""
     node = store.node(host)
 
     def write(tx: HostTransaction) -> bool:

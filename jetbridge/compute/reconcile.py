@@ -114,7 +114,10 @@ def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
 
 
 def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
-    """Remove the domains that deleted servers and failed builds left. A disk that a living server has run on is kept."""
+    """Remove the domains that deleted servers and failed builds left.
+
+    Keep the disk of an undeleted server that has run.
+    """
     removed = False
     for info in stray_domains(host, view.domains.values(), view.claimants, view.busy):
         with host.locks.try_hold(info.uuid) as free:
@@ -157,7 +160,7 @@ def _resume_tasks(host: AgentHost, view: HostView, starting: bool) -> bool:
             elif server.vm_state is VmState.BUILDING:
                 build.recover_unrecorded(host, server)
             else:
-                _end_actions(host, server)  # before the task ends: then the next request may begin one
+                _end_actions(host, server)  # before the task ends, because a new request may then start an action
                 record_state(host, server, info_of(host, server), task_ended=True)
                 logger.warning(
                     "Task %s of server %s was lost", server.task_state, server.uuid, extra=about(None, server.uuid)
@@ -196,7 +199,11 @@ def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
 
 
 def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:
-    """A database restored from the middle of an operation would roll it back. The mark keeps that from deleting the disks."""
+    """Mark the folders of idle, launched servers as in service.
+
+    If the database is restored to the middle of an operation, recovery rolls that operation back. The mark keeps the
+    rollback from deleting the disks.
+    """
     folders = host.connection.folders
     for server in view.servers.values():
         idle = server.task_state is None and server.uuid not in view.busy
@@ -217,7 +224,7 @@ def _follow_domains(host: AgentHost, view: HostView) -> None:
         if seen.task_state is not None or seen.uuid in view.busy or not state_changes(seen, info, task_ended=False):
             continue
         if seen.vm_state is VmState.ERROR and seen.launched_at is None:
-            continue  # its build failed: a guest of it that can't be stopped makes it no server that can be used
+            continue  # a failed build stays in ERROR, even if its guest could not be stopped
         with host.locks.try_hold(seen.uuid) as free:
             server = store.server(host, seen.uuid) if free else None
             if server is None or server.task_state is not None or server.compute_node_id != view.node.id:

@@ -18,18 +18,21 @@ logger = logging.getLogger(__name__)
 SNAPSHOT = "copying the disk to an image"
 
 _REPORTED_CHANGE = 0.02
-"""Free space is stored again when it has changed by this share, so that an idle host writes nothing."""
+"""Free space is stored again only after it changes by this fraction, so that an idle host writes nothing."""
 
 
 def require(host: AgentHost, operation: str, needed: int, folder: Path | None = None) -> None:
-    """Raise ``HypervisorError`` unless ``needed`` bytes fit above the reserve. ``folder`` defaults to the guests'."""
+    """Raise ``HypervisorError`` unless ``needed`` bytes fit above the reserve.
+
+    ``folder`` defaults to the guest folders' root.
+    """
     if refusal := _measure(host, folder).refusal(needed):
         raise HypervisorError(operation=operation, host=host.name, reason=refusal)
 
 
 @contextmanager
 def copying(host: AgentHost, operation: str, needed: int) -> Iterator[None]:
-    """Enclose a copy into a guest folder. Wait for copies that may need the same space, then raise as ``require`` does."""
+    """Wrap a copy into a guest folder. Wait for copies that may need the same space, then raise as ``require`` does."""
     with host.copies.turn(needed, lambda: _measure(host, None)):
         require(host, operation, needed)
         yield
@@ -49,7 +52,7 @@ def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
 
 
 def report(host: AgentHost) -> None:
-    """Store the free space. A failure must not end the periodic pass, which resumes guests when there is room again."""
+    """Store the free space. A failure is only logged, so that the periodic pass can still resume paused guests."""
     try:
         now = _measure(host, None)
         with host.database.read() as conn:

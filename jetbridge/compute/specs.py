@@ -12,7 +12,7 @@ logger = logging.getLogger(__name__)
 
 
 class SpecReader:
-    """``lines`` are the option's values as written."""
+    """Parses ``lines``, the raw values of ``[pci]device_spec``, and keeps the last valid result."""
 
     def __init__(self, host: str, lines: Sequence[str], facts: HostFacts, *, report_in_placement: bool = False) -> None:
         self._host = host
@@ -22,13 +22,15 @@ class SpecReader:
         self._last: tuple[DeviceSpec, ...] | None = None
 
     def read(self) -> tuple[DeviceSpec, ...]:
-        """Raises as ``parse_device_specs`` does."""
+        """Parse the lines. Raises the errors of ``parse_device_specs``."""
         self._last = parse_device_specs(self._lines, self._facts, report_in_placement=self._report_in_placement)
         return self._last
 
     def current(self) -> tuple[DeviceSpec, ...]:
-        """For operations that must not fail because a line has become unreadable (an interface that went, say): the lines as
-        they were last readable."""
+        """Parse the lines, or return the last valid result if parsing fails.
+
+        For operations that must continue when a line becomes invalid, for example because its interface was removed.
+        """
         try:
             return self.read()
         except JetbridgeError as error:

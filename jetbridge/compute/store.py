@@ -56,7 +56,7 @@ def local_claims(host: AgentHost, server_uuid: str) -> tuple[Claim, ...]:
 
 
 def current_claim(host: AgentHost, server_uuid: str) -> Claim:
-    """Raises ``Conflict`` if the server does not live on this host."""
+    """Return the server's current claim. Raises ``Conflict`` if it is not on this host."""
     for claim in local_claims(host, server_uuid):
         if claim.role is Role.CURRENT:
             return claim
@@ -74,7 +74,7 @@ def may_hold(host: AgentHost, server_uuid: str) -> bool:
 
 
 def view(host: AgentHost) -> HostView:
-    """Raises ``HypervisorError``."""
+    """Read the host's domains, claims and busy servers. Raises ``HypervisorError``."""
     # List the domains first: a domain's claim or operation is then in the database already.
     domains = {info.uuid: info for info in host.connection.domains()}
     with host.database.read() as conn:

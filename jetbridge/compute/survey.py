@@ -35,18 +35,18 @@ logger = logging.getLogger(__name__)
 def survey_host(
     host: AgentHost, specs: Sequence[DeviceSpec], rows: Sequence[Report], documents: Sequence[str]
 ) -> Survey:
-    """Raises ``HypervisorError``."""
+    """Read the health, host usage and NVLink groups of the configured devices. Raises ``HypervisorError``."""
     reports = {row["address"]: row for row in rows}
     fabric, nodes = partitions.read_fabric(host, reports), nearest_cpu_nodes(host.connection.capabilities())
     reports = {address: _located(report, fabric.groups, nodes) for address, report in reports.items()}
     allowed, accelerators = allowed_by(specs, reports), {}
-    with suppress(InvalidConfiguration):  # the accelerator driver reports it
+    with suppress(InvalidConfiguration):  # the accelerator driver reports the error
         lines = read_lines(host)
         accelerators = {address: line for address, report in reports.items() if (line := first_match(lines, report))}
     tracked = allowed.keys() | accelerators.keys()
     if host.settings.enabled_mdev_types:
         tracked |= {parent.address for parent in host_vgpus(documents, host.files).parents} & reports.keys()
-        tracked |= {address for address, report in reports.items() if is_gpu(report)}  # its VFs may appear late
+        tracked |= {address for address, report in reports.items() if is_gpu(report)}  # a GPU's VFs may appear later
     tracked |= {reports[address].get("parent_addr", address) for address in tracked} & reports.keys()
     states = {address: device_state(reports[address], host.files) for address in sorted(tracked)}
     whole = {address for address, line in accelerators.items() if line.mdev_type is None}

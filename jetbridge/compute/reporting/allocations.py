@@ -21,7 +21,11 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Consumers:
-    """``strays`` have an orphaned allocation, ``unknown`` are not ours, ``moving`` are in an operation, and ``lacking`` have none."""
+    """The consumers of a host's allocations, classified.
+
+    ``strays`` have an orphaned allocation. ``unknown`` are not Jetbridge servers. ``moving`` have an operation in
+    progress. ``lacking`` have a claim but no allocation.
+    """
 
     strays: frozenset[str]
     unknown: frozenset[str]
@@ -30,7 +34,7 @@ class Consumers:
 
 
 def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consumers:
-    """Classify the consumers ``found`` in Placement. Read them first, so that the database is the newer side."""
+    """Classify the consumers ``found`` in Placement. Read Placement before this call, so that the database is newer."""
     with host.database.read() as conn:
         busy = operations.busy_servers(conn)
         here = {claim.consumer: claim for claim in claims.of_node(conn, node.id) if claim.live}
@@ -88,7 +92,7 @@ class TakenBack:
 def take_back_strays(
     host: AgentHost, client: PlacementClient, node: ComputeNode, consumers: Collection[str]
 ) -> TakenBack:
-    """Remove orphaned allocations, including those of a device alone. Do nothing after a failed discovery."""
+    """Remove orphaned allocations, including those that hold only a device. Do nothing after a failed discovery."""
     if node.probe_error is not None or not consumers:
         return TakenBack()
     found = judge(host, node, consumers)

@@ -14,7 +14,7 @@ from jetbridge.model.verdict import Selection
 logger = logging.getLogger(__name__)
 
 Renew = Callable[[], None]
-"""Placement knows from now on what the host has now. Raises ``JetbridgeError`` when it can't be told."""
+"""Takes inventory and reports it to Placement at once. Raises ``JetbridgeError`` if the report fails."""
 
 
 def is_put_right(

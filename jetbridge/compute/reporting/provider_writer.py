@@ -18,23 +18,31 @@ from jetbridge.placement.records import ConsumerAllocations, Resources
 
 @dataclass(frozen=True)
 class Placed:
-    """A provider of ours that is in Placement. The record's ``inventories`` and ``generation`` are as they are there. ``held``: inventories
-    that are still to be written, by ``reshape``."""
+    """The current state of a provider that Jetbridge created in Placement.
+
+    The record's ``inventories`` and ``generation`` match Placement. ``held`` has the inventories that ``reshape`` has
+    yet to write.
+    """
 
     record: ProviderRecord
     allocations: Mapping[str, Resources] = field(default_factory=dict)
-    traits: frozenset[str] | None = None  # all, others' too; None: not read
+    traits: frozenset[str] | None = None  # includes traits set by others; None: not read
     held: Mapping[str, Mapping[str, Any]] | None = None
 
     def without(self, consumers: Collection[str]) -> Placed:
-        """As it is once they have nothing of it."""
+        """Return a copy without these consumers' allocations."""
         left = {name: amounts for name, amounts in self.allocations.items() if name not in consumers}
         return replace(self, allocations=left)
 
 
 class ProviderWriter:
-    """For one pass over one host. ``live``: the host's tree in Placement as it is; ``changed``: other things are wanted than last time;
-    ``gone`` frees a name that is held by a host of ours that is gone, and answers whether it could. ``unsupported``: traits to leave out."""
+    """Writes one host's providers during one report pass.
+
+    - ``live`` is the host's current provider tree in Placement.
+    - ``changed`` is True if the desired tree differs from the last report.
+    - ``gone`` deletes a removed host's provider of the given name, and returns whether it succeeded.
+    - ``unsupported`` has the traits to omit.
+    """
 
     def __init__(
         self,
@@ -52,14 +60,15 @@ class ProviderWriter:
         self._changed = changed
         self._gone = gone
         self._unsupported = unsupported
-        # A host's devices mostly share their names, so create each once per pass.
+        # A host's devices mostly share their resource classes and traits, so create each once per pass.
         self._ensure_class = cache(client.ensure_class)
         self._ensure_trait = cache(client.ensure_trait)
 
     def look(self, record: ProviderRecord) -> Placed:
-        """A provider that is there already, read only where it may differ from what we know."""
+        """Read an existing provider. Fetch its traits and inventories only if they may have changed."""
         live = self._live[record.uuid]
-        # Allocations go without a trace in the generation, so they are read each time; the root's are the audit's.
+        # Deleting an allocation does not increment the generation, so always read allocations. The root provider's
+        # allocations are reconciled separately.
         allocations = {} if record.kind == ROOT else self._client.provider_allocations(record.uuid)
         if not self._changed and live.generation == record.generation:
             return Placed(record, allocations)
@@ -79,9 +88,10 @@ class ProviderWriter:
         parent: str | None,
         hold_inventories: bool,
     ) -> Placed:
-        """Make it, if it isn't there, and give it its inventories and traits. ``hold_inventories``: they follow with ``reshape``.
+        """Create the provider if needed, and write its inventories and traits.
 
-        Raises ``ProviderNotOurs``, ``PlacementPciException`` when what is used would go, and what the client raises.
+        With ``hold_inventories``, the inventories are deferred to ``reshape``. Raises ``ProviderNotOurs``,
+        ``PlacementPciException`` if an inventory in use would be removed, and the client's errors.
         """
         if placed is None:
             placed = Placed(self._made(record, parent), traits=frozenset())
@@ -93,7 +103,7 @@ class ProviderWriter:
         return self._with_traits(placed, wanted.traits - self._unsupported)
 
     def reshape(self, placed: Iterable[Placed], allocations: Mapping[str, ConsumerAllocations]) -> dict[str, Placed]:
-        """The inventories that were held back, and the allocations, in one step. Answers the providers by name."""
+        """Write the deferred inventories and the allocations atomically. Return the providers by name."""
         held = [(each, each.held) for each in placed if each.held is not None]
         open_for = {each.record.uuid: _with_room(each, inventories, allocations) for each, inventories in held}
         for _, inventories in held:
@@ -112,7 +122,7 @@ class ProviderWriter:
         return after
 
     def retire(self, record: ProviderRecord, placed: Placed | None) -> bool:
-        """Take it away. False: somebody still uses it."""
+        """Delete the provider. Return False if it still has allocations."""
         if placed is None:
             return True
         if any(any(amounts.values()) for amounts in placed.allocations.values()):
@@ -173,8 +183,11 @@ def _generation(placed: Placed) -> int:
 def _with_room(
     placed: Placed, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
 ) -> Mapping[str, Mapping[str, Any]]:
-    """The inventories that were ``held`` back, with no more reserved than leaves room for ``allocations``: Placement refuses them otherwise,
-    though what they stand for is in use already. Only for the moment of writing those; what an operator reserved is not lost by it."""
+    """Return the ``held`` inventories with ``reserved`` lowered just enough for ``allocations`` to fit.
+
+    Placement would otherwise refuse the allocations, although their devices are already in use. The caller restores the
+    operator's reservation right after it writes them.
+    """
     mine = [has.by_provider.get(placed.record.uuid, {}) for has in allocations.values()]
     others = [amounts for consumer, amounts in placed.allocations.items() if consumer not in allocations]
     return {

@@ -1,7 +1,7 @@
 """Reports a host's resource providers to Placement.
 
-Each is recorded in ``placement_providers`` before it is created. Other providers are never touched, nor are the traits,
-aggregates and reservations that operators set.
+Each provider is recorded in ``placement_providers`` before it is created. Other providers are never touched, nor are
+the traits, aggregates and reservations that operators set.
 """
 
 from __future__ import annotations
@@ -42,20 +42,24 @@ from jetbridge.placement.names import CUSTOM
 logger = logging.getLogger(__name__)
 
 ATTEMPTS = 4
-"""How often a pass is begun again because somebody else changed the same providers meanwhile."""
+"""The maximum number of attempts at a pass when another writer causes generation conflicts."""
 
 
 @dataclass(frozen=True)
 class _Wanted:
     tree: ProviderTree
-    kinds: Mapping[str, str] = field(default_factory=dict)  # of each child, by name
+    kinds: Mapping[str, str] = field(default_factory=dict)  # the driver kind of each child, by name
     warnings: tuple[str, ...] = ()
     owned: Mapping[str, frozenset[tuple[str, str]]] = field(default_factory=dict)  # ``Contribution.owned`` by kind
 
 
 @dataclass(frozen=True)
 class _Facts:
-    """A host before Placement is asked. ``first``: what there is to report as far as our tables tell; ``digest`` stands for it."""
+    """A host's state before Placement is read.
+
+    ``first`` is the desired tree according to the database alone, and ``digest`` is its hash. ``stands`` is the stored
+    result of the last report.
+    """
 
     node: ComputeNode
     records: Mapping[str, ProviderRecord]  # by UUID
@@ -65,7 +69,7 @@ class _Facts:
 
 
 class ProviderReport:
-    """The report of one host. It may be asked from several threads: one pass runs at a time."""
+    """Reports one host to Placement. Thread-safe: one pass runs at a time."""
 
     def __init__(self, host: AgentHost) -> None:
         self._host = host
@@ -74,9 +78,10 @@ class ProviderReport:
         self._unsupported: frozenset[str] = frozenset()  # standard traits that are newer than Placement
 
     def check(self) -> None:
-        """For a starting agent: whether the host can be reported, as far as its rows tell. Raises the errors of the sources.
+        """Check at startup that the host's rows can be reported. Raises the drivers' errors.
 
-        A model whose devices were never reported has been switched on: until they are, the host takes no servers.
+        If a device kind was newly enabled, mark the host as unreported. It then gets no servers until its devices are
+        in Placement.
         """
         facts = self._facts()
         new = set(facts.first.kinds.values()) - {record.kind for record in facts.records.values()}
@@ -86,7 +91,7 @@ class ProviderReport:
             )
 
     def run(self) -> None:
-        """One pass. Raises ``JetbridgeError`` when it can't be done now; why is recorded."""
+        """Run one pass. On failure, store the reason and raise ``JetbridgeError``."""
         client = self._host.placement
         if client is None:
             return
@@ -105,7 +110,7 @@ class ProviderReport:
                 raise
 
     def paused(self) -> AbstractContextManager[object]:
-        """Keep a pass from seeing a server's devices half exchanged."""
+        """Block report passes, so that none sees a server's devices half replaced."""
         return self._lock
 
     # --- one pass ---
@@ -164,12 +169,12 @@ class ProviderReport:
             return
         wanted = self._wanted(facts.node, _seen(placed.values()))
         if _heals_new_devices(wanted, facts.first):
-            self._pass(client, after_healing=after_healing)  # their old allocations must go first
+            self._pass(client, after_healing=after_healing)  # the old allocations must be removed first
             return
         self._tell(wanted.warnings)
         healed = self._write(client, writer, facts, wanted, placed, settled=taken.complete)
         if healed and not after_healing:
-            self._pass(client, after_healing=True)  # what was held back for it
+            self._pass(client, after_healing=True)  # write the changes that waited for healing
 
     def _write(
         self,
@@ -181,7 +186,10 @@ class ProviderReport:
         *,
         settled: bool,
     ) -> bool:
-        """Answers whether allocations were healed. ``settled``: of everybody who has some it is known what they are."""
+        """Write the providers and return whether allocations were healed.
+
+        ``settled`` is False if some consumers must be checked again in the next pass.
+        """
         records = self._recorded(facts, wanted, placed)
         by_name = {record.name: record for record in records}
         after: dict[str, Placed] = {}
@@ -197,7 +205,8 @@ class ProviderReport:
             )
         healed = self._heal(client, writer, facts.node, wanted.tree, after)
         kept, retired = self._retire(writer, facts.node, records, after, placed)
-        # What stays only because it is used, and what was held back for healing, is for the next pass whether or not anything changes.
+        # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
+        # healing.
         waiting = (
             not settled
             or bool(kept)
@@ -223,7 +232,7 @@ class ProviderReport:
                 _seen(mine).get(driver.kind, {}),
             )
 
-    # --- what is wanted ---
+    # --- desired state ---
 
     def _facts(self) -> _Facts:
         with self._host.database.read() as conn:
@@ -277,8 +286,10 @@ class ProviderReport:
     # --- records ---
 
     def _recorded(self, facts: _Facts, wanted: _Wanted, placed: Mapping[str, Placed]) -> list[ProviderRecord]:
-        """The host's records, and one for each provider that is about to be made; with the traits that are about to be written, so that
-        they are known as ours though the pass may end half-way."""
+        """Record new providers and traits before they are written to Placement, and return all of the host's records.
+
+        Jetbridge then recognises them as its own even if the pass is interrupted.
+        """
         records = {record.name: record for record in facts.records.values()}
         moved = []
         for provider in (wanted.tree.root, *wanted.tree.children):
@@ -314,7 +325,7 @@ class ProviderReport:
         self._host.database.write(write)
 
     def record_failure(self, error: str) -> None:
-        """Why the host can't be looked at in Placement now: the next pass looks at all of it."""
+        """Store why the report failed."""
 
         def write(conn: Connection) -> None:
             try:
@@ -327,7 +338,7 @@ class ProviderReport:
 
         self._host.database.write(write)
 
-    # --- what goes, and what servers lack ---
+    # --- obsolete providers and missing allocations ---
 
     def _retire(
         self,
@@ -337,7 +348,7 @@ class ProviderReport:
         after: Mapping[str, Placed],
         placed: Mapping[str, Placed],
     ) -> tuple[list[ProviderRecord], list[str]]:
-        """Providers that stand for nothing any more: those that have to stay because they are used, and the UUIDs of those that went."""
+        """Delete obsolete providers. Return the records of those still in use, and the UUIDs of those deleted."""
         kept, retired = [], []
         for record in records:
             if record.name in after:
@@ -357,7 +368,7 @@ class ProviderReport:
         tree: ProviderTree,
         after: dict[str, Placed],
     ) -> bool:
-        """Give servers the allocations that they must have, in one step with the inventories that were held back for it."""
+        """Write missing allocations atomically with their deferred inventories. Return False after a conflict."""
         if not tree.heal:
             return True
         uuids = {name: placed.record.uuid for name, placed in after.items()}
@@ -390,21 +401,27 @@ class ProviderReport:
         return True
 
     def _retire_namesake(self, name: str, client: PlacementClient) -> bool:
-        """Whether the provider of that name was ours, of a host that is gone, and is away now."""
+        """Delete the providers of a removed host that had a provider of this name.
+
+        Return whether the name is now free.
+        """
         with self._host.database.read() as conn:
             orphans = {record.compute_node_id for record in providers.orphans(conn) if record.name == name}
         return bool(orphans) and retire_hosts(self._host.database, client, orphans)
 
 
 def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int] | None = None) -> bool:
-    """Take the providers of hosts that are gone out of Placement (``only``: of these). Answers whether none is left; one that is still
-    used stays, and is tried again next time. Raises ``PlacementUnavailable``."""
+    """Delete the providers of removed hosts from Placement, and return whether all were deleted.
+
+    ``only`` limits this to the given node IDs. A provider in use stays until a later call. Raises
+    ``PlacementUnavailable``.
+    """
     with database.read() as conn:
         orphans = providers.orphans(conn)
     wanted = None if only is None else set(only)
     mine = [record for record in orphans if wanted is None or record.compute_node_id in wanted]
     complete = True
-    # Children first: a provider with children can't go.
+    # Children first: Placement refuses to delete a provider that has children.
     for record in sorted(mine, key=lambda record: record.kind == ROOT):
         try:
             client.delete_provider(record.uuid)
@@ -426,7 +443,7 @@ def _heals_new_devices(wanted: _Wanted, before: _Wanted) -> bool:
 
 
 def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, Seen]]:
-    """By kind and name."""
+    """Index the providers' state by kind and name."""
     found: dict[str, dict[str, Seen]] = {}
     for each in placed:
         found.setdefault(each.record.kind, {})[each.record.name] = Seen(

@@ -16,12 +16,12 @@ _Item = tuple[str, Callable[[], None]]
 
 AT_ONCE = 2
 STEPS = 10
-"""How often progress is told when many hosts report at once."""
+"""The number of progress lines logged when at least ``MANY`` hosts report at once."""
 MANY = 20
 
 
 class ReportQueue:
-    """``background`` runs a piece of work on the process's pool."""
+    """A queue with at most one waiting report per key. ``background`` runs a task on the process's pool."""
 
     def __init__(self, background: Callable[[Callable[[], None]], None], at_once: int = AT_ONCE) -> None:
         self._background = background
@@ -36,7 +36,7 @@ class ReportQueue:
         self._done = 0
 
     def ask(self, key: str, work: Callable[[], None]) -> None:
-        """Do ``work`` some time soon. A key that waits already is not asked twice; one that runs is done once more afterwards."""
+        """Queue ``work``. It replaces waiting work of the same key. If the key is running, it runs again afterwards."""
         with self._guard:
             if key in self._running:
                 self._again[key] = work
@@ -49,7 +49,7 @@ class ReportQueue:
 
     @contextmanager
     def held(self) -> Iterator[None]:
-        """Meanwhile nothing begins, and what is asked for waits: a fleet that starts is up sooner."""
+        """Start no reports inside this block, so that a large fleet finishes starting sooner. Requests stay queued."""
         with self._guard:
             self._held += 1
         try:
@@ -61,12 +61,12 @@ class ReportQueue:
             self._begin(items)
 
     def settle(self, timeout: float | None = None) -> bool:
-        """Wait until nothing is left to do. False: not within ``timeout`` seconds."""
+        """Wait until the queue is idle. Return False on timeout."""
         with self._idle:
             return self._idle.wait_for(lambda: not self._waiting and not self._running, timeout)
 
     def _due(self) -> list[_Item]:
-        """What may begin now; it counts as running."""
+        """Return the items that may start now, and mark them as running."""
         items: list[_Item] = []
         while self._waiting and not self._held and len(self._running) < self._at_once:
             key = next(iter(self._waiting))
@@ -79,7 +79,7 @@ class ReportQueue:
             self._background(partial(self._run, *item))
 
     def _run(self, key: str, work: Callable[[], None]) -> None:
-        """One piece, then another task for the next: between them the pool serves others."""
+        """Run one item. Submit the next as a new task, so that the pool can serve other work in between."""
         try:
             work()
         except JetbridgeError as error:

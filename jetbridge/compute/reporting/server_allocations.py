@@ -68,8 +68,8 @@ def complete_allocations(
 ) -> ConsumerAllocations | None:
     """Return the consumer's allocations plus its claim's CPUs, memory and disk.
 
-    Return None if it has no live claim here, or if a move is changing its allocations. With ``settled``, also
-    while it is built.
+    Return None if it has no live claim here, or if a move is changing its allocations. With ``settled``, also return
+    None during a build.
     """
     with host.database.read() as conn:
         claim = next((each for each in claims.of_node(conn, node.id) if each.live and each.consumer == consumer), None)
