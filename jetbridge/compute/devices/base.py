@@ -105,8 +105,12 @@ class HostView:
 
 @dataclass(frozen=True)
 class Finding:
-    """``ledger``: devices, vgpus, domains or allocations, the one that says something else than the others; ``subject``: the device, vGPU,
-    domain, server or provider it is about. ``notice``: it is listed for information, and nothing is wrong."""
+    """One result of an audit.
+
+    - ``ledger`` is the category: ``devices``, ``vgpus``, ``domains`` or ``allocations``.
+    - ``subject`` names the device, vGPU, domain, server or provider.
+    - ``notice`` marks a finding that is informational and not an inconsistency.
+    """
 
     ledger: str
     subject: str
@@ -143,7 +147,10 @@ class DeviceDriver:
     single_binding: ClassVar[bool] = False
     """Only one claim of a server can be prepared at a time. A move tears down the source before it prepares the target."""
     independent_devices: ClassVar[bool] = True
-    """If not, a guest may fail to start for having several of these devices, and none is quarantined."""
+    """False if several devices of this kind can conflict in one guest.
+
+    A failed start with several then quarantines none.
+    """
 
     # --- the host ---
 
@@ -166,13 +173,16 @@ class DeviceDriver:
     # --- one claim ---
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Any:
-        """Read what ``reserve`` needs from outside the database. The result is passed to it."""
+        """Read the data that ``reserve`` needs from outside the database. The result is its ``plan`` argument."""
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Any) -> None:
         """Assign devices to the claim, in the database only. Raise ``ComputeResourcesUnavailable`` to refuse it."""
 
     def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
-        """Move the shared devices between two claims on this host. Update ``shared`` for the way back."""
+        """Move the shared devices between two claims on this host.
+
+        Update ``shared`` so that a revert can move them back.
+        """
 
     def serves(self, claim: Claim) -> bool:
         """Return whether the reserved claim has devices of this kind. If not, only ``release`` is called for it."""

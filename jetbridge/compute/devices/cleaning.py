@@ -32,7 +32,10 @@ NOT_WAITING = "not waiting"
 def clean_waiting(
     host: AgentHost, background: Callable[[Callable[[], None]], None], changed: Callable[[], None]
 ) -> None:
-    """Start the cleaner for each waiting device that it has not failed on. Call ``changed`` when a device is clean."""
+    """Start the cleaner for each waiting device, unless its last cleaning failed.
+
+    Call ``changed`` when a device is clean.
+    """
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
         if not used_devices.of_node(conn, node.id):
@@ -93,7 +96,10 @@ def clean(
 
 
 def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> None:
-    """Kill and requeue the cleanings whose process died or whose result was not stored. With ``starting``, that is all of them."""
+    """Kill and requeue the cleanings whose process died or whose result was not stored.
+
+    With ``starting``, do so for every running cleaning.
+    """
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
         running = [each for each in cleanings.last_of_host(conn, node.id).values() if each.state == RUNNING]
@@ -114,7 +120,8 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
 
 def _execute(host: AgentHost, command: str, address: str, mark: str) -> Outcome:
     try:
-        require_unused(host, [address], "cleaning")  # a boot that was refused for a mount releases the device too
+        # a boot refused because the host mounted the device also releases it for cleaning
+        require_unused(host, [address], "cleaning")
         if host.helper is None:
             return run_cleaner(command, address, host.settings.pci_cleaner_timeout, mark, host.stopping)
         return Outcome(**host.helper.call("clean_device", host.stopping, address=address, mark=mark))
@@ -171,7 +178,8 @@ def _run_on_record(
     try:
         _run(host, node_id, address, command, cleaning_id, changed)
     except Exception:
-        # By its record it would run for as long as this process, and nobody could clean the device.
+        # The record still says RUNNING and would block further cleanings until this process ends. Let ``resume``
+        # requeue it.
         host.unwritten_cleanings.add(cleaning_id)
         raise
 
@@ -250,7 +258,7 @@ def _last_server(functions: Functions, address: str) -> str | None:
 
 
 def _require_free(host: AgentHost, functions: Functions, address: str) -> None:
-    """Raises ``NotFound``, or ``Conflict`` if a server has the function or another function is the one to clean."""
+    """Raise ``NotFound`` for an unknown function, and ``Conflict`` if it is in use or another must be cleaned instead."""
     name, covered = f"device {address} of host {host.name}", functions.covered_by(address)
     if address not in functions.offered and not covered:
         raise NotFound(noun="Device", key=f"{address} of host {host.name}")

@@ -51,7 +51,10 @@ START = "start"
 
 @dataclass(frozen=True)
 class BuildContext:
-    """``claim`` is stored by the first step. ``drivers`` are those that have devices for it."""
+    """The state of a build's steps.
+
+    The first step stores ``claim`` and sets ``drivers`` to those with devices for it.
+    """
 
     host: AgentHost
     context: RequestContext
@@ -218,7 +221,7 @@ def failure_kind(cause: Exception) -> str:
     if isinstance(cause, ClaimLost):
         return "claim_lost"
     if isinstance(cause, HostNotFound):
-        return "host_failed"  # it left while the build was on its way to it
+        return "host_failed"  # the host was removed after the build was sent
     if isinstance(cause, BuildAborted | NotSupported | PortInUse | NotFound):
         return "aborted"
     return "host_failed"
@@ -228,8 +231,8 @@ def _begin(host: AgentHost, context: RequestContext, build_id: int, uuid: str) -
     """Accept the build. Return whether that succeeded, and the server unless it was deleted."""
 
     def write(conn: Connection) -> tuple[bool, Server | None]:
-        # With its first step: from here on the build is this host's to end, whatever happens to this process.
-        # A conductor that waited too long for this may be taking the build away at this moment: one of the two gets it.
+        # Recording the first step makes this host responsible for ending the build, even after a crash. A conductor may
+        # be reclaiming the build after a timeout; the conditional update lets only one side win.
         if not operations.begin(conn, build_id, host.name, host.owner, FIRST, now=host.now()):
             return False, None
         try:
@@ -243,7 +246,7 @@ def _begin(host: AgentHost, context: RequestContext, build_id: int, uuid: str) -
 
 
 def _record(host: AgentHost, build_id: int, uuid: str, step: str) -> None:
-    """Record the step, unless the server was deleted or given up."""
+    """Record the step. Raises ``BuildAborted`` if the server was deleted or the build was abandoned."""
 
     def write(conn: Connection) -> None:
         if not operations.go_on(conn, build_id, step, now=host.now()):
@@ -280,13 +283,13 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
     kind, reason = failure_kind(cause), in_words(cause)
     runs_on = next((left.error for left in failed.left if left.step == START), None)
     if runs_on is not None:
-        # Not to another host: the server would run twice. Its owner's delete tries again.
+        # Do not reschedule: the server would run on two hosts. Deleting the server retries the stop.
         kind = "aborted"
         reason = (
             f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps its resources: {in_words(runs_on)}"
         )
     elif isinstance(cause, PlacementOutdated) and is_put_right(host, context, uuid, sent.selection, renew):
-        kind = "claim_lost"  # the host did nothing wrong, and isn't chosen for this again
+        kind = "claim_lost"  # Placement is corrected now, so the host need not be excluded
     elif isinstance(cause, JetbridgeError) and quarantine.now_held_back(host, cause, renew):
         kind = "claim_lost"  # another device of this host may work
     logger.warning(
@@ -309,13 +312,13 @@ def _return_to_conductor(
     uuid = sent.server
 
     def write(conn: Connection) -> bool:
-        # Back to SCHEDULING unless somebody deletes it: the next host begins as this one did.
+        # Return to SCHEDULING unless the server is being deleted. The next host expects that state.
         servers.set_task_state(conn, uuid, (TaskState.SPAWNING,), TaskState.SCHEDULING, now=host.now())
         actions.finish_event(conn, uuid, context.request_id, EVENT, result="Error", details=reason, now=host.now())
         return operations.give_back(conn, sent.build_id, host.name, now=host.now())
 
     if not host.database.write(write):
-        return  # declared dead meanwhile: whoever did so told the owner
+        return  # the build was already failed after a heartbeat timeout, and its fault is recorded
     payload = {
         "server_uuid": uuid,
         "build_id": sent.build_id,
@@ -388,7 +391,7 @@ def _ran_since_backup(host: AgentHost, server: Server) -> bool:
 
 
 def _undo(host: AgentHost, server: Server, last_step: str | None) -> bool:
-    """Return whether every undo succeeded."""
+    """Undo the build's steps up to ``last_step``. Return whether every undo succeeded."""
     node_id = store.node(host).id
     claim = next(iter(store.local_claims(host, server.uuid)), None) or claims.draft(host, server, node_id)
     build = BuildContext(host, recovery_context(server), claim, Selection(host.name, node_id, 0), 0, host.drivers)

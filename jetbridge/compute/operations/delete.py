@@ -31,9 +31,10 @@ FIRST = "stop"
 
 @dataclass(frozen=True)
 class DeleteContext:
-    """``claim`` is the current one, if there is one. The hosts of ``other_claims`` remove those after the delete.
+    """The state of a delete's steps.
 
-    ``report`` updates the host's providers in Placement.
+    ``claim`` is the server's current claim, if any. Each of ``other_claims`` is removed by its own host after the
+    delete. ``report`` updates the host's providers in Placement.
     """
 
     host: AgentHost
@@ -179,12 +180,12 @@ def finish_delete(start: DeleteContext) -> None:
         return
     logger.info("Server %s is gone from host %s", uuid, host.name, extra=about(context, uuid))
     for other in sorted({claim.host for claim in start.other_claims}):
-        with suppress(JetbridgeError):  # its next periodic pass does the same
+        with suppress(JetbridgeError):  # the other host's next periodic pass also removes the claim
             host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)
 
 
 def resume(host: AgentHost, server: Server) -> None:
-    """Start a lost delete again, under the request that asked for it."""
+    """Restart an interrupted delete under its original request ID."""
     with host.database.read() as conn:
         pending = [
             each for each in actions.of_server(conn, server.uuid) if each.action == "delete" and not each.finish_time

@@ -51,7 +51,7 @@ def create_disks(host: AgentHost, job: Job, server: Server) -> None:
         raise Conflict(
             "The database was restored from the middle of this operation, and the guest has run since. Run `jetbridge audit`"
         )
-    ownership.remove_files(host, job.context, server)  # left by an interrupted attempt
+    ownership.remove_files(host, job.context, server)  # an interrupted attempt may have left files
     host.connection.folders.create(server.folder, server.uuid)
     ownership.require_folder(host, server)
     domain.make_root_disk(host, job.context, server)
@@ -95,7 +95,7 @@ def halt(host: AgentHost, job: Job) -> None:
     _record_power_state(host, job)
     try:
         _unbind(host, job, job.target)
-    except JetbridgeError as error:  # the source binds again in any case
+    except JetbridgeError as error:  # the source host binds the devices again regardless
         logger.warning("Could not unbind the devices of server %s on host %s: %s", job.server.uuid, host.name, error)
 
 
@@ -112,7 +112,7 @@ def spawn(host: AgentHost, job: Job) -> None:
     if info is None or info.state not in RUNNING:
         power.define_from_claim(host, job.context, job.current, partial(progress_of(host, job), 100))
         if job.details.start_guest:
-            job.commit()  # the step may have been given up while this host was unreachable
+            job.commit()  # raises if the step was abandoned while this host was unreachable
             domain.start_domain(host, job.context, job.current, tries=power.START_TRIES)
     _record_power_state(host, job)
 

@@ -1,6 +1,7 @@
 """Attaches and detaches the NICs of an existing server.
 
-The NIC's row has a task until the last step. Recovery detaches every such NIC with the same three idempotent steps.
+A NIC's row has ``task`` set until the last step. Recovery detaches every such NIC with the three idempotent detach
+steps.
 """
 
 from __future__ import annotations
@@ -52,9 +53,9 @@ ATTACH_EVENT = "compute_attach_interface"
 DETACH_EVENT = "compute_detach_interface"
 
 UNPLUG_SECONDS = 20.0
-"""How long a guest may take to let go of a device."""
+"""The timeout for a guest to release a hot-unplugged device."""
 
-_LOOK_AGAIN = 0.2  # libvirt tells by no event that we get
+_LOOK_AGAIN = 0.2  # seconds between polls: the agent receives no libvirt event for an unplug
 
 
 @dataclass(frozen=True)
@@ -74,7 +75,7 @@ class NicContext:
         return self.server.compute_node_id
 
 
-# --- the three ways out, each for an attach that failed, a detach, and a crash in either ---
+# --- detach steps, also used to undo an attach and to recover from a crash ---
 
 
 def _unplug(work: NicContext) -> None:
@@ -88,7 +89,7 @@ def _unplug(work: NicContext) -> None:
                 reason=f"the guest did not release it within {UNPLUG_SECONDS:g} s",
             )
         time.sleep(_LOOK_AGAIN)
-    _take_out(work, defined=True)  # only now: a guest that keeps the NIC finds it again when it starts anew
+    _take_out(work, defined=True)  # last, so that a guest that refuses the unplug still has the NIC after a restart
 
 
 def _take_out(work: NicContext, *, defined: bool = False) -> None:
@@ -139,7 +140,7 @@ def _step(name: str, action: Callable[[NicContext], None]) -> Step[NicContext]:
 DETACH_STEPS = (_step("unplug", _unplug), _step("ports", _release), _step("free", _forget))
 
 
-# --- the way in ---
+# --- attach steps ---
 
 
 def _claim(work: NicContext) -> NicContext:
@@ -234,7 +235,7 @@ def attach_interface(host: AgentHost, context: RequestContext, server: Server, w
 
 
 def detach_interface(host: AgentHost, context: RequestContext, server: Server, port_id: str) -> None:
-    """Detach a NIC under the server's lock. A guest that does not release it keeps it."""
+    """Detach a NIC under the server's lock. If the guest does not release the NIC, it stays attached."""
     nic, build = _note_detach(host, server, port_id)
     work = NicContext(host, context, server, nic)
     try:

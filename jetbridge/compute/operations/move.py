@@ -27,7 +27,7 @@ def reserve(host: AgentHost, job: Job) -> None:
     server = replace(job.server, flavor=spec.flavor, folder_name=guest.new_folder(job.server, uuid))
     wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
     try:
-        guest.clean(host, job)  # the server may have been here before
+        guest.clean(host, job)  # an earlier move may have left a released claim on this host
         if job.server.host != host.name and host.connection.domain_by_uuid(server.uuid) is not None:
             if not known_guests(host, [server.uuid]):
                 raise Conflict(
@@ -38,7 +38,7 @@ def reserve(host: AgentHost, job: Job) -> None:
             disks.require_space_for_copy(host, job.context, job.server)
         claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.save(conn, shared=fit.shared))
     except ClaimLost:
-        raise  # another server was faster, and the host may be chosen again
+        raise  # another server won the race, so do not exclude this host
     except JetbridgeError:
         job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise

@@ -25,7 +25,7 @@ from jetbridge.virt.connection import DomainInfo
 logger = logging.getLogger(__name__)
 
 START_TRIES = 2
-"""How often a guest that ran before is started: its own devices may still be held by what it was."""
+"""Start attempts for a guest that has run before. Its previous QEMU process may still hold its devices."""
 
 
 class StopWaits:
@@ -94,7 +94,7 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
             with host.library(context, "reboot_domain", server.uuid, domain=server.domain_name):
                 host.connection.reboot_domain(ownership.own_domain(host, server))
             return
-        claim = store.current_claim(host, server.uuid)  # defining it again may have renamed the domain
+        claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim)
         ownership.destroy_domain(host, context, server.uuid)
         regenerate_and_start(host, context, claim, tries=START_TRIES)
@@ -177,10 +177,11 @@ def _run(host: AgentHost, context: RequestContext, server: Server, event: str, o
     try:
         with action_event(host, context, server.uuid, event):
             operation()
-    except Exception as error:  # noqa: BLE001 - whatever it was, the task ends and the owner is told
+    except Exception as error:  # noqa: BLE001 - any failure must end the task and record a fault
         with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
             _settle(host, server)
-        # With another device at its address the server must not run: the owner sees why, and only delete or a hard reboot get out.
+        # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
+        # only a delete or a hard reboot.
         operation_failed(host, context, server.uuid, error, to_error=isinstance(error, DeviceIdentityMismatch))
         return
     _settle(host, server)

@@ -49,7 +49,10 @@ def _ephemeral(host: AgentHost, job: Job) -> list[Path]:
 
 
 def _preserve_ephemeral(host: AgentHost, job: Job) -> None:
-    """Copy the ephemeral disk, so that a rollback finds the original. The TPM may hold its key, and goes with it."""
+    """Copy the ephemeral disk, so that a rollback finds the original.
+
+    Copy the TPM state too: it may hold the disk's key.
+    """
     old, new, firmware = job.source.server.folder, job.target.server.folder, host.connection.firmware
     names = [disk.name for disk in _ephemeral(host, job)]
     disks.copy(host, job.context, job.server, host.name, old, new, 0, guest.progress_of(host, job), only=names)

@@ -1,4 +1,4 @@
-"""The hosts' steps that give a server a disk that the database had lost or set aside, and the discarding of such a disk."""
+"""The hosts' steps that recover a lost or retained disk into a server, or discard such a disk."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
 
 
 def set_aside(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
-    """Stop the server on the disk that it has now. That disk is kept, if it exists."""
+    """Stop the server, and retain its current disk if it has one."""
     job.commit(disk_left_behind=ownership.owns_folder(host, job.server))
     guest.shut_down(host, job, waits)
 
@@ -53,7 +53,7 @@ def take_disk(host: AgentHost, job: Job) -> None:
 
 
 def drop_disk(host: AgentHost, job: Job) -> None:
-    """Delete the folder. The server now has its content."""
+    """Delete the recovered folder, whose content the server now has."""
     folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
     if host.connection.folders.owner(folder) == owner:
         host.connection.delete_guest_files(folder)

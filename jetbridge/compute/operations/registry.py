@@ -1,4 +1,4 @@
-"""Lists the host's operations: those that run with undo, their recovery, and the steps of workflows."""
+"""Lists the host's operations: the step sequences with undo, their crash recovery, and the workflow steps."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ RETRY_SECONDS = (2.0, 4.0, 8.0, 16.0, 30.0, *(60.0,) * 9)
 _INTERRUPTED_TASKS = (None, TaskState.POWERING_ON, TaskState.REBOOTING, TaskState.REBOOTING_HARD)
 
 Failed = Mapping[str, str]
-"""By server UUID, the request ID of its last attempt, which failed."""
+"""Maps each server that failed to resume to the request ID of its last attempt."""
 
 
 def resume_guests(host: AgentHost) -> Failed:
@@ -42,13 +42,13 @@ def resume_guests(host: AgentHost) -> Failed:
 
 
 def retry(host: AgentHost, failed: Failed) -> Failed:
-    """Try again to start the servers on which there has been no other action since."""
+    """Retry the failed servers, except those that have had another action since."""
     attempts = {uuid: _attempt(host, uuid, request) for uuid, request in failed.items()}
     return {uuid: request for uuid, request in attempts.items() if request}
 
 
 def _attempt(host: AgentHost, uuid: str, previous: str | None) -> str | None:
-    """Return the ID of the last request if the server still has to be resumed."""
+    """Try to start the server. Return the ID of the last request if it still has to be resumed."""
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{host.new_id()}")
     with host.locks.hold(uuid):
         try:

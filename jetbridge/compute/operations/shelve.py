@@ -13,7 +13,7 @@ from jetbridge.steps.runner import Job
 
 
 def check_space(host: AgentHost, job: Job) -> None:
-    """Fail a shelve that cannot succeed while its guest still runs."""
+    """Check for space before the guest is stopped, so that a shelve that cannot succeed leaves it running."""
     ownership.require_folder(host, job.server)
     space.require(host, space.SNAPSHOT, space.snapshot_bytes(host, job.server.folder, live=False))
 
@@ -35,7 +35,7 @@ def upload(host: AgentHost, job: Job) -> None:
 
 
 def download(host: AgentHost, job: Job) -> None:
-    """Create the root disk from the shelve image, independent of it, because the image is deleted afterwards."""
+    """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards."""
     server = job.target.server
     guest.create_disks(host, job, replace(server, image_ref=job.details.image_id or server.shelved_image))
     disks.flatten(host, job.context, server, server.folder)

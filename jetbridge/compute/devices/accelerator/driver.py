@@ -94,7 +94,7 @@ class AcceleratorDriver(DeviceDriver):
             requests.drop_accelerators(self.host, context, claim.server.uuid)
 
     def release(self, tx: HostTransaction, claim: Claim) -> None:
-        """Hand the functions to the cleaner only now: a revert binds them again after ``teardown``."""
+        """Queue the functions for cleaning. ``teardown`` is too early, because a revert binds them again after it."""
         if not self.serves(claim):
             return
         uses = used_devices.of_node(tx.conn, claim.compute_node_id).values()

@@ -24,14 +24,14 @@ Reports = Sequence[Mapping[str, Any]]
 
 
 def read_lines(host: AgentHost) -> tuple[AcceleratorSpec, ...]:
-    """Raises ``InvalidConfiguration``."""
+    """Parse ``[accelerator]device_spec``. Raises ``InvalidConfiguration``."""
     return parse_accelerator_specs(host.settings.accelerator_device_spec, SysfsFacts(host.files))
 
 
 def check_owners(
     host: AgentHost, pci_specs: Sequence[DeviceSpec], reports: Reports, others: Sequence[Claims] = ()
 ) -> None:
-    """Raises ``InvalidConfiguration`` naming a function that the options would give to guests in two ways, and both lines."""
+    """Raise ``InvalidConfiguration`` if two options expose the same function. The error names both lines."""
     lines = read_lines(host)
     check_one_owner(host.name, [pci_claims(pci_specs, reports), accelerator_claims(lines, reports), *others])
 
@@ -94,7 +94,7 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
 
 
 def _renumbered(conn: Connection, node: ComputeNode, reports: Reports) -> set[str]:
-    """Return the new addresses of cards that a server has bound under an address where they no longer are."""
+    """Return the new addresses of renumbered cards that a server still has bound under their old address."""
     present = {identity_of(report): report["address"] for report in reports if report.get("serial")}
     bound = {arq.identity for arq in server_arqs.of_host(conn, node.hypervisor_hostname) if arq.identity}
     missing = {identity.partition(" ")[2] for identity in bound - present.keys()}
@@ -106,7 +106,8 @@ def follow_accelerators(
 ) -> None:
     """Run ``take_accelerators``. After the start, log a configuration error instead of raising it."""
     try:
-        if reports is not None and not starting:  # a start has looked, at the vGPUs' lines too
+        # at startup, take_inventory has already run this check, including the vGPU options
+        if reports is not None and not starting:
             check_owners(host, pci_specs, reports)
         take_accelerators(host, node, reports)
     except InvalidConfiguration as error:

@@ -25,7 +25,7 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
 
 
 def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
-    """Store each accelerator's provider, by which binding finds it."""
+    """Store each accelerator's provider UUID. Binding looks accelerators up by it."""
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, node.id)

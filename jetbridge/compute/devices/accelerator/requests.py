@@ -35,7 +35,7 @@ from jetbridge.virt.node_xml import mdev_name_of, mdev_xml, pci_node_name
 logger = logging.getLogger(__name__)
 
 LOOK_SECONDS = 1.0
-"""How long a wait goes on before it looks into the tables by itself: the message that would wake it may be lost."""
+"""The interval at which a wait polls the database, in case the wake-up message is lost."""
 
 Report = Mapping[str, Any]
 
@@ -43,9 +43,10 @@ Report = Mapping[str, Any]
 def attach_accelerators(
     host: AgentHost, context: RequestContext, server: Server, still_wanted: Callable[[], None]
 ) -> None:
-    """Wait until the server's ARQs are bound, record their devices, and create our mdevs. ``still_wanted`` may raise to cancel.
+    """Wait until the server's ARQs are bound, record their devices, and create the embedded service's mdevs.
 
-    Raises ``PlacementOutdated`` if a binding failed, and ``BuildAborted`` on a timeout, a deleted ARQ or an unusable device.
+    ``still_wanted`` may raise to cancel. Raises ``PlacementOutdated`` if a binding failed, and ``BuildAborted`` on a
+    timeout, a deleted ARQ or an unusable device.
     """
     rows = _rows(host, server.uuid)
     _check_complete(server, rows)
@@ -111,10 +112,10 @@ def _resolved(
     rows: Sequence[ServerArq],
     still_wanted: Callable[[], None],
 ) -> dict[str, BoundArq]:
-    """Wait until all bindings have ended, and return the server's ARQs by UUID."""
+    """Wait until every binding has succeeded or failed, and return the server's ARQs by UUID."""
     client = host.bindings.asking().by(host.source, context, server.uuid)
     wanted = {str(row.arq_uuid) for row in rows}
-    seen = host.events.expect(server.uuid)  # before the question: what is told after it counts
+    seen = host.events.expect(server.uuid)  # before the query, so that no later event is missed
     try:
         found = {arq.uuid: arq for arq in client.of_server(server.uuid, only_resolved=True)}
         missing = wanted - found.keys()
@@ -144,7 +145,7 @@ def _resolved(
         host.events.forget(server.uuid)
 
 
-# --- what a guest gets ---
+# --- attach handles ---
 
 
 def _note_attached(
@@ -176,7 +177,7 @@ def _note_attached(
 
 
 def _refuse_uncleaned(conn: Connection, node_id: int, wanted: Use) -> None:
-    """An external Cyborg does not know which functions wait for their cleaning."""
+    """Raise ``PlacementOutdated`` if the function awaits cleaning. An external Cyborg does not track that."""
     uses = used_devices.of_node(conn, node_id).values()
     devices = {device.address: device for device in pci_devices.of_host(conn, node_id)} if uses else {}
     if causes := exposed_by(uses, devices, wanted.address, wanted.parent_addr):
@@ -184,7 +185,10 @@ def _refuse_uncleaned(conn: Connection, node_id: int, wanted: Use) -> None:
 
 
 def _check_complete(server: Server, rows: Sequence[ServerArq]) -> None:
-    """Raises ``BuildAborted`` for a flavor or a port whose device profile has no requests: never silently no device."""
+    """Raise ``BuildAborted`` if the device profile of the flavor or of a port has no ARQs.
+
+    The server would otherwise boot without its device.
+    """
     have = {row.port_id for row in rows}
     profile = server.flavor.extra_specs.get(PROFILE)
     if profile and None not in have:
@@ -195,7 +199,7 @@ def _check_complete(server: Server, rows: Sequence[ServerArq]) -> None:
 
 
 def _check_port(server: Server, port_id: str, arq: BoundArq) -> None:
-    """Raises ``BuildAborted`` for what can't be a NIC."""
+    """Raise ``BuildAborted`` if the ARQ's attach handle cannot serve as a NIC."""
     try:
         if arq.attach_type != AttachType.PCI:
             raise AcceleratorRequestOpFailed(
@@ -207,7 +211,7 @@ def _check_port(server: Server, port_id: str, arq: BoundArq) -> None:
 
 
 def _identity(server: Server, arq: BoundArq, reports: Mapping[str, Report]) -> str | None:
-    """Raises ``BuildAborted`` for what can't be given to a guest."""
+    """Return the identity of the ARQ's PCI function, or None for an mdev. Raises ``BuildAborted`` if it is unusable."""
 
     def undeliverable(why: str) -> BuildAborted:
         return BuildAborted(
@@ -267,7 +271,7 @@ def _is_ours(host: AgentHost, uuid: str) -> bool:
         return accelerators.handle(conn, uuid) is not None
 
 
-# --- rows ---
+# --- database lookups ---
 
 
 def _rows(host: AgentHost, server_uuid: str) -> tuple[ServerArq, ...]:

@@ -34,7 +34,10 @@ def claim_devices(
     choice: Choice,
     shared: dict[str, str | None],
 ) -> list[PciDevice]:
-    """Claim and return the devices that ``choice`` takes from the host's. Those of the server's other claim go into ``shared``."""
+    """Claim and return the devices that ``choice`` selects.
+
+    Add those that the server already owns to ``shared`` instead.
+    """
     reusable = {device.address for device in present if device.claim_uuid and not device.owned}
     before = _by_address(pci_devices.of_host(tx.conn, claim.compute_node_id) if reusable else present)
     devices, taken = dict(before), []
@@ -106,7 +109,8 @@ def free(
     owned = [each for each in before.values() if each.owned and each.instance_uuid == server_uuid and selects(each)]
     if not owned:
         return owned
-    if any(device.stale_update is not None for device in owned):  # it may now belong to another card
+    # a deferred update may move the device to another card
+    if any(device.stale_update is not None for device in owned):
         before = _by_address(pci_devices.of_host(tx.conn, node_id))
     devices = dict(before)
     for device in owned:

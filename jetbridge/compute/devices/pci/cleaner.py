@@ -15,16 +15,20 @@ from pathlib import Path
 from typing import BinaryIO
 
 MARK = "JETBRIDGE_CLEANING"
-"""In the command's environment, and so in that of all it starts: by it they are found again."""
+"""The environment variable that marks a cleaner and its child processes, so that they can be found and killed."""
 LAST_LINES = 20
 LOOK_SECONDS = 0.5
 LONGEST_OUTPUT = 4096
-READ_BACK = 4 * LONGEST_OUTPUT  # bytes: a character has four at most
+READ_BACK = 4 * LONGEST_OUTPUT  # bytes: a UTF-8 character has at most four
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """``reason`` None: it succeeded. ``cut``: it was ended because its process stops, which says nothing of the device."""
+    """The result of a cleaner run.
+
+    ``reason`` is None on success. ``cut`` means that the service stopped and killed the cleaner, which is not a failure
+    of the device.
+    """
 
     exit_code: int | None
     seconds: float
@@ -36,11 +40,13 @@ class Outcome:
 def run_cleaner(
     command: str, address: str, timeout: float, mark: str, stopping: threading.Event | None = None
 ) -> Outcome:
-    """Runs it to its end, or until ``stopping`` is set. Raises nothing: what goes wrong is the outcome. What it leaves running in the
-    background is not waited for."""
+    """Run the cleaner until it exits, times out or ``stopping`` is set.
+
+    Failures are returned in the outcome, not raised. Background processes that the cleaner leaves are not waited for.
+    """
     stopping = stopping or threading.Event()
     began = time.monotonic()
-    # Not a pipe: that would be read until a daemon which the command started ends too.
+    # Use a file: a pipe would stay open as long as any daemon that the command started.
     with tempfile.TemporaryFile() as output:
         try:
             process = subprocess.Popen(
@@ -89,14 +95,15 @@ def _ending(returncode: int) -> str:
 
 def _tail(output: BinaryIO) -> str:
     output.seek(max(0, output.seek(0, os.SEEK_END) - READ_BACK))
-    # A NUL, which wiping tools print, is no text for PostgreSQL: the end could not be written, and the device was cleaned again for ever.
+    # Wiping tools print NULs, which PostgreSQL rejects in text. The result could then not be stored, and the device
+    # would be cleaned endlessly.
     text = output.read().decode(errors="replace").replace("\x00", "\N{REPLACEMENT CHARACTER}")
     lines = text.splitlines()
     return "\n".join(lines[-LAST_LINES:])[-LONGEST_OUTPUT:]
 
 
 def kill_marked(mark: str) -> None:
-    """Whatever runs with that mark in its environment."""
+    """Kill every process that has this mark in its environment."""
     wanted = f"{MARK}={mark}".encode()
     for folder in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):

@@ -57,7 +57,10 @@ class PciDriver(DeviceDriver):
                 tx.after_commit.append(partial(_warn_of_unknown_node, tx.context, claim, device))
 
     def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
-        """``shared`` maps each address to its request ID in the claim that does not have the device."""
+        """Move the shared devices.
+
+        ``shared`` maps each address to its request ID in the claim that does not hold it.
+        """
         devices = [device for device in pci_devices.of_claim(tx.conn, leaving) if device.address in shared]
         moved = [replace(device, claim_uuid=entering.uuid, request_id=shared[device.address]) for device in devices]
         pci_devices.save(tx.conn, moved, now=self.host.now())

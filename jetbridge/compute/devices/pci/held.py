@@ -1,4 +1,4 @@
-"""Marks the PCI devices that a guest other than their owner's uses."""
+"""Marks the PCI devices that are used by a guest that does not own them."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
     marked, uses = marks(devices, held), [use for each in taken if (use := device_use(host, each))]
 
     def write(conn: Connection) -> bool:
-        # What was read before the hypervisor was asked still counts: no claim and no free came between.
+        # Write only if the generation is unchanged: no device was claimed or freed since the rows were read.
         if compute_nodes.next_generation(conn, node_id) != generation + 1:
             return False
         pci_devices.save(conn, marked, now=host.now())
@@ -43,7 +43,7 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
         return True
 
     if (marked or uses) and not host.database.write(write):
-        return  # the next pass looks again
+        return  # the next pass retries
     news = {device.address: device for device in marked}
     for device in devices:
         now = news.get(device.address, device)

@@ -20,7 +20,10 @@ def after_report(device: PciDevice, reserved: int, *, one_time_use: bool, cleane
 
 
 def after_renumbering(device: PciDevice) -> PciDevice:
-    """The provider of the new address is not reserved yet. That must not count as an operator's cleaning."""
+    """Reset the mark to USED.
+
+    The new address's provider is not reserved yet, which would look like an operator's cleaning.
+    """
     return marked(device, USED) if device.extra_info.get(MARK) == RESERVED else device
 
 

@@ -31,7 +31,10 @@ def free_orphans(host: AgentHost, view: HostView) -> None:
 
 
 def _is_orphan(device: PciDevice, live: Mapping[str | None, Claim]) -> bool:
-    """For a server without an operation in progress. Nothing will allocate a device that its current claim only claimed."""
+    """Return whether the device is orphaned, given that its server has no operation in progress.
+
+    That includes a device of the current claim that is still CLAIMED, because no operation is left to allocate it.
+    """
     claim = live.get(device.claim_uuid)
     if claim is None:
         return device.owned

@@ -96,7 +96,10 @@ def reconcile(host: AgentHost) -> None:
 
 
 def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
-    """Activation resets the GPUs, so a running guest that lost its partition is only reported."""
+    """Report the partitions whose state does not match their guest's.
+
+    A running guest's inactive partition is not repaired, because activation resets the GPUs.
+    """
     if (manager := _manager(host)) is None:
         return
     with host.locks.hold(_LOCK):
@@ -110,7 +113,10 @@ def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
 
 
 def _deactivate(host: AgentHost, manager: FabricManager, key: str, owner: str) -> bool:
-    """Return False if a guest uses the partition. After a database restore, that may be an unknown guest."""
+    """Deactivate the partition, or return False if a guest uses it.
+
+    After a database restore, that may be an unknown guest.
+    """
     if _is_running(host, owner):
         return False
     foreign = {address for address, domain in unknown_holders(host).items() if domain.state in RUNNING}

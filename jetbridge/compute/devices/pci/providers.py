@@ -27,7 +27,7 @@ KIND = "pci"
 
 
 def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
-    """Raises ``PlacementPciException`` or one of its kinds."""
+    """Return the providers of the host's PCI devices. Raises ``PlacementPciException`` or a subclass."""
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)
@@ -103,7 +103,7 @@ def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
 def _linked(
     host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], uuids: Mapping[str, str], seen: Mapping[str, Seen]
 ) -> list[PciDevice]:
-    """Return the devices whose rows change."""
+    """Apply the reported provider UUIDs and reservations, and return the devices that change."""
     devices = list(devices)
     tree = _tree(host, node, devices, seen)
     once = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}

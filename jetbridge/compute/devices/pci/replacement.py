@@ -82,7 +82,10 @@ def _require_replaceable(host: AgentHost, claim: Claim) -> None:
 
 
 def _eligible_providers(host: AgentHost, context: RequestContext, claim: Claim, root: str) -> ProviderChoice:
-    """Placement knows the traits and reservations that operators set."""
+    """Ask Placement which providers may serve each request.
+
+    Only Placement has the operators' traits and reservations.
+    """
     allowed = {}
     for request in claim.spec.pci_requests:
         if host.placement is not None and (groups := groups_of(request, claim.spec.groups)):
@@ -108,7 +111,7 @@ def _is_unhealthy(device: PciDevice) -> bool:
 
 
 def _requests(claim: Claim, old: Sequence[PciDevice]) -> list[PciRequest]:
-    """Count only the devices that were requested. Companions come with them."""
+    """Return the requests for the replacements. Companion functions are not counted: they come with their device."""
     healthy = [replace(each, status=Status.AVAILABLE, condition=Condition.OK, problem=None) for each in old]
     requests = []
     for request in claim.spec.pci_requests:

@@ -1,4 +1,4 @@
-"""Gives NICs on the host's own networks their IP addresses. With Neutron, ports bring their own."""
+"""Assigns IP addresses to NICs on the host's own networks. Neutron assigns the addresses of its ports itself."""
 
 from __future__ import annotations
 
@@ -97,7 +97,8 @@ def _automatic(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
             return address
     with host.database.read() as conn:
         elsewhere = ports.addresses(conn, nic.network_id)
-    # Each host has its own subnet, so two hosts may use one address once all are taken.
+    # Prefer an address that no other host uses. Each host has its own subnet, so a duplicate is acceptable when none is
+    # left.
     address = subnet.free_address(nic.mac, elsewhere) or subnet.free_address(nic.mac, ())
     if address is None:
         raise _failure(host, nic, f"network {nic.network} has no free address. Enlarge its range with `virsh net-edit`")

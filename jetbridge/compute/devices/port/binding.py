@@ -169,7 +169,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
 
 
 def _unnoted(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | None:
-    """Find a port whose creator died before recording its ID."""
+    """Find a port that was created just before a crash, so that its ID was never recorded."""
     for port in host.ports.ports_of(server_uuid):
         if (port.network_id, port.mac) == (nic.network_id, nic.mac):
             return port.id
@@ -177,7 +177,10 @@ def _unnoted(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | No
 
 
 def tell_changed_ports(host: AgentHost) -> None:
-    """Log the ports whose VNIC type changed while bound. Refusing to start would let one port's owner stop the host."""
+    """Log the ports whose VNIC type changed while they were bound.
+
+    This is only a warning: if the agent refused to start, one port's owner could take the host down.
+    """
     with host.database.read() as conn:
         bound = interfaces.of_host(conn, host.name)
     if not bound:

@@ -19,7 +19,7 @@ POLL_SECONDS = 5.0
 
 
 def plug(host: AgentHost, nic: NetworkRequest, port: Port) -> Plug | None:
-    """Record the plug, then make it. Raises ``PortBindingFailed`` and ``HypervisorError``."""
+    """Record the port's plug, then create it. Raises ``PortBindingFailed`` or ``HypervisorError``."""
     wanted = plug_of(port, host.ports.network(port.network_id)) if port.vif_type == "ovs" else None
     if wanted is None:
         return None

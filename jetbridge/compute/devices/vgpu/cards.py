@@ -36,7 +36,7 @@ logger = logging.getLogger(__name__)
 
 
 def read_vgpu_config(host: AgentHost) -> VgpuConfig:
-    """Raises ``InvalidLibvirtMdevConfig``."""
+    """Parse the vGPU options. Raises ``InvalidLibvirtMdevConfig``."""
     return read_config(host.settings.enabled_mdev_types, host.settings.mdev_types, VgpuFacts(host.files))
 
 

@@ -102,7 +102,9 @@ class VgpuDriver(DeviceDriver):
         lifecycle.free(self.host, claim.compute_node_id, claim.server.uuid, claim.uuid, tx)
 
     def releases_early(self) -> bool:
-        """The scheduler sees vGPUs only in Placement, so one that is free there must be free here."""
+        """The scheduler counts vGPUs only in Placement, so free them in the database before Placement offers them
+        again.
+        """
         return True
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:

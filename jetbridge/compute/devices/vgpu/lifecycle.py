@@ -161,7 +161,7 @@ def log_change(host: AgentHost, context: RequestContext | None, what: str, mine:
 
 
 def instance_of(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> Instance | None:
-    """Raises ``InvalidLibvirtMdevConfig`` when the UUID is there more than once."""
+    """Return the vGPU's instance on the host, or None. Raises ``InvalidLibvirtMdevConfig`` if its UUID occurs twice."""
     found = [instance for instance in seen.instances if vgpu.is_(instance)]
     if len(found) > 1:
         places = ", ".join(instance.node_name for instance in found)
@@ -173,7 +173,10 @@ def instance_of(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> Instance | None
 
 
 def _follow_driver(host: AgentHost, claim: Claim, seen: HostVgpus, vgpu: Vgpu) -> Vgpu:
-    """Record the vGPU's new kind if a driver upgrade offers its type the other way. The next start redefines the guest."""
+    """Record the vGPU's new kind if a driver upgrade switched its type between mdev and vendor VFIO.
+
+    The next start redefines the guest.
+    """
     parent = next((each for each in seen.parents if each.name == vgpu.parent), None)
     if parent is None or parent.kind is vgpu.kind or parent.offer(vgpu.type) is None:
         return vgpu

@@ -144,8 +144,9 @@ def _tidy(
             )
         return
     if not _mark(host, node_id, vgpu, State.REMOVING):
-        return  # a server got it meanwhile
-    life.take_down(host, look(host), vgpu)  # as it is now: a server may have had it made since, and be gone again
+        return  # a server claimed the vGPU meanwhile
+    # rescan: a short-lived server may have created the vGPU since the first scan
+    life.take_down(host, look(host), vgpu)
     host.database.write(lambda conn: vgpus.delete(conn, [vgpu.uuid]))
 
 
