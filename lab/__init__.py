@@ -1,1 +1,4 @@
-"""The VFIO lab: a virtual machine with an emulated IOMMU, in which stock libvirt gives emulated devices to real guests. See docs/development/lab.md."""
+"""The VFIO lab: stock libvirt passes emulated devices through to real guests.
+
+L1 is the emulated machine with an IOMMU that runs libvirt and Jetbridge. See docs/development/lab.md.
+"""

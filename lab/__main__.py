@@ -1,4 +1,4 @@
-"""python -m lab build | start | run COMMAND | console | stop: the lab by hand."""
+"""Controls the lab manually: ``python -m lab build | start | run COMMAND | console | stop``."""
 
 from __future__ import annotations
 

@@ -15,11 +15,11 @@ CACHE = PROJECT / ".lab"
 
 
 class LabError(Exception):
-    """Something the lab needs failed; the text says what, with the tool's own words."""
+    """A lab command or build failed. The message includes the tool's output."""
 
 
 def run(command: Sequence[str | Path], *, cwd: Path | None = None, input: bytes | None = None) -> bytes:
-    """The command's standard output. Raises ``LabError`` with its standard error."""
+    """Run a command and return its standard output. On failure, raise ``LabError`` with its standard error."""
     done = subprocess.run([str(word) for word in command], cwd=cwd, input=input, capture_output=True, check=False)
     if done.returncode:
         text = (done.stderr or done.stdout).decode(errors="replace").strip()
@@ -38,9 +38,9 @@ def fingerprint(files: Sequence[Path], *facts: str) -> str:
 
 
 def built(name: str, inputs: str, build: Callable[[Path], None]) -> Path:
-    """The folder ``.lab/NAME`` made by ``build(folder)``; made anew when ``inputs`` isn't what it was made from.
+    """Return the folder ``.lab/NAME``, after running ``build(folder)`` if ``inputs`` changed since the last build.
 
-    A build that fails leaves nothing that a later one takes for whole.
+    A failed build is never mistaken for a complete one.
     """
     CACHE.mkdir(exist_ok=True)
     with (CACHE / f"{name}.lock").open("w") as lock:

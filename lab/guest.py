@@ -16,7 +16,7 @@ FLAGS = (
 
 
 def guest_kernel() -> Path:
-    """The kernel file, built when its sources changed."""
+    """Return the kernel file, rebuilding it if its sources changed."""
     sources = sorted(SOURCES.glob("*.c"))
     script = SOURCES / "guest.ld"
 

@@ -1,7 +1,7 @@
-"""L1's hardware: which devices QEMU emulates, and where L1 sees them.
+"""L1's hardware: the devices that QEMU emulates, and their PCI addresses in L1.
 
-The address of a device is fixed by its slot and, behind a root port, by the order in which L1's firmware numbers buses:
-a new device behind a port comes last on its expander, and the addresses here are checked when L1 is up.
+A device's address depends on its slot and, behind a root port, on the order in which L1's firmware numbers the buses.
+Add a new root port last on its expander, so that the other addresses stay. They are checked once L1 is up.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from pathlib import Path
 
 @dataclass(frozen=True)
 class Device:
-    """``node`` None: the firmware tells no NUMA node. ``driver``: L1's own, before anybody gives the device away."""
+    """``node`` is None if the firmware reports no NUMA node. ``driver`` is L1's driver before any passthrough."""
 
     name: str
     address: str
@@ -24,7 +24,7 @@ class Device:
 
     @property
     def qemu_id(self) -> str:
-        """Its name for the monitor: devices are pulled out and put back by it."""
+        """The id by which QEMU's monitor unplugs and plugs the device."""
         return "d" + "".join(character for character in self.address if character.isalnum())
 
 
@@ -35,9 +35,9 @@ GROUP = (
     Device("82540EM", "0000:01:01.0", "8086:100e", "e1000", mac="52:54:00:00:01:01"),
     Device("82540EM", "0000:01:02.0", "8086:100e", "e1000", mac="52:54:00:00:01:02"),
 )
-"""One IOMMU group: a conventional bus tells the IOMMU only its bridge."""
+"""These share an IOMMU group, because the IOMMU sees only the bridge of a conventional PCI bus."""
 ACCELERATOR = Device("82540EM", "0000:00:0c.0", "8086:100e", "e1000", mac="52:54:00:00:00:0c")
-"""Given away by the accelerator service. A card of its own: a function belongs to one model at a time."""
+"""Reserved for the accelerator service, because a function belongs to one device model at a time."""
 NIC0 = Device("82574L", "0000:41:00.0", "8086:10d3", "e1000e", 0, "52:54:00:00:00:41")
 NIC1 = Device("82574L", "0000:81:00.0", "8086:10d3", "e1000e", 1, "52:54:00:00:00:81")
 NVME = Device("NVMe", "0000:82:00.0", "1b36:0010", "nvme", 1)
@@ -47,8 +47,11 @@ VGPUS = (
     Device("vGPU card", "0000:42:00.0", "1234:1111", "labvgpu", 0),
     Device("vGPU card", "0000:83:00.0", "1234:1111", "labvgpu", 1),
 )
-"""Displays whose driver gives them away in parts: types ``labvgpu-1`` (4 of them) and ``labvgpu-2`` (2), or a mixture. A part is a
-serial card for its guest. The kernel's sample gives the same as types ``mtty-1`` and ``mtty-2`` of a parent that is no device."""
+"""Display cards with mdev types ``labvgpu-1`` (4 instances) and ``labvgpu-2`` (2), which can be mixed.
+
+A guest sees an mdev as a serial card. The kernel's sample offers the same as ``mtty-1`` and ``mtty-2``, but its parent
+is not a PCI device.
+"""
 CARD = (
     Device("two-function display", "0000:84:00.0", "1af4:1050", "virtio-pci", 1),
     Device("its input function", "0000:84:00.1", "1af4:1052", "virtio-pci", 1),
@@ -59,7 +62,7 @@ ALL = (EDU, KEPT, UNMANAGED, *GROUP, ACCELERATOR, NIC0, NIC1, NVME, *VGPUS, *CAR
 
 
 def nic(device: Device, model: str, **place: str) -> dict[str, str]:
-    """QEMU's properties of a NIC, for its command line or its monitor. No boot ROM: the firmware of guests would run it."""
+    """Return a NIC's properties for QEMU's command line or monitor. It has no boot ROM, which guests would run."""
     wire = f"wire-{device.qemu_id}"
     return {"driver": model, "id": device.qemu_id, "netdev": wire, "mac": device.mac or "", "romfile": "", **place}
 
@@ -76,7 +79,7 @@ NICS = {
 
 
 def device_options(folder: Path) -> list[str]:
-    """QEMU's options. ``folder`` gets the disk behind the NVMe controller."""
+    """Return QEMU's device options. The NVMe controller's disk is created in ``folder``."""
     disk = folder / "nvme.img"
     with disk.open("wb") as file:
         file.truncate(16 << 20)
@@ -88,7 +91,7 @@ def device_options(folder: Path) -> list[str]:
     def port(number: int, bus: str, slot: int) -> None:
         device(f"pcie-root-port,id=port{number},chassis={number},slot={number},bus={bus},addr={slot}")
 
-    # Expander bridges are the only way to tell a NUMA node (QEMU, docs/pcie.txt and docs/pci_expander_bridge.txt).
+    # Only an expander bridge gives a device a NUMA node (QEMU's docs/pcie.txt and docs/pci_expander_bridge.txt).
     device("pxb-pcie,id=node0,bus_nr=0x40,numa_node=0,bus=pcie.0,addr=0x8")
     device("pxb-pcie,id=node1,bus_nr=0x80,numa_node=1,bus=pcie.0,addr=0x9")
     port(1, "node0", 0)
@@ -102,7 +105,7 @@ def device_options(folder: Path) -> list[str]:
     device("pcie-pci-bridge,id=conventional,bus=pcie.0,addr=0x7")
     device(f"edu,id={EDU.qemu_id},bus=pcie.0,addr=0x6")
     for properties in NICS.values():
-        # A network that reaches nothing: without one, frames sent would be dropped before the card reports them.
+        # An isolated network. Without one, QEMU drops frames before the card reports them as sent.
         options += ["-netdev", f"user,id={properties['netdev']},restrict=on"]
         device(",".join(value if name == "driver" else f"{name}={value}" for name, value in properties.items()))
     device("nvme-subsys,id=subsystem")
@@ -117,11 +120,11 @@ def device_options(folder: Path) -> list[str]:
 
 
 CPU = "max,-erms,-la57,-avx,-avx2,-smap,-pku"
-"""Without the features that are slower to emulate than their fallbacks."""
+"""The CPU model omits features that are slower to emulate than their fallbacks."""
 
 
 def machine_options(memory_mb: int) -> Sequence[str]:
-    """A machine of two NUMA nodes whose IOMMU can be used by guests of guests."""
+    """Return QEMU's options for a machine with two NUMA nodes and an IOMMU that nested guests can use."""
     half = memory_mb // 2
     return [
         *("-machine", "q35", "-accel", "tcg,thread=multi", "-cpu", CPU, "-smp", "2", "-m", f"{half * 2},maxmem=16G"),
@@ -135,5 +138,5 @@ def machine_options(memory_mb: int) -> Sequence[str]:
 KERNEL_OPTIONS = (
     "intel_iommu=on iommu=pt",
     "console=ttyS0 panic=-1 quiet",
-    "mitigations=off nokaslr tsc=reliable no_timer_check audit=0 norandmaps init_on_alloc=0",  # only speed: nobody attacks L1
+    "mitigations=off nokaslr tsc=reliable no_timer_check audit=0 norandmaps init_on_alloc=0",  # faster; L1 is trusted
 )

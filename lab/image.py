@@ -16,7 +16,7 @@ PROGRAMS = (
     *("ip", "lspci", "mdevctl", "modprobe", "nvme", "udevadm"),
     *("libvirtd", "qemu-system-x86_64", "virsh", "virtlogd"),
 )
-"""With the libraries they need."""
+"""The image holds these programs and their shared libraries."""
 
 PLUGINS = ("/usr/lib/x86_64-linux-gnu/libvirt", "/usr/lib/x86_64-linux-gnu/qemu")
 FOLDERS = (*PLUGINS, "/usr/lib/systemd", "/usr/lib/udev", "/usr/share/seabios", "/usr/share/qemu", "/usr/share/libvirt")
@@ -25,7 +25,10 @@ _LEFT_OUT = ("config-*", "idlelib", "lib2to3", "site-packages", "test", "tkinter
 
 
 def environment() -> Path:
-    """An image with ``root``, which lies above what L1 sees of /, and ``venv``. Built when packages of either kind changed."""
+    """Return an image with ``venv`` and with ``root``, an overlay for L1's root file system.
+
+    It is rebuilt when Debian or Python packages change.
+    """
     inputs = fingerprint(
         [Path("/var/lib/dpkg/status"), Path(__file__)], sys.version, *environment_facts(PROJECT / ".venv")
     )
@@ -33,8 +36,11 @@ def environment() -> Path:
 
 
 def environment_facts(venv: Path) -> tuple[str, str]:
-    """What tells one virtual environment from another. Its place is among it: each of its commands begins with the path of its
-    interpreter, so that those of a project that was copied or moved with its ``.lab`` would be found missing in L1."""
+    """Return the path and the package list that identify a virtual environment.
+
+    The path matters because each script's shebang line contains it. If a project is moved or copied with its ``.lab``,
+    the scripts of the old image would not run in L1.
+    """
     site = next((venv / "lib").glob("python*/site-packages"))
     return str(venv), "\n".join(sorted(path.name for path in site.iterdir()))
 
@@ -59,7 +65,7 @@ def _copy_standard_library(root: Path) -> None:
         return
     source = Path(os.__file__).parent
     target = root / source.relative_to("/")
-    # First what has the folders with their owners and modes.
+    # Copy these first, because `cp --parents` creates the folders with their original owners and modes.
     for file in (os.path.realpath(sys.executable), *prefix.glob("lib/libpython*.so*")):
         run(["cp", "-a", "--parents", str(file)[1:], root], cwd=Path("/"))
     shutil.copytree(source, target, symlinks=True, ignore=shutil.ignore_patterns(*_LEFT_OUT), dirs_exist_ok=True)
@@ -74,7 +80,7 @@ def _libraries(programs: Iterable[str]) -> set[str]:
 
 
 def _links(file: str) -> list[str]:
-    """The file and the links that lead to it; all in folders as they really are."""
+    """Return each symbolic link from ``file`` to its target, and the target, with their folders resolved."""
     path = os.path.join(os.path.realpath(os.path.dirname(file)), os.path.basename(file))
     if not os.path.islink(path):
         return [path]
@@ -82,7 +88,7 @@ def _links(file: str) -> list[str]:
 
 
 def code(folder: Path) -> Path:
-    """An image of the project's code as it is now."""
+    """Build an image of the project's current code."""
     tree = folder / "code"
     for name in CODE:
         shutil.copytree(PROJECT / name, tree / name)
@@ -93,6 +99,6 @@ def code(folder: Path) -> Path:
 
 def make_image(tree: Path, image: Path) -> None:
     size = sum(-(-path.lstat().st_size // 4096) * 4096 + 1024 for path in tree.rglob("*"))
-    blocks = -(-(size * 5 // 4 + (16 << 20)) // (128 << 20))  # memory comes in pieces of 128 MiB
+    blocks = -(-(size * 5 // 4 + (16 << 20)) // (128 << 20))  # Linux adds memory in 128 MiB sections
     options = ("-q", "-F", "-t", "ext4", "-O", "^has_journal", "-m", "0", "-b", "4096", "-i", "8192")
     run(["mke2fs", *options, "-d", tree, image, f"{blocks * 128}M"])

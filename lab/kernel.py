@@ -26,7 +26,7 @@ MODULES = (
     *("e1000", "e1000e", "nvme"),
     *("tun", "bridge", "loop"),
 )
-"""What L1 can load: the cloud flavour of Debian's kernel lacks some of them, so the generic one is taken."""
+"""The modules that L1 can load. Debian's cloud kernel lacks some of them, so L1 uses the generic kernel."""
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class Kernel:
 
 
 def l1_kernel() -> Kernel:
-    """Built when the module lists or L1's own files changed; a newer package alone is no reason."""
+    """Return L1's kernel. A change to the module lists or L1's files rebuilds it; a newer package does not."""
     scripts = [LAB / "l1" / name for name in ("initramfs", "init", "agent.py")]
     sources = [*(LAB / "modules").iterdir(), *(LAB / name for name in ("kernel.py", "oot.py", "packages.py"))]
     inputs = fingerprint([*scripts, *sources])
@@ -58,8 +58,10 @@ def _build(folder: Path) -> None:
 
 
 def uncompressed(image: bytes) -> bytes:
-    """The ELF kernel inside a bzImage (Linux x86 boot protocol, ``payload_offset``): QEMU boots it by its PVH note,
-    which spares the unpacking, slow in emulation."""
+    """Extract the ELF kernel from a bzImage (Linux x86 boot protocol, ``payload_offset``).
+
+    QEMU boots it through its PVH entry point. That skips decompression, which is slow in emulation.
+    """
     setup_sectors = image[0x1F1] or 4
     offset, length = struct.unpack_from("<II", image, 0x248)
     start = (setup_sectors + 1) * 512 + offset
@@ -106,7 +108,7 @@ def _initramfs(folder: Path, tree: Path, package: KernelPackage) -> bytes:
 
 
 def _index(modules: Path, version: str) -> None:
-    """depmod wants its ``lib/modules`` around the folder."""
+    """Run depmod on the folder, which depmod expects under ``lib/modules``."""
     base = modules.parent.parent / "depmod"
     (base / "lib").mkdir(parents=True)
     os.symlink(modules, base / "lib/modules")
@@ -115,7 +117,7 @@ def _index(modules: Path, version: str) -> None:
 
 
 def _with_dependencies(tree: Path, version: str, modules: Iterable[str]) -> list[str]:
-    """Paths below the version's folder, in the order in which they load."""
+    """Return the modules and their dependencies in load order, as paths relative to the kernel version's folder."""
     paths: dict[str, None] = {}
     for module in modules:
         output = run(["modprobe", "-d", tree, "-S", version, "--show-depends", module]).decode()

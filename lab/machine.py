@@ -26,13 +26,13 @@ from lab.kernel import l1_kernel
 
 SERVICE_PORT = 8774
 PLACEMENT_PORT = 8778
-"""Where the service and its Placement listen in L1; ``Machine.port`` and ``Machine.placement_port`` lead there."""
+"""The ports of the API and Placement in L1. ``Machine.port`` and ``Machine.placement_port`` forward to them."""
 START_SECONDS = 900
 PATIENCE = 600
-"""Seconds after which something in L1 is taken for stuck: on a machine with fifty busy processes a minute is short for ``virsh create``."""
+"""The default command timeout in seconds. Under heavy load, ``virsh create`` can take more than a minute."""
 MEMORY_MB = 3072
 SLACK = 120
-"""Seconds over a command's own that its answer may take when this machine is busy: L1's agent keeps the limit."""
+"""Extra seconds to wait for a response under load. L1's agent enforces the command's own timeout."""
 RUN = CACHE / "run"
 
 
@@ -41,7 +41,7 @@ class CommandFailed(LabError):
 
 
 class Machine:
-    """A running L1. Made by ``start`` or ``attach``."""
+    """A running L1, returned by ``start`` or ``attach``."""
 
     def __init__(self, folder: Path) -> None:
         facts = json.loads((folder / "machine.json").read_text())
@@ -59,14 +59,14 @@ class Machine:
     # --- commands ---
 
     def run(self, command: str, *, timeout: float = PATIENCE, check: bool = True) -> str:
-        """The output of a shell command in L1. Raises ``CommandFailed`` when its code isn't 0, unless ``check`` is False."""
+        """Run a shell command in L1 and return its output. With ``check``, a failure raises ``CommandFailed``."""
         code, output = self.attempt(command, timeout=timeout)
         if check and code != 0:
             raise CommandFailed(f"in L1, {command!r} ended with {code}: {output.strip()}")
         return output
 
     def attempt(self, command: str, *, timeout: float = PATIENCE) -> tuple[int, str]:
-        """Exit code and output."""
+        """Run a shell command in L1 and return its exit code and output."""
         try:
             return self._send(command, timeout).result(timeout + SLACK)
         except TimeoutError:
@@ -85,7 +85,7 @@ class Machine:
         return self.run(f"cat {shlex.quote(path)}").strip()
 
     def driver(self, address: str) -> str | None:
-        """The driver a PCI function is bound to, by sysfs."""
+        """Read from sysfs which driver a PCI function is bound to."""
         code, output = self.attempt(f"readlink /sys/bus/pci/devices/{address}/driver")
         return output.strip().rsplit("/", 1)[-1] if code == 0 else None
 
@@ -93,7 +93,7 @@ class Machine:
         self.run(f"mkdir -p $(dirname {shlex.quote(path)}) && printf %s {shlex.quote(text)} >{shlex.quote(path)}")
 
     def monitor(self, command: str, **arguments: object) -> Any:
-        """A command to QEMU's monitor (QMP) of L1: devices are pulled out and put in by it."""
+        """Send a QMP command to L1's QEMU, for example to unplug or plug a device."""
         with contextlib.closing(socket.socket(socket.AF_UNIX)) as channel:
             channel.connect(str(self.folder / "monitor.sock"))
             stream = channel.makefile("rw", encoding="utf-8")
@@ -105,14 +105,14 @@ class Machine:
             raise LabError(f"QEMU refused {command}: {answer['error']['desc']}")
         return answer["return"]
 
-    # --- life ---
+    # --- lifecycle ---
 
     @property
     def alive(self) -> bool:
         return _alive(self.pid)
 
     def wait_ready(self, seconds: float) -> None:
-        """Until the agent answers, which it does once libvirt does."""
+        """Wait until L1's agent responds. It starts after libvirt is ready."""
         deadline = time.monotonic() + seconds
         answer = self._send("true", 10)
         while not answer.done():
@@ -124,7 +124,7 @@ class Machine:
                 answer.result(0.5)
             except TimeoutError:
                 continue
-            except LabError:  # gone between two looks
+            except LabError:  # L1 exited since the last check
                 raise LabError(f"L1 ended while it started; its console:\n{self.console_tail()}") from None
 
     def wait_for_reset(self, seconds: float) -> None:
@@ -154,7 +154,7 @@ class Machine:
         self.run("base64 -d /tmp/kept | tar -xzP && kill -HUP $(pidof libvirtd)")
 
     def stop(self) -> None:
-        """Nothing in L1 is worth a clean end: all it wrote lies in memory."""
+        """Stop L1 without a shutdown. It writes only to memory, so there is nothing to save."""
         with contextlib.suppress(OSError):
             self._channel.close()
         _end(self.pid)
@@ -174,8 +174,10 @@ class Machine:
 
 
 def start(early: str = "") -> Machine:
-    """Boots an L1 and waits until its libvirt answers. ``early``: a module of the project that L1 runs as soon as it sees it.
-    Raises ``LabError`` with the end of its console."""
+    """Boot L1 and wait until its libvirt responds. On failure, raise ``LabError`` with the end of its console.
+
+    ``early`` names a module that L1 runs as soon as the project is mounted.
+    """
     kernel, image = l1_kernel(), environment()
     shutil.rmtree(RUN, ignore_errors=True)
     RUN.mkdir(parents=True, mode=0o700)
@@ -218,7 +220,7 @@ def start(early: str = "") -> Machine:
 
 
 def attach() -> Machine | None:
-    """The L1 that somebody started and left running; None: there is none."""
+    """Connect to an L1 that is already running. Return None if there is none."""
     try:
         pid = json.loads((RUN / "machine.json").read_text())["pid"]
     except (OSError, ValueError):
@@ -229,7 +231,7 @@ def attach() -> Machine | None:
 
 
 def _keep_capabilities(machine: Machine, image: Path) -> None:
-    """Keeps what L1's libvirt finds out about the QEMU of this image by running it, for the next L1: it takes as long as a guest's boot."""
+    """Cache libvirt's QEMU capabilities for the next L1, because probing them takes as long as a guest's boot."""
 
     def build(folder: Path) -> None:
         machine.run("virsh -q domcapabilities --virttype qemu --machine q35")
@@ -240,7 +242,8 @@ def _keep_capabilities(machine: Machine, image: Path) -> None:
 
 
 def _share(tag: str, path: Path) -> Iterator[str]:
-    # "none": owners and modes as they are, without the right to change them; several file systems may lie below one folder.
+    # security_model=none passes owners and modes through without the privilege to change them.
+    # multidevs=remap is needed because one shared folder may span several file systems.
     yield from (
         "-virtfs",
         f"local,path={path},mount_tag={tag},security_model=none,readonly=on,multidevs=remap",
@@ -248,8 +251,10 @@ def _share(tag: str, path: Path) -> Iterator[str]:
 
 
 def _image(name: str, image: Path, slot: int) -> Iterator[str]:
-    """Memory of L1 with the file's content, of which L1 changes a copy: what lies there needs no reading. L1 has them as /dev/pmem0
-    and /dev/pmem1, in the order of their slots."""
+    """Yield options that map an image copy-on-write into L1's memory, so that L1 reads it without disk I/O.
+
+    L1 sees the images as /dev/pmem0 and /dev/pmem1, in slot order.
+    """
     size = image.stat().st_size
     yield from ("-object", f"memory-backend-file,id={name},mem-path={image},size={size},share=off")
     yield from ("-device", f"virtio-pmem-pci,memdev={name},bus=pcie.0,addr={slot:#x}")

@@ -1,4 +1,4 @@
-"""Builds the kernel modules that Debian doesn't: the kernel's own sample of mediated devices, and what ``lab/modules`` has."""
+"""Builds the out-of-tree kernel modules: the kernel's mtty sample of mediated devices, and ``lab/modules``."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MODULES = ("mtty", "labvgpu")
 
 
 def extra_modules(kernel: KernelPackage) -> list[Path]:
-    """The files of ``MODULES`` for this kernel, built when their sources or the kernel changed."""
+    """Return the files of ``MODULES``, rebuilding them if their sources or the kernel changed."""
     inputs = fingerprint([*SOURCES.iterdir(), Path(__file__)], kernel.path.name)
     folder = built("modules", inputs, lambda folder: _build(folder, kernel))
     return [folder / f"{name}.ko" for name in MODULES]
@@ -35,7 +35,7 @@ def _build(folder: Path, kernel: KernelPackage) -> None:
 
 
 def _unpack_headers(folder: Path, kernel: KernelPackage) -> Path:
-    """The folder to build in. Unpacked instead of installed, so that they are of L1's kernel and not of this machine's."""
+    """Unpack the headers of L1's kernel, which may differ from this machine's, and return the build folder."""
     root = folder / "headers"
     package = fetch(f"linux-headers-{kernel.version}", kernel.release)
     needed = depends(package, r"linux-headers-\S+|linux-kbuild-\S+")
@@ -48,7 +48,7 @@ def _unpack_headers(folder: Path, kernel: KernelPackage) -> Path:
 
 
 def _sample(kernel: KernelPackage) -> bytes:
-    """One file out of an archive in an archive of 1.4 GB, which is never unpacked."""
+    """Extract the sample's source from the kernel source package, without unpacking its 1.4 GB archive."""
     series = ".".join(kernel.release.split(".")[:2])
     name = f"linux-source-{series}"
     package = fetch(name, kernel.release)

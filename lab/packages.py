@@ -1,4 +1,4 @@
-"""Debian's packages of which L1's kernel and its own modules are made: downloaded once, unpacked, never installed."""
+"""Downloads and unpacks the Debian packages for L1's kernel and modules. They are never installed."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class KernelPackage:
 
 
 def kernel_package() -> KernelPackage:
-    """The kernel that is there already, else the newest: a newer one alone is no reason to build anything anew."""
+    """Return the downloaded kernel package, or download the newest. Keeping the old one avoids rebuilds."""
     have = sorted(DOWNLOADS.glob("linux-image-*.deb"))
     if not have:
         listed = run(["apt-cache", "depends", "linux-image-amd64"]).decode()
@@ -44,26 +44,26 @@ def unpack_kernel(package: KernelPackage, tree: Path) -> None:
 
 
 def fetch(name: str, release: str) -> Path:
-    """The package's file in exactly this release, which has to be that of the kernel."""
+    """Return the package's file, downloading it if needed. ``release`` must match the kernel's."""
     have = sorted(DOWNLOADS.glob(f"{name}_{release.replace(':', '%3a')}_*.deb"))
     return have[-1] if have else _download(f"{name}={release}")
 
 
 def depends(package: Path, pattern: str) -> list[str]:
-    """Names of packages that this one needs and that match."""
+    """Return the names of the package's dependencies that match ``pattern``."""
     field = run(["dpkg-deb", "-f", package, "Depends"]).decode()
     return [name for name in (part.split()[0] for part in field.split(",")) if re.fullmatch(pattern, name)]
 
 
 def _download(wanted: str) -> Path:
-    # Apart, so that half a file is never taken for a whole one.
+    # Download into a separate folder, so that a partial file is never used.
     fresh = CACHE / "packages.new"
     shutil.rmtree(fresh, ignore_errors=True)
     fresh.mkdir(parents=True)
     try:
         run(["apt-get", "download", wanted], cwd=fresh)
     except LabError as error:
-        # Mirrors forget superseded versions: what the package lists name may be gone.
+        # Mirrors drop superseded versions, so outdated package lists may name a file that is gone.
         raise LabError(f"{error}. {_REFRESH}") from error
     (file,) = fresh.glob("*.deb")
     DOWNLOADS.mkdir(parents=True, exist_ok=True)

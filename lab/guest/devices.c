@@ -1,6 +1,6 @@
 #include "guest.h"
 
-/* A device that never answers must not hang the guest; speed differs by thousands between emulators, so seconds are counted. */
+/* Time out on an unresponsive device. Count seconds, not iterations: emulators differ a thousandfold in speed. */
 #define PATIENCE_SECONDS 10
 #define WAIT_FOR(condition) ({ \
     int left_ = PATIENCE_SECONDS, met_; \
@@ -32,7 +32,7 @@ static void put_value(const char *name, u32 value)
 
 static void put_dma(int works) { put(works ? " dma ok\n" : " dma failed\n"); }
 
-/* QEMU's device for teaching (docs/specs/edu in QEMU): a liveness check, a factorial, and a DMA engine with 4 KiB of its own */
+/* QEMU's edu device (docs/specs/edu in QEMU): a liveness check, a factorial, and DMA with a 4 KiB buffer */
 static int edu_copy(u32 bar, u32 from, u32 to, u32 length, u32 command)
 {
     REG(bar + 0x80) = from;
@@ -65,7 +65,7 @@ static void probe_edu(u32 bar)
     put_dma(ok);
 }
 
-/* Intel's 8254x and 82574: a frame is sent, and the card writes into the descriptor that it did (datasheet, transmit descriptors) */
+/* Intel 8254x and 82574: send a frame, which the card marks done in its descriptor (datasheet, transmit descriptors) */
 static void probe_intel_nic(u32 bar)
 {
     volatile u32 *descriptor = (volatile u32 *)page[0];
@@ -124,10 +124,10 @@ static void probe_nvme(u32 bar)
     put(" serial ");
     put_padded(identity + 4, 20);
     put_dma(ok);
-    REG(bar + 0x14) = 0; /* no queue of this guest stays in a controller that outlives it */
+    REG(bar + 0x14) = 0; /* disable the controller, so that it keeps no queue of this guest */
 }
 
-/* A 16550 that hears itself: the kernel's samples/vfio-mdev/mtty.c */
+/* A 16550 UART in loopback: the kernel's samples/vfio-mdev/mtty.c */
 static void probe_serial(u32 port)
 {
     out8(port, 'V');

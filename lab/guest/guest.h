@@ -1,4 +1,4 @@
-/* The lab's guest: a multiboot kernel that says on its serial console which PCI functions it has and whether they work. */
+/* The lab's guest: a multiboot kernel that tests its PCI functions and reports them on the serial console. */
 #pragma once
 
 typedef unsigned char u8;
@@ -19,7 +19,7 @@ static inline void memory_barrier(void) { __asm__ volatile("mfence" ::: "memory"
 void serial_init(void);
 void put(const char *text);
 void put_hex(u32 value, int digits);
-void put_padded(const volatile u8 *text, int length); /* blank-padded text of a device, without the padding */
+void put_padded(const volatile u8 *text, int length); /* prints text without its trailing blanks */
 void serial_drain(void);
 
 /* pci.c: a function is bus << 8 | slot << 3 | function */
@@ -28,14 +28,14 @@ void pci_write(u32 function, u32 offset, u32 value);
 void put_function(u32 function); /* 01:00.0 */
 void pci_report(void);
 
-/* devices.c: a line with what the device answers, and whether its DMA (if it does any) reached this guest's memory */
+/* devices.c: prints a device's response, and whether its DMA, if any, reached this guest's memory */
 void probe_device(u32 function, u32 id, u32 class, u32 bar);
 
 /* hotplug.c */
-void hotplug_answer(void); /* lets go of the devices that the host wants back */
+void hotplug_answer(void); /* ejects the devices that the host asks to unplug */
 
 /* power.c */
 void power_init(void);
 int power_button_pressed(void);
 void power_off(void) __attribute__((noreturn));
-void wait_for_tick(void); /* some 55 ms asleep */
+void wait_for_tick(void); /* sleeps for about 55 ms */

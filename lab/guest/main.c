@@ -2,11 +2,11 @@
 
 #define MULTIBOOT 0x1BADB002
 #define MULTIBOOT_LOADED 0x2BADB002
-#define TICKS_BETWEEN_LOOKS 18 /* a second: each look at a port costs an emulator */
+#define TICKS_BETWEEN_LOOKS 18 /* one second, because port I/O is slow in emulation */
 
 __attribute__((section(".multiboot"), used)) static const u32 header[] = {MULTIBOOT, 0, (u32)-MULTIBOOT};
 
-/* A boot loader's segments may vanish with it, and interrupts load them anew (Multiboot specification, machine state). */
+/* Interrupts reload segments, and the boot loader's GDT may be invalid (Multiboot specification, machine state). */
 __attribute__((used)) static const unsigned long long gdt[] = {0, 0x00cf9a000000ffffull, 0x00cf92000000ffffull};
 __attribute__((used)) static const struct __attribute__((packed)) { u16 limit; u32 base; } gdt_register = {sizeof gdt - 1, (u32)gdt};
 

@@ -40,7 +40,7 @@ static void report_function(u32 function, u32 id)
     put_hex(class, 6);
     if (header == 1) {
         put(" bridge\n");
-        /* Only buses that exist are looked at: each read costs much in an emulator inside an emulator. */
+        /* Scan only buses that exist, because each read is slow in nested emulation. */
         u32 secondary = pci_read(function, 0x18) >> 8 & 0xff;
         if (secondary > function >> 8)
             report_bus(secondary);

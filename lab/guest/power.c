@@ -16,7 +16,7 @@ __asm__(".globl on_timer\non_timer: pushl %eax\n movb $0x20,%al\n outb %al,$0x20
 void power_init(void)
 {
     pm = pci_read(LPC_BRIDGE, LPC_PMBASE) & 0xff80;
-    out16(pm + 2, 1 << 8); /* without its enable bit a pressed power button leaves no trace */
+    out16(pm + 2, 1 << 8); /* enable the power button, or a press sets no status bit */
     idt[TIMER_VECTOR] = (struct gate){(u32)on_timer & 0xffff, 8, 0x8e00, (u32)on_timer >> 16};
     __asm__ volatile("lidt %0" ::"m"(idt_register));
     out8(0x20, 0x11); /* interrupt controllers: vectors from 0x20, all masked but the timer */
@@ -29,7 +29,7 @@ void power_init(void)
     out8(0xa1, 1);
     out8(0x21, 0xfe);
     out8(0xa1, 0xff);
-    out8(0x43, 0x34); /* timer 0: as slow as it goes */
+    out8(0x43, 0x34); /* timer 0 at its lowest rate */
     out8(0x40, 0);
     out8(0x40, 0);
 }

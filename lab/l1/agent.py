@@ -1,7 +1,7 @@
-"""Runs in L1: takes commands from the lab over a virtio port, many at a time, and answers with their output.
+"""Runs in L1 and executes shell commands that arrive on a virtio port, concurrently.
 
-A line in: {"id", "command", "timeout"}; a line out: {"id", "code", "output"}. The command is for sh; its output is
-what it wrote to standard output and standard error, and code -1 says that the time was over.
+A request is one JSON line, {"id", "command", "timeout"}, and so is a response, {"id", "code", "output"}. The output
+combines standard output and standard error. Code -1 means that the command timed out.
 """
 
 import contextlib
@@ -22,7 +22,7 @@ def serve(port: int) -> None:
     pending = b""
     while True:
         data = os.read(port, 65536)
-        if not data:  # the other end is free: reading returns at once until somebody takes it
+        if not data:  # no client is connected, so reads return immediately
             pending = b""
             time.sleep(0.2)
             continue
@@ -48,7 +48,7 @@ def work(port: int, request: dict[str, Any]) -> None:
         code = -1
     response = {"id": request["id"], "code": code, "output": output.decode(errors="replace")}
     data = json.dumps(response).encode() + b"\n"
-    with writing, contextlib.suppress(OSError):  # whoever asked may be gone
+    with writing, contextlib.suppress(OSError):  # the client may have disconnected
         while data:  # the port takes 32 KiB at a time
             data = data[os.write(port, data) :]
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 /*
- * A PCI card that can be given away in parts, as a GPU with vGPUs is: the parts are those of the kernel's mtty sample, but their
- * parent is a PCI function, and each card has places of its own. Of mtty.c everything is used but its own start and end.
+ * A PCI driver that offers mediated devices, as a vGPU driver does. They work like those of the kernel's mtty sample,
+ * but their parent is a PCI function and each card has its own capacity. It reuses mtty.c, except for init and exit.
  */
 #include <linux/module.h>
 #pragma GCC diagnostic ignored "-Wunused-function"
@@ -86,7 +86,7 @@ static void labvgpu_remove(struct pci_dev *function)
 	kfree(card);
 }
 
-/* QEMU's bochs-display: of the class of GPUs (docs/specs/standard-vga.rst). */
+/* QEMU's bochs-display has the PCI class of a GPU (docs/specs/standard-vga.rst). */
 static const struct pci_device_id labvgpu_ids[] = { { PCI_DEVICE(0x1234, 0x1111) }, { } };
 
 static struct pci_driver labvgpu_driver = {

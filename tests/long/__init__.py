@@ -1,1 +1,1 @@
-"""Long runs from a seed: `make test-long`."""
+"""Long-running load, failover and randomised tests: `make test-long`."""

@@ -1,4 +1,4 @@
-"""The administration in a random run: images, backups, host names and cleaning, done as the manual says."""
+"""Administrator tasks of the random operations, done as the manual says: images, backups, renames and cleaning."""
 
 import json
 import shutil
@@ -34,7 +34,7 @@ class Admin:
         return self._request("GET", "/image/v2/images?limit=1000").json()["images"]
 
     def boot_image(self):
-        """Return the newest upload, after a new one if none is left."""
+        """Return the newest active upload. Upload an image if there is none."""
         uploads = [each["id"] for each in self.images() if (each["name"], each["status"]) == ("upload", "active")]
         return uploads[0] if uploads else self.upload()
 
@@ -63,7 +63,7 @@ class Admin:
         )
 
     def restore(self):
-        """The service must be stopped."""
+        """Restore the last backup. The service must be stopped."""
         restore_backup(self.archive, self.cloud.state, lambda _: None)
         self.archive.unlink()
         for replaced in self.cloud.state.glob("restore-*"):
@@ -79,7 +79,7 @@ class Admin:
         self._request("DELETE", f"/jetbridge/v1/disks/{disk['id']}", 404, 409, params=query)
 
     def start_renamed(self, fleet, name):
-        """A simulated machine's name is configured, so a start under another one is refused. The service must be stopped."""
+        """Check that the service refuses to start after a simulated host is renamed. The service must be stopped."""
         link = self.cloud.state / "sim" / f"{name}.example.org"
         link.symlink_to(name)
         hosts = [{**each, "name": link.name} if each["name"] == name else each for each in fleet["hosts"]]

@@ -1,4 +1,4 @@
-"""The clouds of the system tests."""
+"""Reuses the fixtures of the system tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Does operations to a running cloud, and looks after each one whether what must hold does."""
+"""Applies operations to a running cloud and checks the invariants after each one."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ REST_SECONDS = 90.0
 
 
 class Driver:
-    """``counts``: what was done, and how servers ended."""
+    """Runs one cloud. ``counts`` tallies the operations and the resulting server statuses."""
 
     def __init__(self, folder: Path) -> None:
         self.cloud = MortalCloud(folder, QUICK)
@@ -65,12 +65,12 @@ class Driver:
             self.cloud.kill()
 
     def do(self, operation: Operation) -> None:
-        """Raises AssertionError when something doesn't hold."""
+        """Apply the operation. Raise AssertionError if an invariant is violated."""
         self.counts[type(operation).__name__.lower()] += 1
         try:
             self._do(operation)
         except (httpx.TransportError, PlacementUnavailable):
-            self._revive()  # an armed one: it raises when the process lives
+            self._revive()  # a kill point was reached; _revive raises if the process is still running
         self._journals.check()
         check_always(self.cloud)
         self.counts["markers read"], self.counts["cleaned"] = self._markers.found, self._journals.cleaned
@@ -93,7 +93,7 @@ class Driver:
                 self.hardware[host] = hardware
                 self._reload()
                 if hardware == "full disk":
-                    with suppress(EOFError, OSError):  # an armed kill; the next request notices it
+                    with suppress(EOFError, OSError):  # a kill point was reached; the next request notices it
                         self.cloud.fail_writes(host)
             case Kill(None):
                 self.cloud.process.kill()
@@ -103,7 +103,7 @@ class Driver:
                 try:
                     self.cloud.arm(death)
                 except (EOFError, OSError):
-                    self._revive()  # an earlier one came true
+                    self._revive()  # an earlier kill point was reached
             case Restart():
                 self._stop()
                 self.cloud.start()
@@ -117,7 +117,7 @@ class Driver:
             case Backup(with_images):
                 self._settle()
                 self._admin.back_up(with_images)
-            case Restore() if self._admin.archive.exists():  # an armed kill may have prevented the backup
+            case Restore() if self._admin.archive.exists():  # a kill may have prevented the backup
                 self._restore()
             case Rename(host):
                 self._stop()
@@ -129,7 +129,7 @@ class Driver:
     def _act(self, name: str, what: str, flavor: str) -> None:
         found = self.cloud.client.get("/servers/detail", params={"name": f"^{name}$"}).json()["servers"]
         if not found:
-            return  # its boot died before it was accepted
+            return  # the service was killed before it accepted the boot
         path = f"/servers/{found[0]['id']}"
         marker = self._markers.written.pop(found[0]["id"], None) if what in ("delete", "rebuild") else None
         if what == "delete":
@@ -174,7 +174,7 @@ class Driver:
             self.counts[row["status"]] += 1
 
     def _recover_disks(self) -> None:
-        """Give each displaced disk back to its server, without devices if they are scarce. Discard the other disks."""
+        """Recover each displaced disk to its server, without devices if too few are free. Discard the other disks."""
         for options in ({}, *[{"flavor": "none"}] * 7):
             for disk in self._markers.check():
                 self._end_resizes(disk["server"])
@@ -216,14 +216,14 @@ class Driver:
             self.cloud.stop()
         except (AssertionError, EOFError, OSError):
             if self.cloud.process is None:
-                raise  # it lived, or ended by itself
-            self._revive()  # an armed one came true
+                raise  # the service was not killed: it hung or exited with an error
+            self._revive()  # a kill point was reached
             self.cloud.stop()
         self._journals.check()
         check_always(self.cloud)
 
     def _revive(self) -> None:
-        """Dead: what holds still does, and after a restart everything has an answer."""
+        """Check the invariants after a kill, restart the service, and wait until interrupted operations have ended."""
         self.cloud.await_death()
         self.counts["died"] += 1
         self._journals.killed()
@@ -238,7 +238,7 @@ class Driver:
             self._eventually(lambda: check_at_rest(self.cloud))
 
     def _eventually(self, check: Callable[[], None]) -> None:
-        """It holds soon, or is raised as it failed at last. Invariants hold meanwhile."""
+        """Retry ``check`` until it passes, checking the invariants between attempts. On timeout, raise its error."""
         end = time.monotonic() + REST_SECONDS
         while True:
             try:
@@ -248,12 +248,12 @@ class Driver:
                 check_always(self.cloud)
                 if time.monotonic() > end:
                     raise
-                self.cloud.client.get("/flavors")  # raises when it is dead
+                self.cloud.client.get("/flavors")  # raises if the service was killed
                 time.sleep(0.05)
 
 
 def run(folder: Path, todo: list[Operation], replay: str) -> Counter[str]:
-    """Do all of them; a failure tells where, after what, and how to have it again."""
+    """Apply all operations. A failure reports the last 16 operations, the log and the command that repeats the run."""
     driver = Driver(folder)
     try:
         driver.start()

@@ -1,4 +1,4 @@
-"""Input as people, editors and broken tools write it: from right examples by small and by violent changes, drawn from a seed."""
+"""Fuzzes the input parsers with seeded random mutations of valid examples."""
 
 from __future__ import annotations
 
@@ -133,7 +133,7 @@ hosts:
 
 @dataclass(frozen=True)
 class Finding:
-    """An input that ended in another exception than a clear error, or in a wrong result."""
+    """An input that caused an unexpected exception, an error without a message, or a wrong result."""
 
     target: str
     given: object
@@ -141,7 +141,7 @@ class Finding:
 
 
 class Fuzzer:
-    """One after the other of ``TARGETS``, ``count`` inputs in all. ``accepted`` says how many ended in a result."""
+    """Feeds inputs to each of ``TARGETS`` in turn. ``accepted`` counts the inputs that each target accepted."""
 
     def __init__(self, seed: int) -> None:
         self.chance = random.Random(seed)
@@ -160,11 +160,11 @@ class Fuzzer:
                 except JetbridgeError as error:
                     if not error.message.strip():
                         self.findings.append(Finding(name, given, error))
-                except Exception as error:  # noqa: BLE001 - this is what is looked for
+                except Exception as error:  # noqa: BLE001 - unexpected exceptions are the findings
                     self.findings.append(Finding(name, given, error))
 
 
-# --- changes ---
+# --- mutations ---
 
 
 def mangled(chance: random.Random, text: str) -> str:
@@ -184,7 +184,7 @@ def mangled(chance: random.Random, text: str) -> str:
 
 
 def changed(chance: random.Random, value: Any) -> Any:
-    """The value with one thing in it changed, deep or not."""
+    """Return the value with one random mutation, at any depth."""
     if isinstance(value, Mapping) and value and chance.random() < 0.85:
         fields = dict(value)
         key = chance.choice(sorted(fields, key=str))
@@ -214,7 +214,7 @@ def _json(chance: random.Random, examples: Iterable[Any]) -> str:
     return mangled(chance, text) if chance.random() < 0.4 else text
 
 
-# --- what is tried ---
+# --- targets ---
 
 
 def _device_spec(chance: random.Random) -> list[str]:
@@ -240,7 +240,7 @@ def _alias(chance: random.Random) -> tuple[list[str], bool]:
 def _use_alias(given: tuple[list[str], bool], folder: Path) -> None:
     values, in_placement = given
     for name, alias in parse_aliases(values, pci_in_placement=in_placement).items():
-        assert name == name.strip()  # a blank one is "": it is taken, and no flavor can ask for it
+        assert name == name.strip()  # a blank name is accepted as "", which no flavor can request
         assert alias.name == name
         assert alias.properties
 
@@ -286,7 +286,7 @@ def _groups(chance: random.Random) -> dict[str, str]:
 
 
 def _use_groups(specs: dict[str, str], folder: Path) -> None:
-    """As a boot does: older microversions let any key and value into a flavor."""
+    """Parse the extra specs before validating them, as a boot does: older microversions accept any key and value."""
     for group in flavor_groups(specs):
         assert group.resources or not group.suffixed
         for name, amount in group.resources.items():
@@ -321,7 +321,7 @@ def _other_xml(chance: random.Random, text: str) -> str:
             lines.insert(at, chance.choice(lines))
         case 2:
             lines[at] = mangled(chance, lines[at])
-        case _:  # another number
+        case _:  # change the numbers
             lines[at] = lines[at].replace("0", chance.choice(("", "-1", "0x", "ffffffff", "9" * 30, "٣")))
     return "\n".join(lines)
 
@@ -365,7 +365,7 @@ def _use_fleet(text: str, folder: Path) -> None:
 
 @cache
 def machine() -> tuple[tuple[str, ...], Any]:
-    """The node devices and files of a host that has a bit of everything."""
+    """Return the node devices and sysfs files of a host with a GPU and an SR-IOV NIC."""
     folder = Path(tempfile.mkdtemp(prefix="jetbridge-fuzz-"))
     path = folder / "fleet.yaml"
     path.write_text(FLEET)
@@ -389,7 +389,7 @@ TARGETS: dict[str, tuple[Callable[[random.Random], Any], Callable[[Any, Path], N
 
 
 def told(fuzzer: Fuzzer, seed: int) -> str:
-    """The findings, the shortest input of each kind."""
+    """Summarise the findings, with the shortest input for each kind of failure."""
     kinds: dict[tuple[str, str, str], list[Finding]] = {}
     for finding in fuzzer.findings:
         places = traceback.extract_tb(finding.error.__traceback__)

@@ -1,4 +1,7 @@
-"""What people, hardware and fate do to a cloud, drawn from a seed: the same seed gives the same operations, whatever the cloud answers."""
+"""Generates random user requests, hardware changes and faults.
+
+The sequence depends only on the seed, never on the cloud's responses.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "eva
 _DECISIONS = ("confirmResize", "revertResize")
 SEQUELS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
 CROWD = 12
-"""About so many servers live at once; the hosts have room for most of them."""
+"""Above this number of servers, deletes become more likely. The hosts have capacity for most of them."""
 
 _CARD = {
     "address": "0000:3b:00.0",
@@ -57,7 +60,7 @@ HARDWARE: dict[str, dict[str, Any]] = {
     "full disk": {"devices": [*_GPUS, _CARD], "simulate": {"fail": dict.fromkeys(_WRITES, _NO_SPACE)}},
 }
 BLIND = ("blind", "half blind")
-"""Nothing is returned while a host can't be seen."""
+"""Discovery faults. A host releases no devices while its discovery fails."""
 PASSING = (*BLIND, "full disk")
 """Faults that a ``Settle`` ends."""
 
@@ -79,7 +82,7 @@ class Act:
 
 @dataclass(frozen=True)
 class Change:
-    """Other hardware on a host: a key of ``HARDWARE``."""
+    """Replace a host's hardware. ``hardware`` is a key of ``HARDWARE``."""
 
     host: str
     hardware: str
@@ -87,24 +90,24 @@ class Change:
 
 @dataclass(frozen=True)
 class Kill:
-    """SIGKILL now, or, with ``death``, when it gets there."""
+    """Send SIGKILL now, or when the service reaches the given kill point."""
 
     death: Death | None = None
 
 
 @dataclass(frozen=True)
 class Restart:
-    """Stopped in order and started again."""
+    """Stop the service gracefully and start it again."""
 
 
 @dataclass(frozen=True)
 class Settle:
-    """Every host can be seen again; wait until nothing is under way."""
+    """End the temporary faults and wait until no operation is in progress."""
 
 
 @dataclass(frozen=True)
 class Image:
-    """``what`` is upload, edit or delete. ``number`` picks any image, also a shelved disk or a running snapshot's."""
+    """``what`` is upload, edit or delete. ``number`` picks any image, even a shelved disk or an unfinished snapshot."""
 
     what: str
     number: int
@@ -136,7 +139,7 @@ Operation = Boot | Act | Change | Kill | Restart | Settle | Image | Backup | Res
 
 
 def operations(seed: int, count: int) -> Iterator[Operation]:
-    """``count`` of them, and a ``Settle`` at the end. The one in the middle is a ``Kill`` whatever the seed: a few could well be without."""
+    """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one."""
     chance = random.Random(seed)
     living: list[str] = []
     sequels: list[Act] = []
@@ -184,7 +187,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
 
 
 def content(hardware: dict[str, str], cleaner: Path | None = None) -> dict[str, Any]:
-    """The fleet file; ``hardware`` by host."""
+    """Return the fleet file's content. ``hardware`` maps each host to a key of ``HARDWARE``."""
     hosts = [host(name, **HARDWARE[hardware[name]]) for name in HOSTS]
     if cleaner:
         hosts = [{**each, "config": {"pci": {"cleaner": f"{cleaner} {each['name']}"}}} for each in hosts]

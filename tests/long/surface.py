@@ -1,6 +1,6 @@
-"""Requests that schemathesis makes of our OpenAPI document, right ones and wrong ones, to a running cloud: none is answered by an error inside.
+"""Sends valid and invalid requests that schemathesis generates from the OpenAPI document, and records 5xx responses.
 
-What it can't know is mixed in: servers, flavors, images and hosts that exist, and versions that are served.
+The requests also use supported microversions and the ids of existing objects, which schemathesis cannot guess.
 """
 
 from __future__ import annotations
@@ -24,18 +24,18 @@ TERM = {"pci_passthrough:alias": "GPU:1"}
 
 @dataclass
 class Surface:
-    """``found``: requests that were answered by an error inside, and how; ``answers``: how often which status was given."""
+    """``found`` describes the requests that got a 5xx response. ``answers`` counts the responses by status."""
 
     cloud: Cloud
     found: list[str] = field(default_factory=list)
     answers: Counter[int] = field(default_factory=Counter)
 
     def explore(self, examples: int, chance: int) -> None:
-        """``examples`` right requests to each operation, and as many with a wrong body; ``chance`` is the seed."""
+        """Send each operation ``examples`` valid requests, and as many with an invalid body."""
         schema = schemathesis.openapi.from_url(f"{self.cloud.url}/openapi.json")
         for number, operation in enumerate(_operations(schema)):
             self._explore(operation, GenerationMode.POSITIVE, examples, chance + number)
-            if operation.body:  # any text is right in a path or a filter
+            if operation.body:  # any text is valid in a path or a query, so only a body can be invalid
                 self._explore(operation, GenerationMode.NEGATIVE, examples, chance + number)
 
     def _explore(
@@ -68,7 +68,7 @@ class Surface:
         ask()
 
     def _known(self) -> dict[str, list[str]]:
-        """What exists now, by how names of path parameters begin: requests may have deleted it."""
+        """Return the ids of existing objects by path parameter prefix. Earlier requests may have deleted some."""
         ask = self.cloud.client.get
         servers = [each["id"] for each in ask("/servers?all_tenants=1").json()["servers"][:5]]
         if len(servers) < 2:
@@ -89,5 +89,5 @@ def _operations(schema: Any) -> Iterator[APIOperation[Any, Any, Any]]:
 
 
 def hosts() -> dict[str, Any]:
-    """A fleet for what is booted meanwhile."""
+    """Return a fleet with capacity for the servers that the requests boot."""
     return fleet(host("h1", [gpu(bus) for bus in range(1, 9)]))

@@ -1,4 +1,4 @@
-"""100,000 wrong and right inputs: `make test-long`; `--seed` has a run again."""
+"""Fuzzes the parsers with 100,000 inputs: `make test-long`. `--seed` repeats a run."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ INPUTS = 100_000
 
 
 @pytest.mark.timeout(0)
-def test_every_input_ends_in_a_clear_error_or_a_right_result(
+def test_every_input_gives_a_clear_error_or_a_correct_result(
     request: pytest.FixtureRequest, capsys: pytest.CaptureFixture[str]
 ) -> None:
     given = request.config.getoption("--seed")

@@ -1,4 +1,4 @@
-"""200 servers at once against 100 devices on 20 hosts: nobody is refused while a device is free, nobody gets what another has."""
+"""200 concurrent boots on 100 devices and 20 hosts: every device is assigned, and none twice."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ RESTARTS = [(SEPARATE, kind, what) for kind in SERVERS for what in ("rabbitmq", 
 
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize(("deployment", "database"), DEPLOYMENTS, indirect=True)
-def test_200_servers_at_once_on_100_devices_are_100_active_and_100_told_why(launch: Launch) -> None:
+def test_200_concurrent_boots_on_100_devices_give_100_active_and_100_no_valid_host(launch: Launch) -> None:
     ended = load(launch, lambda: None)
     assert sorted(server["status"] for server in ended) == ["ACTIVE"] * GIVEN + ["ERROR"] * (WANTED - GIVEN)
     for server in ended:
@@ -36,7 +36,7 @@ def test_200_servers_at_once_on_100_devices_are_100_active_and_100_told_why(laun
 
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize(("deployment", "database", "what"), RESTARTS, indirect=["deployment", "database"])
-def test_a_restart_in_the_middle_of_200_boots_changes_nothing(
+def test_a_restart_during_200_boots_still_assigns_all_100_devices(
     request: pytest.FixtureRequest, launch: Launch, database_server: DatabaseServers, rabbit: RabbitNode, what: str
 ) -> None:
     kind = request.node.callspec.params["database"]
@@ -51,8 +51,11 @@ def test_a_restart_in_the_middle_of_200_boots_changes_nothing(
 
 
 def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, Any]]:
-    """How all servers end. ``in_the_middle`` is done once builds are under way; everything else is checked here, over time by the
-    hypervisors' journals, and at the end that everything is given back, in Placement as well."""
+    """Boot and delete all servers, and return them as they were after their builds.
+
+    ``in_the_middle`` is called once builds are in progress. The hypervisors' journals show that no device was ever
+    shared. At the end, all resources must be released, in Placement too.
+    """
     hosts = [host(f"h{number:02}", [gpu(bus) for bus in range(1, DEVICES_PER_HOST + 1)]) for number in range(HOSTS)]
     cloud = launch(fleet(*hosts))
     cloud.deadline = 600.0
@@ -65,7 +68,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
         cloud.until(lambda: set(cloud.statuses()) & {"claimed", "allocated"}, "builds are under way")
         in_the_middle()
         ids = [each.result() for each in booting]
-        for _ in range(5):  # while they are built
+        for _ in range(5):  # check while the builds are in progress
             check_always(cloud)
             journals.check()
         ended = list(pool.map(lambda server_id: cloud.wait(server_id, "ACTIVE", "ERROR"), ids))

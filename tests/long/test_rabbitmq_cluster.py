@@ -84,7 +84,7 @@ def test_a_running_call_and_new_requests_survive_the_loss_of_a_node(cluster, sta
     assert server.arrived.empty()
 
 
-def test_queued_messages_survive_the_node_that_took_them(cluster, start):
+def test_queued_messages_survive_the_loss_of_the_node_that_accepted_them(cluster, start):
     first, client = start(QUORUM), start(QUORUM)
     first.bus.serve("conductor", {})
     first.close()

@@ -1,4 +1,4 @@
-"""10,000 random operations from a seed: `make test-long`, or `pytest tests/long --seed SEED --operations COUNT` to have one again."""
+"""10,000 random operations: `make test-long`. `pytest tests/long --seed SEED --operations COUNT` repeats a run."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ COUNT = 10_000
 
 
 @pytest.mark.timeout(0)
-def test_random_operations_break_nothing(request: pytest.FixtureRequest, tmp_path: Path) -> None:
+def test_the_invariants_hold_after_every_random_operation(request: pytest.FixtureRequest, tmp_path: Path) -> None:
     given = request.config.getoption("--seed")
     seed = random.SystemRandom().randrange(1_000_000) if given is None else given
     count = request.config.getoption("--operations") or COUNT

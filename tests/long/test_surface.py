@@ -1,4 +1,4 @@
-"""Requests made of our OpenAPI document, all by chance: `make test-long`; `--seed` has a run again."""
+"""Random requests generated from the OpenAPI document: `make test-long`. `--seed` repeats a run."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ EXAMPLES = 25
 
 @pytest.mark.timeout(0)
 @pytest.mark.filterwarnings("ignore:Do not use the `random` module")
-def test_no_request_is_answered_by_an_error_inside(
+def test_no_generated_request_gets_a_5xx_response(
     request: pytest.FixtureRequest, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     given = request.config.getoption("--seed")

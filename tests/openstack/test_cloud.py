@@ -1,4 +1,4 @@
-"""Separate services over RabbitMQ and MariaDB, as the compute service of the released OpenStack services."""
+"""Jetbridge's separate services, on RabbitMQ and MariaDB, as the compute service of a released OpenStack."""
 
 import signal
 
@@ -172,7 +172,7 @@ def test_image_data_that_does_not_match_its_checksum_is_refused(cloud, openstack
     assert "checksum" in cloud.wait(boot(imageRef=damaged), "ERROR")["fault"]["message"]
 
 
-def test_a_members_network_gives_neutrons_address_state_mtu_and_groups(cloud, openstack, boot):
+def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neutron(cloud, openstack, boot):
     group = openstack.create("alice", "neutron", "security_group", name=unique("web"))
     server = boot(networks=[{"uuid": network(openstack, "alice")}], security_groups=[{"name": group["name"]}])
     assert active(cloud, server)["security_groups"] == [{"name": group["name"]}]
@@ -208,7 +208,7 @@ def test_a_vhostuser_binding_is_refused(cloud, openstack, boot, vlan, request):
     assert "vhostuser is not supported" in cloud.wait(boot(networks=[{"uuid": vlan}]), "ERROR")["fault"]["message"]
 
 
-def test_a_service_user_with_one_role_is_told_the_other(openstack, vlan, direct_port):
+def test_the_error_names_the_role_that_the_service_user_lacks(openstack, vlan, direct_port):
     with pytest.raises(NetworkServiceFailed, match="lacks the role admin"):
         NeutronPorts(settings_for(openstack, neutron_username="only-service")).network(vlan)
     with pytest.raises(NetworkServiceFailed, match="lacks the role service"):
@@ -275,7 +275,9 @@ def test_device_quotas_come_from_unified_limits(cloud, openstack, endpoint, boot
     ("service", "named"),
     [("glance", "Image service"), ("neutron", "Network service"), ("placement", "Placement"), ("keystone", "Keystone")],
 )
-def test_a_service_that_stops_during_a_boot_is_named_and_nothing_leaks(cloud, openstack, boot, vlan, service, named):
+def test_a_boot_during_a_service_outage_names_the_service_and_leaks_nothing(
+    cloud, openstack, boot, vlan, service, named
+):
     conductor, alice = cloud.processes["conductor"], openstack.session("alice")
     conductor.send_signal(signal.SIGSTOP)
     try:

@@ -21,7 +21,7 @@ def cloud(openstack, tmp_path_factory):
         yield made
 
 
-def test_a_wrong_service_user_is_named_with_its_section(openstack):
+def test_the_error_for_a_wrong_service_user_names_its_configuration_section(openstack):
     assert list(login_problems(settings_for(openstack))) == []
     rejected, lacking = login_problems(settings_for(openstack, glance_password="wrong", neutron_username="only-admin"))
     assert "rejected user nova of [glance]" in rejected

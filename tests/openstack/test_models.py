@@ -1,4 +1,4 @@
-"""A member boots a GPU server of each model, with every service released and authenticated by Keystone."""
+"""A member boots a GPU server with each device model, against released services that authenticate with Keystone."""
 
 import subprocess
 from contextlib import contextmanager
