@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Accelerating:
-    """What the steps of one build know."""
+    """The state that one build's accelerator steps share."""
 
     bindings: ServerBindings
     server: str
@@ -48,7 +48,7 @@ ACCELERATOR_STEPS: tuple[Step[Accelerating], ...] = (
     Step("create-arqs", _create, _drop),
     Step("bind-arqs", _bind, _drop),
 )
-"""The steps of a build that the conductor does; the others are its host's."""
+"""The build steps that run in the conductor. The host runs all others."""
 
 STEP_NAMES = tuple(step.name for step in ACCELERATOR_STEPS)
 
@@ -61,7 +61,7 @@ def accelerate(
     selection: Selection,
     observe: Observer,
 ) -> None:
-    """Bind what the server asks for to the providers chosen. Raises ``StepFailed`` after everything is undone."""
+    """Create the server's ARQs and bind them to the selected providers. Raises ``StepFailed`` after a rollback."""
     wanted = wanted_of(spec)
     if not wanted:
         return
@@ -77,8 +77,10 @@ def accelerate(
 
 
 def drop_strays(database: Database, bindings: ServerBindings) -> int:
-    """Delete requests of servers that nobody builds and that are on no host; what a host may have begun with is the host's to give
-    back, as long as there is one. Of how many servers."""
+    """Delete the ARQs of servers that have no operation and no host. Return the number of such servers.
+
+    ARQs bound to a host that still exists are left to that host, because its guest may already use them.
+    """
     with database.read() as conn:
         rows = server_arqs.everything(conn)
         if not rows:

@@ -23,7 +23,7 @@ from jetbridge.steps import workflows
 logger = logging.getLogger(__name__)
 
 USER = "time-limit"
-"""The user id in the server's action history, which tells the owner why it was shelved."""
+"""The user ID in the server's action history, which shows the owner why the server was shelved."""
 
 RETRY_AFTER = timedelta(minutes=15)
 """Each failed shelve restarts the guest, so it is not retried in every pass."""
@@ -54,21 +54,24 @@ def _is_expired(conn: Connection, server: Server, timer: Timer | None, now: date
     if timer is None:
         return False
     flavors = [server.flavor]
-    if server.vm_state is VmState.RESIZED:  # it still holds the devices of the old flavor
+    if server.vm_state is VmState.RESIZED:  # the server still holds the old flavor's devices
         flavors += [claim.spec.flavor for claim in claims.of_server(conn, server) if claim.live]
     return any(timer.has_ended(flavor, now) for flavor in flavors)
 
 
 def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) -> Operation | None:
-    """Decide again under the server's row lock, because an extension or another conductor may have come first."""
+    """Start the shelve if the server is still expired.
+
+    Check again under the server's row lock, because an extension or another conductor may have come first.
+    """
     server = servers.get(conn, uuid)
     if server.task_state is not None or not _is_expired(conn, server, time_limits.of_server(conn, server), now):
         return None
     for action in actions.of_server(conn, uuid, limit=1):
         if action.user_id == USER and action.message and now - (action.finish_time or now) < RETRY_AFTER:
             return None
-    if server.vm_state is VmState.RESIZED:  # the next pass judges the new flavor
+    if server.vm_state is VmState.RESIZED:  # the next pass checks the new flavor's time limit
         return workflows.proceed(conn, context, server, states.CONFIRM)
-    if server.vm_state is VmState.ERROR:  # it holds its devices all the same
+    if server.vm_state is VmState.ERROR:  # a server in ERROR still holds its devices
         server = replace(server, vm_state=VmState.STOPPED)
     return workflows.begin(conn, context, server, "shelve")

@@ -1,6 +1,6 @@
 """Ends the requests that wait for a host whose heartbeat has timed out.
 
-Its guests may still run, so nothing is freed. The host undoes an unfinished build when it returns.
+The host's guests may still run, so nothing is freed. The host undoes an unfinished build when it returns.
 """
 
 from __future__ import annotations
@@ -28,8 +28,11 @@ UNDER_WAY = frozenset[TaskState | None](TaskState)
 
 
 def answer_for_gone_hosts(database: Database, *, now: Callable[[], datetime], service_down_time: int) -> int:
-    """End what waits for a host whose agent and whose work have been silent for more than ``service_down_time`` seconds; how many
-    servers that were. A build ends in ERROR and names its step, a delete is finished in the tables, any other task is given up."""
+    """End the work that waits for a host without a heartbeat for ``service_down_time`` seconds.
+
+    A build ends in ERROR with a fault that names its step. A delete is completed in the database. Any other task is
+    abandoned. Return the number of affected servers.
+    """
     silent = now() - timedelta(seconds=service_down_time)
     with database.read() as conn:
         agents = services.computes(conn)
@@ -42,7 +45,7 @@ def answer_for_gone_hosts(database: Database, *, now: Callable[[], datetime], se
             ended += _end_build(database, build, silent, now)
     for server in waiting:
         if server.vm_state is VmState.BUILDING and server.task_state is not TaskState.DELETING:
-            continue  # by its build, above
+            continue  # builds were handled above
         if _is_gone(agents, server.host, silent):
             ended += _end_task(database, server, silent, now)
     for uuid, host in forgotten.items():
@@ -52,7 +55,10 @@ def answer_for_gone_hosts(database: Database, *, now: Callable[[], datetime], se
 
 
 def _is_gone(agents: Mapping[str, Service], host: str | None, silent: datetime) -> bool:
-    """By its own signs of life: a host that somebody declares down may be at work."""
+    """Return whether the host's heartbeat has timed out.
+
+    ``forced_down`` is ignored: such a host may still be working.
+    """
     if host is None:
         return False
     seen = agents[host].last_seen_up if host in agents else None
@@ -65,19 +71,19 @@ def _end_build(database: Database, known: Operation, silent: datetime, now: Call
         f"The build stopped in step {known.step} on host {host}, whose heartbeat timed out. The host rolls it back when it returns."
         " Delete the server and create it again."
     )
-    if known.step == RETURNED:  # all of it is undone: nothing is left for the host
+    if known.step == RETURNED:  # the host has already rolled the build back
         message = (
             f"The build failed on host {host}, whose heartbeat then timed out. Delete the server and create it again."
         )
 
     def write(conn: Connection) -> bool:
-        server = servers.get_many(conn, [uuid]).get(uuid)  # held until the end, so that of two conductors one does this
+        server = servers.get_many(conn, [uuid]).get(uuid)  # locks the row, so that only one conductor ends the build
         try:
             build = operations.get(conn, known.id)
         except NotFound:
             return False
         if build.state != "running" or (build.host, build.step) != (host, known.step) or build.heartbeat >= silent:
-            return False  # it is back
+            return False  # the build has made progress since it was read
         if known.step == RETURNED:
             return server_failed(conn, context_of(server), uuid, known.id, message, EVENT, now())
         failed = faults.end_building(conn, uuid, message, host=host, now=now())
@@ -103,7 +109,7 @@ def _end_task(database: Database, known: Server, silent: datetime, now: Callable
         if task is TaskState.DELETING:
             return servers.soft_delete(conn, uuid, now=now())
         if any(each.kind in WORKFLOWS for each in operations.unfinished(conn, instance_uuid=uuid)):
-            return False  # its steps say what happens when a host is down
+            return False  # a workflow handles a down host in its own steps
         actions.finish_all(conn, uuid, error=_ask_again(host), now=now())
         return servers.set_task_state(conn, uuid, (task,), None, now=now())
 
@@ -127,14 +133,14 @@ def _end_task(database: Database, known: Server, silent: datetime, now: Callable
 
 
 def _answer(database: Database, uuid: str, host: str | None, now: Callable[[], datetime]) -> int:
-    """A request of a server that is in no task."""
+    """Fail the unfinished actions of a server that has no task. Return 1 if it did, else 0."""
 
     def write(conn: Connection) -> bool:
         server = servers.get_many(conn, [uuid]).get(uuid)
         if server is None or server.host != host or server.task_state is not None:
             return False
         if operations.running(conn, instance_uuid=uuid):
-            return False  # its host ends that, and with it the request
+            return False  # the host ends the operation and its action
         actions.finish_all(conn, uuid, error=_ask_again(host), now=now())
         return True
 

@@ -21,16 +21,18 @@ SOURCE = "conductor"
 
 @dataclass(frozen=True)
 class Ledger:
-    """``placement`` None: nothing is ever allocated (tests of other things)."""
+    """Deletes allocations and their consumer records. ``placement`` is None only in tests."""
 
     database: Database
     placement: PlacementClient | None
 
     def give_back(self, context: RequestContext | None, server_uuid: str, *, by_its_build: bool = False) -> bool:
-        """The server has no allocation any more. False: Placement doesn't say so; a later pass asks again.
+        """Delete the server's allocation. Return False if Placement fails; a later pass retries.
 
-        It stays noted while it is built, deleted or not: its scheduler may be about to write one, and whoever should take that back
-        can die. ``by_its_build``: the caller is who builds it, and writes nothing more."""
+        The consumer record is kept while a build is running, even for a deleted server: the scheduler may still write
+        an allocation and crash before it removes it. With ``by_its_build``, the caller is that build and will allocate
+        nothing more, so the record is deleted too.
+        """
         if self.placement is not None:
             try:
                 self.placement.by(SOURCE, context, server_uuid).delete_allocations(server_uuid)
@@ -47,7 +49,7 @@ class Ledger:
         return True
 
     def give_back_abandoned(self) -> int:
-        """All of those who have no right to theirs; how many that were. Ends at the first for whom Placement doesn't answer."""
+        """Delete all orphaned allocations and return their number. Stop at the first Placement failure."""
         with self.database.read() as conn:
             # A workflow allocates before its claim exists, and removes its own allocations.
             in_use = {

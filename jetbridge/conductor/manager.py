@@ -16,7 +16,7 @@ from jetbridge.steps.runtime import Observer, nobody
 
 
 class ConductorManager:
-    """One per process. ``owner`` names the process; ``now`` returns naive UTC."""
+    """Serves the conductor's topic, one per process. ``owner`` names the process; ``now`` returns naive UTC."""
 
     def __init__(
         self,

@@ -18,14 +18,14 @@ from jetbridge.pci.port import ACCELERATOR_VNICS
 
 @dataclass(frozen=True)
 class Started:
-    """``accelerated``: its server may want accelerators."""
+    """A newly started build. ``accelerated`` is True if its server may need accelerators."""
 
     build: Operation
     accelerated: bool
 
 
 def context_of(server: Server | None) -> RequestContext:
-    """Who acts when no message asks: an administrator, under the request that made the server."""
+    """Return an admin context for background work, with the ID of the request that created the server."""
     request_id = server.request_id if server and server.request_id else "req-reconcile"
     return RequestContext(user=ADMIN_ID, project=ADMIN_ID, roles=frozenset({"admin"}), request_id=request_id)
 
@@ -33,13 +33,16 @@ def context_of(server: Server | None) -> RequestContext:
 def start_builds(
     database: Database, context: RequestContext, uuids: Sequence[str], owner: str, now: datetime, event: str
 ) -> dict[str, Started]:
-    """A build for each server that waits for one, in order. Servers that are gone, being deleted or being built already are left
-    out: the message may arrive twice."""
+    """Start a build for each waiting server, in order.
+
+    Servers that are deleted, being deleted or already have a build are skipped, because the message may arrive twice.
+    """
 
     def write(conn: Connection) -> dict[str, Started]:
         started = {}
         for uuid, server in servers.get_many(conn, uuids).items():
-            # Its row is held since it was read: of two conductors that got the message, one sees the other's build.
+            # The read locked the server's row. If two conductors get the message, the second sees the first one's
+            # build.
             if not _is_waiting(server) or operations.has_any(conn, uuid):
                 continue
             if server.task_state is None:
@@ -71,8 +74,10 @@ def server_failed(
     event: str,
     now: datetime,
 ) -> bool:
-    """The server is in ERROR and says why; False: its build was over already, and nothing is changed. One that is being
-    deleted keeps its task."""
+    """Fail the build, set the server to ERROR and record the fault. Return whether the server was set to ERROR.
+
+    Nothing changes if the build has already ended. A server that is being deleted keeps its state and task.
+    """
     if build_id is not None and not operations.fail(conn, build_id, message, now=now):
         return False
     failed = servers.update(

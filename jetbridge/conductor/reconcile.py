@@ -31,9 +31,12 @@ def reconcile_unplaced(
     catching_up: bool = False,
     bindings: ServerBindings | None = None,
 ) -> int:
-    """End what nobody works on any more; how many servers that were. ``starting``: no other process serves this database, so
-    whatever is unfinished is. ``catching_up``: services have only just restarted, so a build that waits in a durable queue is not
-    lost, however old it is. ``bindings``: the accelerator requests that nobody's server has any more are deleted."""
+    """End abandoned builds and deletes of servers without a host. Return the number of affected servers.
+
+    - ``starting``: no other process uses this database, so all unfinished work is abandoned.
+    - ``catching_up``: the services have just restarted, so an old build may still be waiting in a durable queue.
+    - ``bindings``: if given, orphaned ARQs are deleted too.
+    """
     with database.read() as conn:
         dead = operations.dead(conn, now=now(), service_down_time=service_down_time, gone_owners=gone_owners)
         unbegun = [
@@ -51,7 +54,8 @@ def reconcile_unplaced(
     ended = 0
     for build in unbegun:
         ended += _fail(database, build.instance_uuid, build.id, "the process that was scheduling it has stopped", now)
-    with database.read() as conn:  # only now: a build that was just ended must not hold back the delete of its server
+    # read after the loop, so that a build that just ended does not delay its server's delete
+    with database.read() as conn:
         building = servers.find(conn, ServerFilter(vm_states=frozenset({VmState.BUILDING})))
         deleting = servers.find(conn, ServerFilter(task_states=frozenset({TaskState.DELETING})))
         running = operations.busy_servers(conn)
@@ -70,11 +74,11 @@ def _fail(database: Database, uuid: str, build_id: int | None, why: str, now: Ca
     message = f"The build stopped in step {BEFORE_A_HOST}: {why}. Delete the server and create it again."
 
     def write(conn: Connection) -> bool:
-        server = servers.get_many(conn, [uuid]).get(uuid)  # held until the end
+        server = servers.get_many(conn, [uuid]).get(uuid)  # locks the row until commit
         if build_id is None and (
             server is None or server.vm_state is not VmState.BUILDING or operations.running(conn, instance_uuid=uuid)
         ):
-            return False  # a conductor began it since the look, and its host may even have ended it
+            return False  # a conductor started the build since the first read, and it may even have finished
         return server_failed(conn, context_of(server), uuid, build_id, message, EVENT, now())
 
     failed = database.write(write)

@@ -1,4 +1,4 @@
-"""Tell hosts that do not have a device from hosts where it is in use. The filters see only free devices."""
+"""Distinguishes hosts that lack a device from hosts where it is in use. The filters see only free devices."""
 
 from __future__ import annotations
 
@@ -14,7 +14,10 @@ DeviceKinds = Callable[[Collection[str]], Mapping[str, set[str]]]
 
 
 def with_absent_devices(outcome: Outcome, specs: Sequence[RequestSpec], kinds: DeviceKinds) -> Outcome:
-    """Reword the verdicts of the server that found no host. A group too large to name all its hosts stays as it is."""
+    """Reword the filter results of the server that found no host.
+
+    A group too large to list all its hosts is unchanged.
+    """
     if outcome.selections is not None:
         return outcome
     *_, server = outcome.verdicts

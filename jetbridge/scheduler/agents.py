@@ -10,7 +10,7 @@ from jetbridge.db import services
 from jetbridge.db.connection import Connection
 
 Facts = tuple[bool, bool, str | None]
-"""Enabled, alive, and why it is disabled."""
+"""An agent's status: enabled, alive, and the reason it is disabled."""
 
 _WELL: Facts = (True, True, None)
 _NONE: Facts = (False, False, None)
@@ -18,7 +18,7 @@ _NONE: Facts = (False, False, None)
 
 @dataclass(frozen=True)
 class Agents:
-    """``hosts`` have an agent; ``unwell`` are those of them that are disabled or not alive."""
+    """The status of all agents. ``hosts`` have an agent; ``unwell`` has those whose agent is disabled or down."""
 
     hosts: frozenset[str] = frozenset()
     unwell: Mapping[str, Facts] = field(default_factory=dict)
@@ -30,7 +30,7 @@ class Agents:
 
 
 class AgentWatch:
-    """``service_down_time`` in seconds. Not safe to use from several threads at once."""
+    """Caches the agents' status. ``service_down_time`` is in seconds. Not thread-safe."""
 
     def __init__(self, service_down_time: int) -> None:
         self._service_down_time = service_down_time
@@ -38,7 +38,10 @@ class AgentWatch:
         self._registered: tuple[int, int] | None = None
 
     def look(self, conn: Connection, now: datetime) -> Agents:
-        """The agents as they are; the same object as the last time when nothing changed. One statement while all are well."""
+        """Return the agents' current status, as the same object if nothing changed.
+
+        Costs one query while all are healthy.
+        """
         silent_since = now - timedelta(seconds=self._service_down_time)
         census = services.census(conn, services.COMPUTE, silent_since)
         hosts = self._known.hosts

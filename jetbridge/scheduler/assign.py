@@ -9,12 +9,15 @@ from dataclasses import dataclass, field
 from jetbridge.placement.records import Resources
 
 MOST_STEPS = 10_000
-"""How many dead ends a search may meet: whether groups of several sizes fit is a packing problem."""
+"""The limit on dead ends in one search. Fitting groups of different sizes is a bin-packing problem."""
 
 
 @dataclass
 class Shares:
-    """What is taken of which provider, and of which for each suffixed group (the unsuffixed one's name is empty)."""
+    """An allocation under construction: the amounts by provider, and the providers by request group.
+
+    The unsuffixed group's name is the empty string.
+    """
 
     amounts: dict[str, Counter[str]] = field(default_factory=dict)
     providers: dict[str, tuple[str, ...]] = field(default_factory=dict)
@@ -28,8 +31,11 @@ class Shares:
 
 
 def assigned(eligible: Sequence[Sequence[str]], places: Mapping[str, int]) -> tuple[str, ...] | None:
-    """A provider for each group, of those eligible for it; each provider serves at most as many groups as it has ``places``. None: there
-    is no way. A maximum matching by augmenting paths (Kuhn's algorithm)."""
+    """Assign one eligible provider to each group, or return None if that is impossible.
+
+    ``places`` is the maximum number of groups per provider. This is a maximum matching by augmenting paths (Kuhn's
+    algorithm).
+    """
     holders: dict[str, list[int]] = {}
 
     def place(group: int, seen: set[str]) -> bool:
@@ -60,7 +66,10 @@ def kept(
     *,
     apart: bool,
 ) -> dict[int, str]:
-    """Return, by index, the groups that can stay on what a server already holds. With ``apart``, one per provider."""
+    """Return the provider of each group, by index, that the server's ``held`` allocation can serve.
+
+    With ``apart``, each provider serves at most one group.
+    """
     left = {provider: Counter(amounts) for provider, amounts in held.items()}
     found: dict[int, str] = {}
     for group in sorted(range(len(wanted)), key=lambda group: sum(each in held for each in eligible[group])):
@@ -75,10 +84,10 @@ def kept(
 def packed(
     wanted: Sequence[Mapping[str, int]], eligible: Sequence[Sequence[str]], free: Mapping[str, Mapping[str, int]]
 ) -> tuple[str, ...] | None:
-    """A provider for each group, which may share one as long as it has enough ``free`` of every class for all of its groups.
-    None: there is no way, or none was found within ``MOST_STEPS``.
+    """Assign a provider to each group. Groups may share a provider that has enough ``free`` of every class.
 
-    The groups that want most choose first; what was tried and led nowhere is not tried again.
+    Return None if there is no solution, or if the search reaches its limit on dead ends. The search backtracks, takes
+    the largest groups first, and remembers failed states.
     """
     order = sorted(range(len(wanted)), key=lambda group: -sum(wanted[group].values()))
     room = {provider: dict(classes) for provider, classes in free.items()}
@@ -109,7 +118,7 @@ def packed(
 
 
 def split(amount: int, free: Mapping[str, int]) -> dict[str, int] | None:
-    """Amounts that add up to ``amount``, of as few providers as can be: those with the most free first. None: there isn't enough."""
+    """Split ``amount`` over as few providers as possible, most free first. Return None if they have too little."""
     taken: dict[str, int] = {}
     for provider, available in sorted(free.items(), key=lambda item: -item[1]):
         if amount > 0 and available > 0:

@@ -18,14 +18,16 @@ from jetbridge.placement.groups import OWNERS
 from jetbridge.scheduler.placement_reasons import CardRoom
 
 MOST_ASKED_ABOUT = 4
-"""Cards of a host that a refusal tells of, with two or three requests each; the others are counted."""
+"""The number of cards per host whose usage a refusal shows. Each costs two or three Placement requests."""
 
 
 @dataclass(frozen=True)
 class Card:
-    """``provider`` is its UUID in Placement, ``name`` that of its node device; ``classes`` are those that we told Placement of.
+    """A vGPU card. ``provider`` is its UUID in Placement and ``name`` is its node device name.
 
-    A card without a provider has no instances to offer, and ``classes`` are those that are configured for it."""
+    ``classes`` are the resource classes reported to Placement. A card without a provider has no instances available;
+    its ``classes`` are the configured ones.
+    """
 
     provider: str | None
     name: str
@@ -34,11 +36,11 @@ class Card:
 
 
 CardsOf = Callable[[HostState], Sequence[Card]]
-"""The vGPU cards of a host."""
+"""Returns the vGPU cards of a host."""
 
 
 def no_cards(state: HostState) -> Sequence[Card]:
-    """Of hosts that carry no vGPUs."""
+    """Return no cards. The default for callers that do not look cards up."""
     return ()
 
 
@@ -68,14 +70,17 @@ def cards_of(
 
 
 def rooms_of(client: PlacementClient, cards: Sequence[Card], groups: Sequence[RequestGroup]) -> tuple[CardRoom, ...]:
-    """What the cards have of the classes and traits that are asked for. Those beyond the first few have no numbers; those that Placement
-    doesn't have any more are left out."""
+    """Return the cards' free capacity and trait mismatches for the request groups.
+
+    Only the first few cards are queried; the rest are listed by name. Cards no longer in Placement are omitted.
+    """
     wanted = frozenset(name for group in groups for name in group.resources)
     asked = [card for card in cards if card.classes & wanted and not card.problem]
     found = [
         CardRoom(card.name, condition=card.problem.condition)
         for card in cards
-        if card.problem and wanted & (card.classes or {DEFAULT_CLASS})  # an idle card that is held back has no class
+        # an idle card that is withheld has no resource class
+        if card.problem and wanted & (card.classes or {DEFAULT_CLASS})
     ]
     for card in asked[:MOST_ASKED_ABOUT]:
         try:

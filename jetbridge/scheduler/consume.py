@@ -17,16 +17,16 @@ from jetbridge.placement.groups import provider_choice
 from jetbridge.scheduler.filters.numa import numa_limits
 
 Providers = Mapping[str, Sequence[str]]
-"""Those that Placement's choice says, by the requester id of the group they serve; empty: it says nothing."""
+"""The chosen Placement providers, by the requester ID of their group. Empty if none have been chosen."""
 
 NO_CHOICE: Providers = {}
 
 
 def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Providers = NO_CHOICE) -> HostState:
-    """``state`` as it will look once ``spec``'s server has been claimed on it, with devices of ``providers``, or as many others where theirs
-    are counted for somebody else already.
+    """Return ``state`` as it will be after the server has claimed its resources.
 
-    What no enabled filter asked for and doesn't fit is left out: the claim decides it.
+    Devices come from ``providers``, or from any pool if those are already counted for another server. A NUMA topology
+    or devices that do not fit are not consumed: no enabled filter checked them, so the claim decides.
     """
     topology, pools = state.numa, state.pools
     fitted = fitted_on(state, spec, packing, providers)
@@ -53,7 +53,7 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
 
 
 def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
-    """The pools that are left, in their order: a PF that is taken takes its VFs along, a VF its PF."""
+    """Return the pools left after ``choice``, in order. Taking a PF removes its VFs, and taking a VF removes its PF."""
     taken = choice.taken
     units = {take.pool.wiring.unit for take in taken if take.pool.wiring} - {None}
     blocked_vfs = {take.pool.address for take in taken if take.pool.dev_type is DeviceType.PF}
@@ -73,7 +73,10 @@ def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
 
 
 def with_reported(state: HostState, pools: Sequence[Pool]) -> HostState:
-    """``state``, in which devices are missing that others may get, with all of ``pools`` that Placement has: it knows who got which."""
+    """Restore the ``pools`` that Placement tracks to a ``state`` that has pending servers subtracted.
+
+    The scheduler only guesses which devices pending servers get. Placement has their real allocations.
+    """
     left = {pool_key(pool): pool for pool in state.pools or ()}
     # Placement does not know that a device blocks its IOMMU group.
     found = [
@@ -83,9 +86,9 @@ def with_reported(state: HostState, pools: Sequence[Pool]) -> HostState:
 
 
 def fitted_on(state: HostState, spec: RequestSpec, packing: bool, providers: Providers = NO_CHOICE) -> ServerFit | None:
-    """Where on the host the server will lie and what it will be given, as far as is known now; None: it doesn't fit."""
+    """Predict the server's NUMA placement and devices on the host. Return None if it does not fit."""
     bound = provider_choice(spec.pci_requests, spec.groups, providers) if providers else None
-    # Without NUMATopologyFilter the cells may not fit; the devices are counted all the same.
+    # Without NUMATopologyFilter the guest topology may not fit. Count the devices regardless.
     for guest in (spec.numa_topology, None) if spec.numa_topology is not None else (None,):
         answer = fit_server(
             state.numa, guest, state.pools or (), spec.pci_requests, bound, numa_limits(state, spec), packing

@@ -19,7 +19,7 @@ from jetbridge.scheduler.select import Choosing, Outcome, Place, select_destinat
 
 
 class Move(NamedTuple):
-    """Has either a destination or the reason why there is none."""
+    """A planned move. It has either a destination or the reason why there is none."""
 
     server: str
     destination: str | None
@@ -35,7 +35,10 @@ def plan_drain(
     placement: PlacementClient | None,
     explain: Callable[[Outcome, Sequence[RequestSpec]], str],
 ) -> Iterator[Move]:
-    """Place the largest servers first, so that small ones do not fragment the only host that fits them."""
+    """Yield a move for each server.
+
+    The largest go first, so that small ones do not fragment the only host that fits them.
+    """
     memo, placer = Memo(choosing.filters, packing=choosing.packing), None
     groups = [group for spec in specs for group in spec.groups]
     if placement is not None and groups:

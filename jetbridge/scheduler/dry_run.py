@@ -27,10 +27,10 @@ from jetbridge.scheduler.remedies import smallest_change
 from jetbridge.scheduler.select import PLACEMENT, Choosing, Outcome, Placer, select_destinations
 
 MAX_REASONS = 4
-"""Kinds of refusal that are shown, so that the result fits one screen."""
+"""The number of refusal kinds to show, so that the result fits one screen."""
 
 SAMPLED_HOSTS = 64
-"""Changes to the request are tried on about this many hosts, drawn from the reasons nearest to a fit."""
+"""Changes to the request are tried on about this many hosts, taken from those that came closest to fitting."""
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class DryRun:
 
 
 class DryRunner:
-    """Has its own cache of filter results, so it never blocks scheduling. Thread-safe."""
+    """Runs dry runs with a separate cache of filter results, so that they never block scheduling. Thread-safe."""
 
     def __init__(self, choosing: Choosing, placement: PlacementClient | None) -> None:
         self._choosing = replace(choosing, alternates=0)
@@ -92,7 +92,10 @@ class DryRunner:
         return any(not isinstance(place(host), Reason) for host in passing)
 
     def _placer(self, context: RequestContext, spec: RequestSpec, count: int) -> Placer | None:
-        """One server needs only queries. Several must see each other's allocations, so they get a copy of Placement."""
+        """Return a placer that writes nothing to Placement.
+
+        One server needs only queries. Several must see each other's allocations, so they use a copy of Placement.
+        """
         client, packing = self._placement, self._choosing.packing
         if client is None or not spec.groups:
             return None

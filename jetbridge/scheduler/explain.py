@@ -9,12 +9,12 @@ from jetbridge.model.verdict import VerdictGroup
 from jetbridge.reasons import OTHER_DEVICES, Reason, counted
 
 MOST_REASONS = 3
-"""Reasons told per filter; the rest is counted."""
+"""The number of reasons shown per filter. The rest are only counted."""
 
 MOST_CHARACTERS = 1200
 
 TOO_FEW = (OTHER_DEVICES, "pci.count", "placement.eligible")
-"""The rules that refuse hosts without enough free devices of the kind."""
+"""The rules that refuse a host for having too few free devices of the requested kind."""
 
 OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
 
@@ -25,12 +25,15 @@ _Told = tuple[Reason, int]
 def summary(
     groups: Sequence[VerdictGroup], in_all: Mapping[str, str | None] | None = None, *, beside_others: bool = False
 ) -> str:
-    """By filter: how many hosts fell, and why; what refused the most hosts comes first. Then what would have helped.
+    """Describe how many hosts each filter refused and why, followed by hints.
 
-    Hosts of the same rule and text count together; the hint told is that of the first of them that has one. Hosts that have the devices and may not
-    give them are nearer to the answer than hosts that have others: their hints come first, for the message of a fault is short.
-    ``in_all``: by alias, how many of its devices there are; None: nobody offers any. If there are some, devices of other ids are no hint: they are
-    what else the hosts have. ``beside_others``: the verdicts count devices for servers that don't have them yet, ``in_all`` doesn't.
+    Filters are listed by the number of hosts refused. Refusals with the same rule and text are counted together and use
+    the first hint among them. Hints for hosts that have the requested devices come before hints for hosts that have
+    other devices, because a fault's message is truncated.
+
+    ``in_all`` describes, by alias, how many matching devices exist; None means that no host offers any. If some exist,
+    hints about devices with other IDs are dropped. ``beside_others`` means that ``groups`` counted devices for pending
+    servers, which ``in_all`` does not.
     """
     if not groups:
         return "No compute host is known: start an agent and check its log."
@@ -62,7 +65,10 @@ def summary(
 
 
 def _most(groups: Iterable[VerdictGroup]) -> dict[str, str]:
-    """By alias, how many of its devices are free on the host that has the most, where several hosts have some: enough may be free in all."""
+    """Describe, by alias, the most free devices on any one host, if several hosts have some.
+
+    This explains a refusal when the fleet as a whole has enough.
+    """
     free: dict[str, list[int]] = {}
     for group in groups:
         if group.reason and group.reason.request and group.reason.after:

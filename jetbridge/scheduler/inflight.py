@@ -13,7 +13,7 @@ from jetbridge.scheduler.consume import NO_CHOICE, Providers, consumed
 from jetbridge.scheduler.fleet import Fleet
 
 LONGEST_WAIT_SECONDS = 60.0
-"""After this a server that still hasn't claimed counts no more: its message was lost."""
+"""A server that has not claimed within this time is no longer counted: its message is presumed lost."""
 
 
 @dataclass(frozen=True)
@@ -26,7 +26,7 @@ class _Sent:
 
 @dataclass(frozen=True)
 class _Expected:
-    """``state`` is ``base`` with the servers of ``uuids`` on it."""
+    """A cached prediction: ``state`` is ``base`` with the resources of the servers in ``uuids`` consumed."""
 
     base: HostState
     uuids: tuple[str, ...]
@@ -34,8 +34,11 @@ class _Expected:
 
 
 class InFlight:
-    """What one scheduler process has decided and not yet seen in the tables. A guess that helps to choose: only the claim
-    counts, and no single server is refused because of another. Not safe to use from several threads at once."""
+    """The servers that this scheduler process has placed and that have not claimed yet. Not thread-safe.
+
+    This is an estimate that improves the choice of host; only the claim is authoritative. A single server that does not
+    fit is retried without it (see ``SchedulerManager``).
+    """
 
     def __init__(self, packing: bool, monotonic: Callable[[], float] = time.monotonic) -> None:
         self._packing = packing
@@ -48,7 +51,7 @@ class InFlight:
         return frozenset(uuid for sent in self._sent.values() for uuid in sent)
 
     def keep_only(self, waiting: Collection[str]) -> None:
-        """Forget the servers that claimed, failed or are gone, and those that took too long."""
+        """Forget the servers that are not in ``waiting``, and those that have timed out."""
         oldest = self._monotonic() - LONGEST_WAIT_SECONDS
         self._sent = {
             node: kept
@@ -60,11 +63,14 @@ class InFlight:
     def add(
         self, compute_node_id: int, spec: RequestSpec, providers: Providers = NO_CHOICE, *, of_several: bool = False
     ) -> None:
-        """From now on it is on its way there, and nowhere else. ``providers``: those that Placement's choice says, once it is made.
-        ``of_several``: its request has other servers, which are all built or none."""
+        """Count the server as pending on this host, and on no other.
+
+        ``providers`` are its Placement providers, once chosen. ``of_several`` marks a server of an all-or-nothing
+        request for several servers.
+        """
         self.forget({spec.instance_uuid})
         if providers:
-            self._expected.pop(compute_node_id, None)  # it counted the server without them
+            self._expected.pop(compute_node_id, None)  # the cached prediction did not use these providers
         sent = _Sent(spec, self._monotonic(), providers, of_several)
         self._sent.setdefault(compute_node_id, {})[spec.instance_uuid] = sent
 
@@ -74,7 +80,7 @@ class InFlight:
         return Counter(provider for one in sent for providers in one.providers.values() for provider in providers)
 
     def forget(self, uuids: Collection[str]) -> None:
-        """They are on their way no more."""
+        """Stop counting these servers as pending."""
         self._sent = {
             node: kept
             for node, sent in self._sent.items()
@@ -82,8 +88,10 @@ class InFlight:
         }
 
     def applied(self, fleet: Fleet, *, where_promised: bool = False) -> Fleet:
-        """The hosts as they will be once everybody has arrived; the same fleet when nobody is on the way. ``where_promised``: only those hosts
-        where servers of a request with several are on the way."""
+        """Return the fleet with the pending servers' resources consumed, or the same fleet if there are none.
+
+        With ``where_promised``, change only the hosts that have a pending server of a request for several servers.
+        """
         nodes = [
             node
             for node, sent in self._sent.items()

@@ -14,8 +14,11 @@ from jetbridge.scheduler.fleet import Fleet
 
 
 def emptied(conn: Connection, fleet: Fleet, leaving: Mapping[str, int]) -> Fleet:
-    """``fleet`` with the devices of these servers (by UUID the number of their host) free; the same fleet when there are none. Of CPUs, memory and disk their hosts have all then: to see that a
-    request could never be served there that is enough."""
+    """Return the fleet with the devices of the ``leaving`` servers freed, or the same fleet if there are none.
+
+    ``leaving`` maps server UUIDs to compute node IDs. All CPU, memory and disk of those hosts count as free. This
+    overestimate is enough to rule out requests that could never fit there.
+    """
     changed = {}
     for node in set(leaving.values()):
         place = fleet.place_of(node)
@@ -31,7 +34,7 @@ def _emptied(conn: Connection, state: HostState, leaving: Mapping[str, int]) -> 
         else device
         for device in pci_devices.of_host(conn, state.compute_node_id)
     }
-    devices |= settled(devices)  # what theirs block comes free with them
+    devices |= settled(devices)  # also free the PFs and VFs that these devices blocked
     return replace(
         state,
         pools=None if state.pools is None else pools_of(devices.values()),

@@ -1,4 +1,4 @@
-"""The scheduler's service: answers ``select_destinations`` on the bus."""
+"""The scheduler service: its message handlers, and the coordination of concurrent requests."""
 
 from __future__ import annotations
 
@@ -88,13 +88,13 @@ logger = logging.getLogger(__name__)
 TOPIC = "scheduler"
 
 MOST_LOOKS = 4
-"""How often the hosts are looked at for one request before it is refused."""
+"""The maximum number of scheduling passes for a request that concurrent requests block."""
 
 PATIENCE_SECONDS = 15.0
-"""How long a request waits for others that are being decided about. They have threads of their own, so they go on."""
+"""The timeout for waiting on concurrent requests. Each runs on its own thread, so the wait cannot deadlock."""
 
 LEAVING_SECONDS = 5.0
-"""How long it waits for servers that are being deleted; a deletion that takes longer is stuck."""
+"""The timeout for waiting on pending deletes. A delete that takes longer is presumed stuck."""
 
 LEAVING_PAUSE_SECONDS = 0.05
 
@@ -102,7 +102,11 @@ Hosts = tuple[tuple[Selection, ...], ...]
 
 
 class SchedulerManager:
-    """One per process. ``placement`` None: nothing is recorded (tests of other things). ``installed``: filters by name beyond ours (None: those of the installed packages)."""
+    """Serves the scheduler's topic, one per process.
+
+    ``placement`` is None only in tests; no allocations are written then. ``installed`` has extra filters by name, and
+    defaults to those of the installed packages.
+    """
 
     def __init__(
         self,
@@ -146,14 +150,17 @@ class SchedulerManager:
         self._dry_runner = DryRunner(self._choosing, placement)
         self._in_flight = InFlight(settings.packing_host_numa_cells_allocation_strategy)
         self._choosing_alone = threading.Condition(threading.Lock())
-        """Two at once would choose the same device; let go while Placement is asked."""
+        """Serialises host selection, so that two requests do not choose one device. Released during Placement calls."""
         self._undecided: dict[str, bool] = {}
-        """Whether a server's request has others: what is written for those in Placement may be taken back."""
+        """The servers being scheduled now.
+
+        True marks a request for several servers, whose allocations may be undone.
+        """
         self._awaiting = 0
         self._most_awaiting = settings.workers // 4
 
     def handlers(self) -> Mapping[str, Handler]:
-        """For ``Bus.serve("scheduler", ...)``."""
+        """Return the handlers for ``Bus.serve("scheduler", ...)``."""
         return {
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
@@ -225,7 +232,10 @@ class SchedulerManager:
     def handle_select_destinations(
         self, context: RequestContext, payload: payloads.SelectDestinations
     ) -> replies.Destinations:
-        """Return the host and its alternates for each server. Raises ``NoValidHost``, and ``ServerNotFound`` for a server without request."""
+        """Return the host and its alternates for each server.
+
+        Raises ``NoValidHost``, or ``ServerNotFound`` if a server has no request spec.
+        """
         chosen = self.select(context, payload["server_uuids"], payload.get("exclude_hosts", ()))
         return {"selections": [[selection.to_message() for selection in hosts] for hosts in chosen]}
 
@@ -267,7 +277,7 @@ class SchedulerManager:
         }
 
     def select(self, context: RequestContext, server_uuids: Sequence[str], exclude_hosts: Sequence[str] = ()) -> Hosts:
-        """Per server the host and its alternates, all of one request. What was decided is kept with the servers."""
+        """Select a host and alternates for each server of one request, and store the filter results with the servers."""
         specs, outcome = self._decide(context, server_uuids, frozenset(exclude_hosts))
         outcome = with_absent_devices(outcome, specs, self._device_kinds)
         existing = cache(self._existing)
@@ -289,8 +299,11 @@ class SchedulerManager:
     def _decide(
         self, context: RequestContext, server_uuids: Sequence[str], exclude_hosts: frozenset[str]
     ) -> tuple[Sequence[RequestSpec], Outcome]:
-        """What is refused may have been counted for somebody who is still being decided about, and who doesn't get it, or be held by somebody who is
-        about to go: then the question is asked again."""
+        """Schedule the request, and retry if its refusal may be temporary.
+
+        The resources may have been counted for a concurrent request that does not get them, or be held by a server that
+        is being deleted.
+        """
         asking = frozenset(server_uuids)
         several = len(asking) > 1
         patience = time.monotonic() + LEAVING_SECONDS
@@ -304,7 +317,7 @@ class SchedulerManager:
                     outcome = self._choose(context, specs, now, exclude_hosts)
                 finally:
                     for uuid in asking:
-                        self._undecided.pop(uuid, None)  # the bus may have asked for it twice
+                        self._undecided.pop(uuid, None)  # the bus may have delivered the request twice
                     self._choosing_alone.notify_all()
                 others |= self._undecided
                 if outcome.selections is not None:
@@ -328,8 +341,12 @@ class SchedulerManager:
         gone: set[str],
         patience: float,
     ) -> bool:
-        """Whether a server has just gone that isn't among ``gone`` (it is from then on), or goes until ``patience`` ends: who deletes one and boots another at once means it to get the same
-        devices. Only where they would serve it is anybody waited for, and only by few at a time: deletions need threads too."""
+        """Wait briefly for pending deletes that would make the request fit. Return whether to schedule again.
+
+        A user who deletes a server and at once boots another expects it to get the same devices. Finished deletes are
+        added to the set passed in, so that each causes only one retry. Only a few requests may wait at a time, because
+        the deletes need worker threads too.
+        """
         began = utcnow() - timedelta(seconds=LEAVING_SECONDS)
         with self._database.read() as conn:
             left = {uuid: node for uuid, node in consumers.left(conn, began).items() if uuid not in gone}
@@ -353,7 +370,7 @@ class SchedulerManager:
             self._awaiting -= 1
 
     def _look(self, server_uuids: Sequence[str]) -> tuple[list[RequestSpec], Fleet]:
-        """What is asked for, and the hosts: in one state, so that whoever has claimed is on a host and on the way no more."""
+        """Read the request specs and the hosts in one snapshot, so that no server counts as both placed and pending."""
         with self._database.read() as conn:
             found = request_specs.get_many(conn, server_uuids)
             for uuid in server_uuids:
@@ -372,7 +389,7 @@ class SchedulerManager:
         placer = self._placer(context, of_several=several)
 
         def known(state: HostState) -> HostState:
-            """Which devices those on their way get is a guess, and Placement knows."""
+            """Drop the guesses about pending servers' devices where Placement has the real allocations."""
             place = now.place_of(state.compute_node_id) if self._devices_in_placement else None
             return state if place is None else with_reported(state, now[place].pools or ())
 
@@ -383,7 +400,8 @@ class SchedulerManager:
         selected = written = False
         try:
             if several and placer is not None:
-                # What is written for servers that don't all fit would be in the way of others until it is taken back.
+                # First check without Placement that all servers fit. Allocations for only some of them would block
+                # other requests until they were deleted.
                 planned = choose(expected, None)
                 if planned.selections is None:
                     return planned
@@ -391,8 +409,9 @@ class SchedulerManager:
             written = several
             outcome = choose(expected, placer)
             if outcome.selections is None and not several and not self._devices_in_placement:
-                # A server on its way may never arrive: it is no reason to refuse, the claim decides, or Placement where it has the devices.
-                # But those of one request are all built or none, so nobody is sent where they may lose what they were promised.
+                # A pending server may never claim, so it must not cause a refusal: the claim decides, or Placement if
+                # it tracks the devices. Requests for several servers are all-or-nothing, so the hosts promised to them
+                # still count their pending servers.
                 promised = self._in_flight.applied(now, where_promised=True)
                 final = _refused_by_placement(outcome)
                 if promised is not expected and self._places(specs, promised, exclude_hosts) > final:
@@ -411,15 +430,21 @@ class SchedulerManager:
                 self._in_flight.forget(asking)
 
     def _places(self, specs: Sequence[RequestSpec], fleet: Fleet, exclude_hosts: Collection[str]) -> int:
-        """On how many hosts of ``fleet`` the last of the servers could be, whatever Placement says; 0: there are none for all. It decides nothing,
-        so the log keeps to the answer that they got."""
+        """Count the hosts that pass the filters for the last server, ignoring Placement. Return 0 unless all servers
+        fit.
+
+        This is only a probe, so it logs nothing.
+        """
         outcome = select_destinations(None, fleet, specs, self._choosing, exclude_hosts, self._memo)
         if outcome.selections is None:
             return 0
         return sum(group.host_count for group in outcome.verdicts[specs[-1].instance_uuid] if group.passed)
 
     def _take_back(self, context: RequestContext, server_uuids: Collection[str]) -> None:
-        """What was written of several servers that don't all fit after all: others wait for it. Who fails them does so again."""
+        """Delete the allocations of a request whose servers do not all fit, because other requests wait for them.
+
+        Errors are ignored: the conductor deletes the allocations again when it fails the builds.
+        """
         if self._placement is None:
             return
         with self._letting_others(), suppress(JetbridgeError):
@@ -428,7 +453,7 @@ class SchedulerManager:
 
     @contextmanager
     def _letting_others(self) -> Iterator[None]:
-        """Choose, while this one waits for Placement."""
+        """Release the selection lock, so that other requests can be scheduled while this one waits for Placement."""
         self._choosing_alone.release()
         try:
             yield
@@ -472,8 +497,11 @@ class SchedulerManager:
             return cards_of(providers.of_node(conn, state.compute_node_id), state.hypervisor_hostname, problems, stored)
 
     def _beside_others(self, spec: RequestSpec, placing: Placing, *, of_several: bool) -> Place:
-        """``placing.place``, which waits for Placement, while others choose: they count the server where it tries. When two choose the same all
-        the same, Placement refuses one of them, and else its claim."""
+        """Wrap ``placing.place`` so that it releases the selection lock while it waits for Placement.
+
+        Meanwhile, other requests count the server as pending on the host being tried. If two still choose the same
+        resources, Placement or the claim refuses one.
+        """
 
         def placed(state: HostState) -> Selection | Reason:
             self._in_flight.forget({spec.instance_uuid})
@@ -490,8 +518,11 @@ class SchedulerManager:
         return placed
 
     def _keep(self, context: RequestContext, specs: Sequence[RequestSpec], outcome: Outcome) -> None:
-        """Verdicts, and which providers serve whom. A server whose build ended meanwhile gets no allocation: who ended it may have
-        taken the allocation back before it was written."""
+        """Store the filter results and the chosen providers.
+
+        Delete the allocation of a server whose build ended meanwhile: the build's own cleanup may have run before the
+        allocation was written.
+        """
         placed = dict(zip((spec.instance_uuid for spec in specs), outcome.selections or (), strict=False))
 
         def store(conn: Connection) -> frozenset[str]:
@@ -509,8 +540,10 @@ class SchedulerManager:
 
 
 def _refused_by_placement(outcome: Outcome) -> int:
-    """On how many hosts Placement has nothing for the last server that was decided about. Where the filters let pass no more hosts without others on
-    the way, it is not because of those that it finds none."""
+    """Count the hosts that Placement refused for the last server, for a reason other than a lost race.
+
+    If no more hosts than this pass the filters without pending servers, those servers did not cause the refusal.
+    """
     *_, groups = outcome.verdicts.values()
     return sum(
         group.host_count

@@ -24,7 +24,7 @@ from jetbridge.scheduler.select import TRIED, Outcome
 
 @dataclass(frozen=True)
 class ClaimClient(PlacementClient):
-    """Placement as a new claim sees it: ``held`` counts as free, and only the surplus over it is allocated."""
+    """A Placement client for a new claim: ``held`` counts as free, and only the surplus over it is allocated."""
 
     claim: str = ""
     held: Allocation = field(default_factory=dict)

@@ -1,7 +1,7 @@
-"""Predicts from our own rows what a host's PCI providers have free. Pure.
+"""Predicts from the database what a host's PCI providers have free. Pure.
 
-Placement searches the whole fleet even for a query about one host. The scheduler therefore first tries an allocation based on this
-prediction. Placement checks the capacity when the allocation is written.
+Placement searches the whole fleet even for a query about one host. The scheduler therefore first tries an allocation
+based on this prediction. Placement checks the capacity when the allocation is written.
 """
 
 from __future__ import annotations
@@ -25,14 +25,17 @@ class Offer:
     traits: frozenset[str]
 
     def serves(self, group: RequestGroup) -> bool:
-        """Only Placement knows aggregates and traits added by others, so a group that depends on them is never served."""
+        """Return whether the offer certainly matches the group.
+
+        Only Placement knows aggregates and operators' traits, so a group that depends on them never matches.
+        """
         if group.forbidden or group.member_of or group.outside_of:
             return False
         return group.resources.keys() == {self.resource_class} and group.required <= self.traits
 
 
 def offers_of(records: Iterable[ProviderRecord], pools: Iterable[Pool], pending: Mapping[str, int]) -> list[Offer]:
-    """``pending`` counts the devices of each provider that are allocated but not yet claimed."""
+    """Return each provider's free devices. ``pending`` counts those that are allocated but not yet claimed."""
     available: Counter[str | None] = Counter()
     for pool in pools:
         available[pool.rp_uuid] += pool.count

@@ -1,7 +1,8 @@
 """Chooses the providers of a host that serve a server, and writes its allocation.
 
-PCI devices are first chosen from our own rows (``offers.py``). Otherwise Placement is queried once per distinct request group.
-The scheduler combines the providers itself, with their NUMA nodes. The host's claim has the final word.
+PCI devices are first chosen from the database (``offers.py``). Otherwise Placement is queried once per distinct request
+group. The scheduler combines the providers itself, taking their NUMA nodes into account. The claim on the host makes
+the final decision.
 """
 
 from __future__ import annotations
@@ -43,16 +44,16 @@ from jetbridge.scheduler.offers import Offer
 logger = logging.getLogger(__name__)
 
 HOSTS_ASKED_ONE_BY_ONE = 3
-"""After so many hosts without an eligible provider all hosts are asked about at once."""
+"""After this many refused hosts, query Placement about all hosts at once."""
 
 TRIES = 8
-"""How often a host is asked again when others took what was chosen there."""
+"""The number of allocation attempts on one host when concurrent requests take the chosen providers."""
 
 SOURCE = "scheduler"
 
 
 class Refused(Exception):
-    """The host doesn't serve the server."""
+    """The host's providers cannot serve the server."""
 
     def __init__(self, reason: Reason) -> None:
         super().__init__(reason.text)
@@ -61,8 +62,10 @@ class Refused(Exception):
 
 @dataclass(frozen=True)
 class _Need:
-    """Something that is asked for: ``roots`` are those of the hosts that have it, ``reason`` is for the others, given what is ``wired``: made
-    once for the many that are alike."""
+    """A request group, and the root providers (``roots``) of the hosts that can serve it.
+
+    ``reason`` builds the refusal for any other host. It is cached, because most hosts get the same one.
+    """
 
     group: RequestGroup
     reason: Callable[..., Reason]
@@ -70,9 +73,11 @@ class _Need:
 
 
 class Placing:
-    """One server's way into Placement: asked host by host, the best first, until one takes it. ``write`` False: nothing is recorded
-    (a dry run). ``cards`` are what refusals name. In a resize, the server keeps what it can of its allocation ``held`` and of its
-    PCI devices ``owned``."""
+    """Allocates one server in Placement. The caller tries hosts in order, best first, until one succeeds.
+
+    Without ``write``, nothing is allocated (a dry run). ``cards`` looks up the vGPU cards that refusals name. In a
+    resize, the server keeps what it can of its allocation ``held`` and of its PCI devices ``owned``.
+    """
 
     def __init__(
         self,
@@ -102,13 +107,16 @@ class Placing:
         self._others = [group for group in self._suffixed if group.requester_id not in self._request_of]
         self._loose = next((group for group in spec.groups if not group.suffixed), None)
         self._sizes = RequestGroup("", server_resources(spec.flavor, spec.numa_topology))
-        self._may_hold = write  # something of an earlier choice
+        self._may_hold = write  # an earlier scheduling pass may have left an allocation
         self._refused = 0
-        self._needs: tuple[_Need, ...] = ()  # known once all hosts were asked about
-        self._aggregates: dict[str, frozenset[str]] = {}  # of hosts
+        self._needs: tuple[_Need, ...] = ()  # set after the query about all hosts
+        self._aggregates: dict[str, frozenset[str]] = {}  # by root provider UUID
 
     def place(self, state: HostState, offers: Sequence[Offer] = ()) -> Selection | Reason:
-        """The host with its providers, recorded; or why not. Raises ``PlacementUnavailable``."""
+        """Allocate on the host and return the selection, or the reason for a refusal.
+
+        Raises ``PlacementUnavailable``.
+        """
         for need in self._needs:
             if state.uuid not in need.roots:
                 return need.reason(wired=self._wired(need.group, state))
@@ -126,8 +134,11 @@ class Placing:
             return refused.reason
 
     def _gave_back(self) -> bool:
-        """Whether the server had an allocation, which it has no more. A server that is chosen for again would be refused what it holds
-        itself; most hold nothing, so it is asked only once one is refused."""
+        """Delete the server's allocation from an earlier pass, and return whether it had one.
+
+        A rescheduled server would be blocked by its own allocation. Most servers have none, so this is checked only
+        after the first refusal.
+        """
         if not self._may_hold:
             return False
         self._may_hold = False
@@ -184,7 +195,7 @@ class Placing:
                     state.host,
                     conflict,
                 )
-                # The host itself is full, or too many others want the same.
+                # Give up if there is no other provider to try, the root provider is full, or the attempts are used up.
                 if not self._spec.groups or state.uuid in conflict.message or attempt == TRIES:
                     cards = {card.provider: card.name for card in self._cards(state) if card.provider}
                     raise Refused(reasons.no_room(conflict, cards)) from conflict
@@ -204,14 +215,18 @@ class Placing:
             )
 
     def _shares(self, state: HostState, free: Mapping[str, int]) -> Shares:
-        """``free``: what was found to be free of some providers, where Placement has less than our tables."""
+        """Choose the providers.
+
+        ``free`` caps the providers where Placement has fewer free devices than the database.
+        """
         eligible = self._eligible(state)
         try:
             return self._shared(state, eligible, free, loose_first=False)
         except Refused:
             if not self._others or self._loose is None:
                 raise
-            with suppress(Refused):  # the suffixed groups may have had others to choose from than the unsuffixed one
+            # retry in the other order: a suffixed group may have taken the unsuffixed group's only provider
+            with suppress(Refused):
                 return self._shared(state, eligible, free, loose_first=True)
             raise
 
@@ -229,10 +244,13 @@ class Placing:
             self._share_others(state, eligible, shares)
         return shares
 
-    # --- who could serve ---
+    # --- eligible providers ---
 
     def _eligible(self, state: HostState) -> dict[str, tuple[str, ...]]:
-        """By requester id of suffixed groups, the providers of the host that could serve it now: one request per distinct group."""
+        """Return the host's eligible providers for each suffixed group, by requester ID.
+
+        One request per distinct group.
+        """
         found: dict[Hashable, tuple[str, ...]] = {}
         for group in self._suffixed:
             if _kind(group) not in found:
@@ -240,7 +258,10 @@ class Placing:
         return {group.requester_id: found[_kind(group)] for group in self._suffixed}
 
     def _below(self, group: RequestGroup, root: str) -> RequestGroup:
-        """Without the aggregates that the host is in: with it all its providers are, as allocation candidates have it too."""
+        """Remove from ``member_of`` the aggregates that the host is in. Raises ``Refused`` if one of them is forbidden.
+
+        A root provider's aggregates apply to its whole tree, as they do for allocation candidates.
+        """
         if not group.member_of and not group.outside_of:
             return group
         if root not in self._aggregates:
@@ -275,14 +296,14 @@ class Placing:
         return left_to_ports(request, state.pools or ()) if request else ""
 
     def _reserved(self, request: PciRequest, group: RequestGroup, state: HostState) -> int:
-        """Devices that our tables have free, of the first few providers that could serve the group were they not reserved."""
+        """Count the reserved inventory of the first few providers that have matching free devices in the database."""
         pools = [pool for pool in state.pools or () if pool.rp_uuid and has_properties(pool, request)]
         count = 0
         for provider in list(dict.fromkeys(str(pool.rp_uuid) for pool in pools))[:MOST_ASKED_ABOUT]:
             try:
                 _, inventories = self._client.inventories(provider)
             except PlacementRefused:
-                continue  # gone meanwhile
+                continue  # the provider was deleted meanwhile
             count += sum(inventories[name]["reserved"] for name in group.resources if name in inventories)
         return count
 
@@ -293,14 +314,17 @@ class Placing:
             raise Refused(reasons.unknown(error, self._wired(group, state))) from error
 
     def _needs_of_all_hosts(self) -> tuple[_Need, ...]:
-        """For each kind of group, and for the host's own sizes, which hosts have it: one request each, about all hosts at once."""
+        """Find the hosts that can serve each distinct group, and the server's CPU, memory and disk.
+
+        One request each.
+        """
         wanted = [self._sizes, *self._suffixed]
         if self._loose is not None:
             wanted += [
                 replace(without_accelerators(self._loose), resources={name: 1}, required=frozenset())
                 for name in self._loose.resources
             ]
-        # A host in the aggregates, or a provider of it: which one is asked host by host.
+        # Either the host or one of its providers may be in an aggregate, so aggregates are checked per host later.
         wanted = [replace(group, member_of=frozenset(), outside_of=frozenset()) for group in wanted]
         needs = []
         for group in {_kind(group): group for group in wanted}.values():
@@ -315,7 +339,7 @@ class Placing:
         return tuple(needs)
 
     def _free(self, providers: Iterable[str]) -> dict[str, dict[str, int]]:
-        """How much each provider has free, by class."""
+        """Return each provider's free amounts, by resource class."""
         found = {}
         for provider in providers:
             _, inventories = self._client.inventories(provider)
@@ -327,18 +351,18 @@ class Placing:
         return found
 
     def _left(self, providers: Iterable[str], shares: Shares) -> dict[str, dict[str, int]]:
-        """The same once ``shares`` are taken."""
+        """Return each provider's free amounts after ``shares`` are subtracted."""
         return {
             provider: {name: amount - shares.amounts.get(provider, Counter())[name] for name, amount in classes.items()}
             for provider, classes in self._free(providers).items()
         }
 
-    # --- who serves ---
+    # --- choice of providers ---
 
     def _share_devices(
         self, state: HostState, eligible: Mapping[str, Sequence[str]], free: Mapping[str, int], shares: Shares
     ) -> None:
-        """Devices of the pools that eligible providers stand for, near enough to the guest's cells, all requests jointly."""
+        """Choose PCI devices from the eligible providers, for all requests together and within their NUMA policies."""
         bound = {request_id: groups for request_id, groups in self._devices.items() if groups}
         if not bound:
             return
@@ -365,7 +389,7 @@ class Placing:
                 shares.amounts.setdefault(pool.rp_uuid, Counter())[name] += 1
 
     def _share_others(self, state: HostState, eligible: Mapping[str, Sequence[str]], shares: Shares) -> None:
-        """Serve the groups that no device of ours decides, first from what the server already holds."""
+        """Serve the suffixed groups that are not PCI requests, preferring what the server already holds."""
         groups = self._others
         choices = [eligible[group.requester_id] for group in groups]
         held = surplus(self._held, shares.amounts)
@@ -399,8 +423,10 @@ class Placing:
             shares.take(group.requester_id, provider, group.resources)
 
     def _share_loose(self, group: RequestGroup, state: HostState, shares: Shares) -> None:
-        """The unsuffixed group: each class of one provider of the tree, or of several. Its traits are the host's or those of the
-        providers that serve it."""
+        """Serve the unsuffixed group. Each class may come from one provider of the tree or from several.
+
+        Its required traits may be on the root provider or on the providers that serve it.
+        """
         outside = sorted(self._below(group, state.uuid).member_of)
         if outside:
             raise Refused(reasons.of_host(f"the host is not in aggregate {', '.join(outside)}"))
@@ -422,7 +448,11 @@ class Placing:
         self._share_classes(without_accelerators(group), state, shares)
 
     def _share_classes(self, group: RequestGroup, state: HostState, shares: Shares) -> None:
-        """The traits are asked of one class's provider, of the first that has them: Placement wants them of any that serves the group."""
+        """Serve each class of the unsuffixed group.
+
+        Placement needs the required traits on only one of the group's providers, so try requiring them for each class
+        in turn.
+        """
         first: Refused | None = None
         for bearer in sorted(group.resources):
             attempt = shares.copy()
@@ -474,7 +504,7 @@ class Placing:
 
 
 def _kind(group: RequestGroup) -> Hashable:
-    """What groups have in common that the same providers could serve."""
+    """Return a key that is equal for groups with the same eligible providers."""
     return frozenset(group.resources.items()), group.required, group.forbidden, group.member_of, group.outside_of
 
 

@@ -15,26 +15,30 @@ from jetbridge.placement.names import CUSTOM, is_trait
 from jetbridge.reasons import Reason, counted
 
 NO_ROOM = "placement.room"
-"""The rule of a refusal that asking again may change: somebody took what was there when the host was looked at."""
+"""The rule of a refusal that a retry may fix: a concurrent request took the resources after the query."""
 
 _CLASS = re.compile(r"for '?([A-Z0-9_]+)'? on")
 
 
 @dataclass(frozen=True)
 class CardRoom:
-    """A vGPU card of the host that is refused, by its node device's name, so that hosts of the same reason are told together. ``room``: by
-    class how many are free, of how many; empty: nobody asked. ``lacks`` and ``has`` are traits that it should have and shouldn't."""
+    """The usage of a refused host's vGPU card.
+
+    ``name`` is the node device name, not a UUID, so that equal refusals of several hosts are grouped. ``room`` has the
+    free and total amounts by class, and is empty if the card was not queried. ``lacks`` are missing required traits,
+    and ``has`` are forbidden traits that are present.
+    """
 
     name: str
     room: Mapping[str, tuple[int, int]] = field(default_factory=dict)
     lacks: Collection[str] = ()
     has: Collection[str] = ()
-    condition: str | None = None  # set if the card is held back
+    condition: str | None = None  # set if the card is withheld
     no_instances: bool = False
 
 
 def described(group: RequestGroup) -> str:
-    """``2 VGPU with trait CUSTOM_FAST``. Whose provider is meant goes without saying."""
+    """Describe a group, as in ``2 VGPU with trait CUSTOM_FAST``. Owner traits are omitted."""
     wanted = " and ".join(
         name if amount == 1 else f"{amount} {name}" for name, amount in sorted(group.resources.items())
     )
@@ -50,8 +54,13 @@ def described(group: RequestGroup) -> str:
 def none_free(
     group: RequestGroup, cards: Sequence[CardRoom] = (), alias: str | None = None, reserved: int = 0, wired: str = ""
 ) -> Reason:
-    """``cards``: those of the host that the group is about. ``alias``: whose devices the group stands for. ``reserved``: how many devices of
-    the host are free by our tables, and kept back in Placement. ``wired``: which are never there, as ``left_to_ports`` has it."""
+    """Return the reason for a group that no provider can serve.
+
+    - ``cards`` are the host's vGPU cards that the group concerns.
+    - ``alias`` is the PCI alias that the group came from.
+    - ``reserved`` counts the devices that are free in the database but reserved in Placement.
+    - ``wired`` describes the devices that only ports can use, which are never in Placement (``left_to_ports``).
+    """
     text = f"Placement has no free {described(group)}{_told(cards)}"
     if reserved:
         text += f": {reserved} {'is' if reserved == 1 else 'are'} reserved there"
@@ -68,7 +77,7 @@ def no_vgpu_type(group: RequestGroup) -> Reason:
 
 
 def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[CardRoom], *, apart: bool) -> Reason:
-    """Each group could be served, by one of so many providers, and all of them together can't."""
+    """Return the reason for groups that each have an eligible provider, but cannot all be served together."""
     policy = ", each of another provider as group_policy isolate asks" if apart else ""
     wanted = "; ".join(described(group) for group in groups)
     text = f"Placement has too few providers for all of {wanted}{policy}{_told(cards)}"
@@ -76,7 +85,7 @@ def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[Card
 
 
 def _told(cards: Sequence[CardRoom]) -> str:
-    """``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``; nothing where there is no card."""
+    """Describe the cards, as in ``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``. Empty if there are none."""
     known = [_of_card(card) for card in cards if card.room or card.condition or card.no_instances]
     others = len(cards) - len(known)
     parts = [*known, *([f"and {counted(others, 'other card')}"] if others and known else [])]
@@ -111,7 +120,7 @@ def hint(group: RequestGroup) -> str:
 
 
 def unknown(error: PlacementUnknownName, wired: str = "") -> Reason:
-    """``wired``: as for ``none_free``."""
+    """Return the reason for a trait or class that Placement does not know. ``wired`` is as in ``none_free``."""
     if not wired and any(
         is_trait(name) and not name.startswith(CUSTOM) for name in str(error.facts["names"]).split(", ")
     ):
@@ -127,7 +136,11 @@ def unknown(error: PlacementUnknownName, wired: str = "") -> Reason:
 
 
 def no_room(conflict: PlacementConflict, cards: Mapping[str, str]) -> Reason:
-    """Without the provider's id, so that hosts of the same reason are told together; of ``cards``, which are known by it, with the name."""
+    """Return the reason for an allocation conflict.
+
+    The text omits provider UUIDs, so that equal refusals of several hosts are grouped. ``cards`` maps provider UUIDs to
+    the vGPU card names shown instead.
+    """
     names = sorted(set(_CLASS.findall(conflict.message)))
     text = f"Placement has not enough {' and '.join(names)} free" if names else conflict.message
     full = [name for provider, name in cards.items() if provider in conflict.message]
@@ -138,5 +151,5 @@ def no_room(conflict: PlacementConflict, cards: Mapping[str, str]) -> Reason:
 
 
 def of_host(text: str) -> Reason:
-    """An aggregate that the host is in, or is not."""
+    """Return the reason for a host that is in a forbidden aggregate or not in a required one."""
     return Reason("placement.aggregates", text, hint=f"openstack resource provider aggregate list UUID{OF_HOST}")

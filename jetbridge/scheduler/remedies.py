@@ -71,7 +71,9 @@ def _relaxations(spec: RequestSpec) -> Iterator[tuple[str, RequestSpec | None]]:
 
 
 def _reductions(spec: RequestSpec) -> Iterator[tuple[str, str, range, Callable[[int], RequestSpec | None]]]:
-    """Yield the text before and after an amount, the smaller amounts in ascending order, and the change to one."""
+    """Yield the possible reductions: the text before and after the amount, the amounts in ascending order, and a
+    function that applies one.
+    """
 
     def with_count(request: PciRequest, count: int) -> RequestSpec:
         return _with_request(spec, request, count=count)

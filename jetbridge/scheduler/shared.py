@@ -9,8 +9,10 @@ T = TypeVar("T", bound=Hashable)
 
 
 class Shared(Generic[T]):
-    """Answers for each value the first equal one it was shown, so that memory is held once and comparing is comparing identities.
-    Forgets all of them when they are too many: sharing is never needed, only cheaper."""
+    """An intern pool: returns the first equal value seen, which saves memory and speeds up comparison.
+
+    The pool is cleared when full. That is safe, because interning is only an optimisation.
+    """
 
     def __init__(self, most: int) -> None:
         self._most = most

@@ -1,4 +1,4 @@
-"""One operation at a time on each server of a host."""
+"""Locks that allow one operation at a time on each server of a host."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from contextlib import contextmanager
 
 
 class ServerLocks:
-    """A lock per server that exists only while somebody holds or awaits it.
+    """One lock per server, which exists only while a thread holds it or waits for it.
 
-    A holder is always running on a worker and never waits for another message, so waiting on a worker
-    for a lock can't stall the pool.
+    A holder always runs on a worker and never waits for another message. Blocking a worker on a lock therefore cannot
+    deadlock the pool.
     """
 
     def __init__(self) -> None:
@@ -30,7 +30,7 @@ class ServerLocks:
 
     @contextmanager
     def try_hold(self, server: str) -> Iterator[bool]:
-        """Yields whether the lock was free; it is held then. For whoever can come again later."""
+        """Take the lock without waiting, and yield whether that succeeded. For callers that can retry later."""
         lock = self._enter(server)
         try:
             taken = lock.acquire(blocking=False)
@@ -57,6 +57,6 @@ class ServerLocks:
                 self._locks[server] = (lock, users - 1)
 
     def __len__(self) -> int:
-        """How many servers are being worked on."""
+        """Return the number of locks that are held or waited for."""
         with self._guard:
             return len(self._locks)

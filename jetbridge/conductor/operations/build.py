@@ -38,7 +38,7 @@ EVENT = "conductor_schedule_and_build_instances"
 
 class Builds(ConductorOperations):
     def build_servers(self, context: RequestContext, payload: payloads.Servers) -> None:
-        """Find hosts for the servers of one request and send each to its own."""
+        """Schedule the servers of one request and send each build to its host."""
         started = start_builds(self.database, context, payload["server_uuids"], self.owner, self.now(), EVENT)
         if not started:
             return
@@ -107,13 +107,14 @@ class Builds(ConductorOperations):
             passes = verdicts.passes(conn, uuid)
         over = _why_over(server)
         if over is not None:
-            if server is None:  # its delete may have come before its allocation
+            if server is None:  # the delete may have finished before the scheduler wrote the allocation
                 self.ledger.give_back(context, uuid, by_its_build=True)
             self.database.write(lambda conn: operations.fail(conn, build.id, over, now=self.now()))
             self.log(context, uuid, "Build of server %s ends: %s", uuid, over)
             return
         if kind == "claim_lost" and passes < MAX_LOST_CLAIMS:
-            # Somebody else was faster: no host failed, so nothing is counted, and every loss is another server's gain.
+            # Another server won the claim. No host failed, so this is not an attempt. Each lost race means that another
+            # server made progress.
             self.log(context, uuid, "Server %s lost the claim on host %s, scheduling again: %s", uuid, host, reason)
             self._reschedule(context, build, build.attempts, build.tried_hosts)
             return
@@ -133,7 +134,7 @@ class Builds(ConductorOperations):
             attempts,
             self.settings.max_attempts,
         )
-        # Not to an alternate of then: it has no allocation in Placement, and is no better known than any other host now.
+        # Schedule again instead of using a stored alternate, which has no allocation in Placement and may be outdated.
         self._reschedule(context, build, attempts, tried, reason)
 
     def _select(
@@ -183,7 +184,10 @@ class Builds(ConductorOperations):
         accelerated: bool = True,
         first: bool = False,
     ) -> None:
-        """Send the build to the first selection. With ``accelerated``, bind its ARQs before. With ``first``, end the conductor's event."""
+        """Send the build to the first selection.
+
+        With ``accelerated``, bind its ARQs first. With ``first``, also finish the conductor's action event.
+        """
         attempts = build.attempts if attempts is None else attempts
         tried = build.tried_hosts if tried is None else tried
         uuid, chosen = build.instance_uuid, selections[0]
@@ -205,7 +209,7 @@ class Builds(ConductorOperations):
             )
 
         if not self.database.write(move):
-            return  # declared dead meanwhile: whoever did so told the owner
+            return  # the build was already failed after a heartbeat timeout, and its fault is recorded
         payload = {"server_uuid": uuid, "build_id": build.id, "selection": chosen.to_message()}
         try:
             self.bus.cast(context, "compute", "build_server", payload, source=TOPIC, server=chosen.host)
@@ -250,7 +254,7 @@ def _why_over(server: Server | None) -> str | None:
 
 
 def _after(failure: str, error: JetbridgeError) -> JetbridgeError:
-    """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault's message is cut."""
+    """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault is truncated."""
     if not isinstance(error, NoValidHost):
         return JetbridgeError(f"{error.message} Last failure: {failure}")
     others = error.message.removeprefix(NoValidHost.template.format(reason=""))

@@ -91,7 +91,7 @@ class Workflows:
                     )
 
     def divert(self, server_uuid: str | None = None) -> None:
-        """Move on the workflows whose server is being deleted or whose host is down."""
+        """Redirect the workflows whose server is being deleted or whose host is down."""
         with self.database.read() as conn:
             found = [each for each in operations.unfinished(conn, instance_uuid=server_uuid) if each.kind in WORKFLOWS]
         for seen in found:
@@ -177,7 +177,10 @@ class Workflows:
         )
 
     def _allocate(self, job: Job) -> None:
-        """Give the server its current claim's allocation, and the other claim the surplus of its own."""
+        """Allocate the current claim's resources to the server.
+
+        An outgoing claim keeps only what it needs beyond those.
+        """
         server, current, full = job.server, job.current, job.details.allocations
         wanted: dict[str, Allocation] = {uuid: {} for uuid in (job.details.source, job.details.target) if uuid}
         if current is None:
@@ -211,7 +214,7 @@ class Workflows:
             job.commit(lambda conn: claims.switch(conn, job.target, job.claims.get(job.details.source)))
 
     def _release(self, job: Job) -> None:
-        """Record the decision to drop the workflow's claim that the server does not run on."""
+        """Mark the workflow's spare claim, the one that the server does not run on, as released."""
         details = job.details
         spare = [
             job.claims[uuid]
@@ -220,7 +223,8 @@ class Workflows:
         ]
         if not spare:
             return
-        claim = min(spare, key=lambda each: each.host == job.server.host)  # a delete cleans the server's own host
+        # prefer another host's claim: a delete cleans up the server's own host
+        claim = min(spare, key=lambda each: each.host == job.server.host)
         # A disk that the user may have written to is deleted only when the operation has succeeded.
         used = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
         replaced = details.error is None and not details.disk_left_behind

@@ -8,7 +8,7 @@ from jetbridge.reasons import Reason
 
 
 class AvailabilityZoneFilter:
-    """The host is in the requested availability zone."""
+    """Requires the requested availability zone."""
 
     name = "AvailabilityZoneFilter"
 
@@ -26,7 +26,7 @@ class AvailabilityZoneFilter:
 
 
 class ComputeFilter(AvailabilityZoneFilter):
-    """The agent is enabled and alive; the host is in the wanted availability zone."""
+    """Requires an enabled, live agent and the requested availability zone."""
 
     name = "ComputeFilter"
 

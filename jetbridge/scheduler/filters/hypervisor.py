@@ -45,7 +45,7 @@ _CAPABILITIES = {**_OF_PROFILE, **_OF_HOST}
 
 
 class ComputeCapabilitiesFilter(ProfileFilter):
-    """With ``unscoped``, an extra spec that is exactly the name of a capability counts too."""
+    """Matches the flavor's ``capabilities:`` keys. With ``unscoped``, a bare capability name counts too."""
 
     def __init__(self, *, unscoped: bool = True) -> None:
         super().__init__()

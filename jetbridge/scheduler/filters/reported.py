@@ -8,7 +8,7 @@ from jetbridge.reasons import Reason
 
 
 class PlacementFilter:
-    """Always on and first where allocations are recorded: a host's agent has reported its resource providers."""
+    """Requires that the host's agent has reported its resource providers. Always runs first when Placement is used."""
 
     name = "PlacementFilter"
 

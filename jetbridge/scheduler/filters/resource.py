@@ -10,7 +10,7 @@ from jetbridge.scheduler.filters.base import merged
 
 
 class ResourceFilter:
-    """Always on and first: it stands where Placement's CPUs, memory and disk would."""
+    """Checks the CPU, memory and disk that Nova leaves to Placement. Always runs before the configured filters."""
 
     name = "ResourceFilter"
 
