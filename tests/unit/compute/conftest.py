@@ -1,4 +1,4 @@
-"""The agent's parts on a real database and a simulated host."""
+"""Fixtures: the agent's dependencies on a real database and a simulated host."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ CONTEXT = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-11111111
 
 @dataclass(frozen=True)
 class Bench:
-    """One host with its rows, and servers that wait to be placed on it."""
+    """One simulated host with its database rows, and helpers that create servers for it."""
 
     host: AgentHost
     folder: Path
@@ -51,7 +51,7 @@ class Bench:
             return compute_nodes.of_host(conn, self.host.name).id
 
     def selection(self) -> Selection:
-        """The host as a scheduler that looks now would choose it."""
+        """Return a selection of this host at its current generation."""
         with self.host.database.read() as conn:
             node = compute_nodes.of_host(conn, self.host.name)
         return Selection(node.host, node.id, node.generation)
@@ -88,7 +88,7 @@ class Bench:
             return {device.address: device for device in pci_devices.of_host(conn, self.node_id)}
 
     def change(self, entry: Mapping[str, Any]) -> None:
-        """Other hardware from now on."""
+        """Replace the simulated host's hardware with this fleet entry."""
         connection = self.host.connection
         assert isinstance(connection, SimulatedConnection)
         connection.apply_hardware(_load(self.folder, entry))
@@ -109,7 +109,7 @@ MakeBench = Callable[..., Bench]
 
 @pytest.fixture
 def bench(tmp_path: Path) -> Iterator[MakeBench]:
-    """``bench(devices=[...], device_spec=[...])``: a host whose first inventory is taken."""
+    """Return a factory, ``bench(devices=[...], device_spec=[...])``, for a host that has taken its first inventory."""
     database = new_database(tmp_path / "db.sqlite3")
     pool = ThreadPoolExecutor(1)
 
@@ -141,7 +141,7 @@ def bench(tmp_path: Path) -> Iterator[MakeBench]:
 
 
 def reopened(bench: Bench, device_spec: list[dict[str, Any]]) -> Bench:
-    """The same host in a process that started with another device_spec."""
+    """Return the same host as if its agent had restarted with another device_spec."""
     options = {"pci": {"device_spec": device_spec}}
     settings = apply_overrides(bench.host.settings, options, "test")
     return Bench(replace(bench.host, settings=settings), bench.folder)

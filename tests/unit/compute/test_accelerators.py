@@ -1,4 +1,4 @@
-"""The host's accelerators: what its lines and its report say goes into the tables of the embedded service."""
+"""Inventory stores the devices of ``[accelerator]device_spec`` in the embedded service's tables."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in range(1, 4)]
 
 
 def lines(*accelerator: dict[str, Any], pci: tuple[dict[str, Any], ...] = ()) -> dict[str, Any]:
-    """Options of a bench."""
+    """Return the ``bench`` arguments for these device_spec lines."""
     settings = Settings(accelerator_device_spec=tuple(map(json.dumps, accelerator)))
     return {"device_spec": list(pci), "settings": settings}
 
@@ -34,7 +34,7 @@ def generation(bench: Bench) -> int:
         return compute_nodes.get(conn, bench.node_id).generation
 
 
-def test_functions_come_and_go_with_the_hardware(bench: MakeBench) -> None:
+def test_inventory_adds_and_removes_accelerators_with_the_hardware(bench: MakeBench) -> None:
     host = bench(devices=GPUS, **lines({**T4, "type": "GPU"}))
     assert [each.address for each in known(host)] == ["0000:01:00.0", "0000:02:00.0", "0000:03:00.0"]
     before = generation(host)
@@ -45,7 +45,7 @@ def test_functions_come_and_go_with_the_hardware(bench: MakeBench) -> None:
     assert [each.address for each in known(host)] == ["0000:01:00.0"]
 
 
-def test_a_failed_discovery_gives_and_frees_nothing(bench: MakeBench) -> None:
+def test_failed_discovery_marks_handles_unknown_until_it_succeeds(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1], **lines({**T4, "type": "GPU"}))
     host.change({"devices": GPUS[:1], "simulate": {"discovery": "raise"}})
     take_inventory(host.host)
@@ -57,7 +57,7 @@ def test_a_failed_discovery_gives_and_frees_nothing(bench: MakeBench) -> None:
     assert found.handles[0].condition == "ok"
 
 
-def test_a_function_that_two_options_give_away_is_refused_at_start(bench: MakeBench) -> None:
+def test_a_function_in_both_device_specs_is_refused_at_start(bench: MakeBench) -> None:
     options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     with pytest.raises(InvalidConfiguration) as refused:
         bench(devices=GPUS, **options)
@@ -65,7 +65,9 @@ def test_a_function_that_two_options_give_away_is_refused_at_start(bench: MakeBe
         assert words in refused.value.message
 
 
-def test_hardware_that_comes_to_be_given_twice_is_told(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_hotplugged_function_in_both_device_specs_is_logged_and_not_stored(
+    bench: MakeBench, caplog: pytest.LogCaptureFixture
+) -> None:
     options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     host = bench(devices=GPUS[:1], **options)
     host.change({"devices": GPUS})

@@ -1,4 +1,4 @@
-"""A server's accelerator requests on its host: events that come never, early and twice, and what can't be given to a guest."""
+"""A server's accelerator requests (ARQs) on its host: missing, early and duplicate events, and unusable handles."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class Stage:
 
 @pytest.fixture
 def stage(bench: MakeBench) -> Iterator[Stage]:
-    """A server with two requests, which the service answers as ``arqs`` say."""
+    """Create a server with two ARQs. The fake Cyborg returns the contents of ``arqs``."""
     made = bench(
         devices=[CARD, {**CARD, "address": "0000:02:00.0"}], device_spec=[], settings=Settings(arq_binding_timeout=30)
     )
@@ -91,7 +91,7 @@ def stage(bench: MakeBench) -> Iterator[Stage]:
         yield stage
 
 
-def test_what_is_bound_already_is_not_waited_for(stage: Stage) -> None:
+def test_bound_arqs_are_attached_after_one_query(stage: Stage) -> None:
     stage.attach()
     assert [request.method for request in stage.cyborg.requests] == ["GET"]
     assert [row.identity for row in stage.rows()] == ["0000:01:00.0 [10de:1eb8]", "0000:02:00.0 [10de:1eb8]"]
@@ -100,12 +100,12 @@ def test_what_is_bound_already_is_not_waited_for(stage: Stage) -> None:
 
 
 def under_way(stage: Stage) -> list[dict[str, Any]]:
-    """The second request's binding takes a while; answers how it ends."""
+    """Make the second ARQ's binding pending, and return the ARQs as they will be when it finishes."""
     ended, stage.arqs = stage.arqs, [stage.arqs[0], {**stage.arqs[1], "state": "BindStarted", "attach_handle_type": ""}]
     return ended
 
 
-def test_an_event_ends_the_wait(stage: Stage) -> None:
+def test_a_bound_event_ends_the_wait(stage: Stage) -> None:
     ended = under_way(stage)
     asked = threading.Event()
 
@@ -119,7 +119,7 @@ def test_an_event_ends_the_wait(stage: Stage) -> None:
     def bound() -> None:
         assert asked.wait(30)
         stage.arqs = ended
-        for _ in range(2):  # it may come twice
+        for _ in range(2):  # the event may be delivered twice
             stage.tell(ended[1]["uuid"])
         stage.host.events.tell(stage.server.uuid)
 
@@ -131,12 +131,12 @@ def test_an_event_ends_the_wait(stage: Stage) -> None:
     assert len(stage.cyborg.requests) == 2
 
 
-def test_an_event_that_came_before_the_wait_counts(stage: Stage) -> None:
+def test_an_event_received_before_the_wait_is_not_missed(stage: Stage) -> None:
     ended = under_way(stage)
     stage.tell(ended[1]["uuid"])
 
     def answer(request: Request) -> tuple[int, Any]:
-        found, stage.arqs = stage.arqs, ended  # bound right after it was asked
+        found, stage.arqs = stage.arqs, ended  # the binding finishes right after the first query
         return 200, {"arqs": found}
 
     stage.cyborg.answer = answer
@@ -144,7 +144,7 @@ def test_an_event_that_came_before_the_wait_counts(stage: Stage) -> None:
     assert [row.attach_type for row in stage.rows()] == ["PCI", "PCI"]
 
 
-def test_an_event_that_never_comes_ends_the_build(stage: Stage) -> None:
+def test_a_binding_timeout_aborts_the_build_and_names_the_pending_arq(stage: Stage) -> None:
     ended = under_way(stage)
     stage.host = replace(stage.host, settings=replace(stage.host.settings, arq_binding_timeout=1))
     with pytest.raises(BuildAborted, match="were not bound within 1 s") as aborted:
@@ -153,7 +153,7 @@ def test_an_event_that_never_comes_ends_the_build(stage: Stage) -> None:
     assert ended[0]["uuid"] not in aborted.value.message
 
 
-def test_a_build_that_nobody_wants_any_more_waits_no_longer(stage: Stage) -> None:
+def test_a_cancelled_build_stops_waiting_for_its_arqs(stage: Stage) -> None:
     under_way(stage)
 
     def unwanted() -> None:
@@ -169,15 +169,15 @@ def test_a_binding_that_failed_fails_the_build(stage: Stage) -> None:
         stage.attach()
 
 
-def test_a_request_that_is_gone_fails_the_build(stage: Stage) -> None:
+def test_a_missing_arq_fails_the_build(stage: Stage) -> None:
     stage.arqs.pop()
     stage.host = replace(stage.host, settings=replace(stage.host.settings, arq_binding_timeout=1))
     with pytest.raises(BuildAborted, match="were not bound"):
         stage.attach()
 
 
-def test_a_request_of_our_own_service_that_was_taken_back_since_it_was_asked_for_fails_the_build(stage: Stage) -> None:
-    """Its handle is the next server's by then."""
+def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage) -> None:
+    """Its attach handle already belongs to another server's ARQ."""
     handle = AttachHandle(str(uuid.uuid4()), AttachType.PCI, "0000:02:00.0", {}, arq_uuid=str(uuid.uuid4()))
     stage.arqs[1] = {**stage.arqs[1], "attach_handle_uuid": handle.uuid}
     card = Accelerator(
@@ -211,20 +211,20 @@ def test_a_request_of_our_own_service_that_was_taken_back_since_it_was_asked_for
         ({"attach_handle_type": "MDEV", "attach_handle_uuid": str(uuid.UUID(int=7))}, "has no mediated device"),
     ],
 )
-def test_what_cannot_be_given_to_a_guest_fails_the_build(stage: Stage, change: dict[str, Any], said: str) -> None:
+def test_an_unusable_attach_handle_fails_the_build(stage: Stage, change: dict[str, Any], said: str) -> None:
     stage.arqs[1] = {**stage.arqs[1], **change}
     with pytest.raises(BuildAborted, match=said):
         stage.attach()
 
 
-# --- of ports ---
+# --- ARQs of ports ---
 
 PORT = NetworkRequest("data", "fa:16:3e:00:00:01", None, "n", "port-1", VnicType.ACCELERATOR_DIRECT, None, made=False)
 WIRED = {"domain": "0000", "bus": "2", "device": "0", "function": "0", "physical_network": "n1"}
 
 
 def of_port(stage: Stage, **handle: Any) -> None:
-    """The second request is a port's."""
+    """Assign the second ARQ to a port."""
     stage.host.database.write(lambda conn: interfaces.add(conn, stage.server.uuid, [PORT]))
     stage.server = stage.bench.get(stage.server)
     (_, second) = stage.rows()
@@ -233,7 +233,7 @@ def of_port(stage: Stage, **handle: Any) -> None:
     stage.arqs[1] = {**stage.arqs[1], "attach_handle_info": WIRED, **handle}
 
 
-def test_what_a_port_s_request_gave_is_its_interface_and_no_device_of_the_flavor(stage: Stage) -> None:
+def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) -> None:
     of_port(stage)
     stage.attach()
     assert hostdevs_of(stage.xml()) == ("0000:01:00.0",)
@@ -253,14 +253,14 @@ def test_what_a_port_s_request_gave_is_its_interface_and_no_device_of_the_flavor
         ),
     ],
 )
-def test_what_can_not_be_a_nic_fails_the_build(stage: Stage, handle: dict[str, Any], said: str) -> None:
+def test_a_port_handle_that_is_no_usable_nic_fails_the_build(stage: Stage, handle: dict[str, Any], said: str) -> None:
     of_port(stage, **handle)
     with pytest.raises(BuildAborted, match=said):
         stage.attach()
 
 
 @pytest.mark.parametrize(("left", "said"), [(0, "for port port-1"), (1, "of device profile 'infer'")])
-def test_a_port_or_a_flavor_whose_request_is_not_there_fails_the_build(stage: Stage, left: int, said: str) -> None:
+def test_a_missing_arq_of_a_port_or_flavor_fails_the_build(stage: Stage, left: int, said: str) -> None:
     of_port(stage)
     gone = stage.rows()[1 - left]
     stage.host.database.write(lambda conn: server_arqs.forget(conn, [gone.id]))
@@ -274,7 +274,7 @@ def test_a_profile_without_requests_fails_the_build(stage: Stage) -> None:
         stage.attach()
 
 
-def test_another_function_at_the_place_of_an_accelerator_is_noticed(stage: Stage) -> None:
+def test_verify_detects_another_device_at_an_accelerator_address(stage: Stage) -> None:
     stage.attach()
     stage.verify_devices()
     stage.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})
@@ -282,7 +282,7 @@ def test_another_function_at_the_place_of_an_accelerator_is_noticed(stage: Stage
         stage.verify_devices()
 
 
-def test_giving_back_forgets_what_is_gone(stage: Stage) -> None:
+def test_dropping_accelerators_deletes_the_arqs_and_their_rows(stage: Stage) -> None:
     stage.attach()
     stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
     assert drop_accelerators(stage.host, CONTEXT, stage.server.uuid)
@@ -291,13 +291,13 @@ def test_giving_back_forgets_what_is_gone(stage: Stage) -> None:
     assert deletion.query == {"instance": stage.server.uuid}
 
 
-def test_what_the_service_keeps_is_tried_again(stage: Stage) -> None:
+def test_a_failed_arq_deletion_keeps_the_rows_for_a_retry(stage: Stage) -> None:
     stage.cyborg.answer = lambda request: (500, {})
     assert not drop_accelerators(stage.host, CONTEXT, stage.server.uuid)
     assert len(stage.rows()) == 2
 
 
-def test_what_a_guest_still_runs_with_is_not_given_back_as_a_stray(stage: Stage) -> None:
+def test_arqs_of_a_server_with_a_claim_or_domain_are_not_dropped_as_orphans(stage: Stage) -> None:
     stage.attach()
     stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
     mine = frozenset({stage.server.uuid})

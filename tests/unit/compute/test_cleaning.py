@@ -40,7 +40,7 @@ def now(work: Callable[[], None]) -> None:
 
 
 class Later:
-    """A pool that does nothing until it is told to."""
+    """A pool that only queues tasks. The test runs them."""
 
     def __init__(self) -> None:
         self.tasks: list[Callable[[], None]] = []
@@ -50,7 +50,7 @@ class Later:
 
 
 def given_back(make: MakeBench, command: str | None, timeout: int = 60) -> Bench:
-    """A host whose device a server had and gave back."""
+    """Return a host whose only device a server has used and released."""
     bench = make(devices=[CARD])
     settings = replace(bench.host.settings, pci_cleaner=command, pci_cleaner_timeout=timeout)
     bench = Bench(replace(bench.host, settings=settings), bench.folder)
@@ -70,7 +70,7 @@ def condition(bench: Bench) -> Condition:
     return bench.devices()[ADDRESS].condition
 
 
-def test_a_device_comes_back_when_the_cleaner_has_succeeded(bench: MakeBench, tmp_path: Path) -> None:
+def test_a_device_is_available_again_after_the_cleaner_succeeds(bench: MakeBench, tmp_path: Path) -> None:
     made = given_back(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
     assert condition(made) is Condition.CLEANING
     pool, told = Later(), list[str]()
@@ -88,7 +88,7 @@ def test_a_device_comes_back_when_the_cleaner_has_succeeded(bench: MakeBench, tm
     assert pool.tasks == []
 
 
-def test_a_cleaner_that_fails_keeps_the_device_out(
+def test_a_failed_cleaner_keeps_the_device_unavailable_until_it_is_rerun(
     bench: MakeBench, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     made = given_back(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
@@ -99,7 +99,7 @@ def test_a_cleaner_that_fails_keeps_the_device_out(
     assert found.output.splitlines()[-1] == "cannot reset"
     assert len(found.output.splitlines()) == 20
     assert f"jetbridge devices clean h1 {ADDRESS}" in caplog.text
-    # It isn't run again by itself, and no server gets the device.
+    # The cleaner is not retried automatically, and the device stays unavailable.
     cleaning.clean_waiting(made.host, lambda work: pytest.fail("it failed"), lambda: None)
     assert condition(made) is Condition.CLEANING
     script(tmp_path, "exit 0")
@@ -108,8 +108,8 @@ def test_a_cleaner_that_fails_keeps_the_device_out(
 
 
 @pytest.mark.parametrize("by_hand", [True, False])
-def test_an_operator_says_that_it_is_clean(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
-    """By hand, or because the host has no cleaner."""
+def test_an_operator_can_mark_a_device_clean(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
+    """This works with ``by_hand``, or when the host has no cleaner."""
     made = given_back(bench, script(tmp_path, "exit 1"))
     cleaning.clean_waiting(made.host, now, lambda: None)
     host = made.host if by_hand else replace(made.host, settings=replace(made.host.settings, pci_cleaner=None))
@@ -121,7 +121,7 @@ def test_an_operator_says_that_it_is_clean(bench: MakeBench, tmp_path: Path, by_
     assert told == ["changed"]
 
 
-def test_what_can_not_be_cleaned(bench: MakeBench, tmp_path: Path) -> None:
+def test_cleaning_an_unknown_owned_or_already_cleaning_device_is_refused(bench: MakeBench, tmp_path: Path) -> None:
     made = given_back(bench, script(tmp_path, "exit 0"))
     with pytest.raises(NotFound, match=r"0000:99:00\.0 of host h1"):
         cleaning.clean(made.host, "0000:99:00.0", now, lambda: None, by_hand=True)
@@ -137,16 +137,16 @@ def test_what_can_not_be_cleaned(bench: MakeBench, tmp_path: Path) -> None:
         cleaning.clean(made.host, ADDRESS, now, lambda: None, by_hand=True)
 
 
-def test_without_a_cleaner_devices_come_back_as_they_are(bench: MakeBench) -> None:
+def test_without_a_cleaner_a_released_device_is_available_at_once(bench: MakeBench) -> None:
     made = given_back(bench, None)
     assert condition(made) is Condition.OK
     cleaning.clean_waiting(made.host, lambda work: pytest.fail("there is none"), lambda: None)
 
 
-def test_a_process_that_dies_while_it_cleans_is_followed_up(bench: MakeBench, tmp_path: Path) -> None:
+def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp_path: Path) -> None:
     made = given_back(bench, script(tmp_path, "exit 0"))
     cleaning.clean_waiting(made.host, lambda work: None, lambda: None)
-    # What the dead process had started still runs.
+    # The dead process's cleaner is still running.
     with made.host.database.read() as conn:
         mark = f"{compute_nodes.get(conn, made.node_id).uuid}/{last(made).id}"
     with subprocess.Popen(
@@ -156,8 +156,8 @@ def test_a_process_that_dies_while_it_cleans_is_followed_up(bench: MakeBench, tm
         env={**os.environ, MARK: mark},
     ) as left:
         assert left.stdout is not None
-        left.stdout.readline()  # until then the kernel may show no environment of it
-        # Others of the same process may still be at work on theirs.
+        left.stdout.readline()  # until the child has started, /proc may show an empty environment
+        # A cleaning whose owner is still alive is left alone.
         cleaning.resume(made.host, ("somebody else",), starting=False)
         assert last(made).state == "running"
         cleaning.resume(replace(made.host, owner="new"), ("test",), starting=False)
@@ -167,8 +167,8 @@ def test_a_process_that_dies_while_it_cleans_is_followed_up(bench: MakeBench, tm
     assert (last(made).state, condition(made)) == ("done", Condition.OK)
 
 
-def test_a_cleaning_of_which_the_database_took_no_end_is_run_again(bench: MakeBench, tmp_path: Path) -> None:
-    """By its record it ran for as long as its process, and the device could not even be cleaned by hand."""
+def test_a_cleaning_whose_result_could_not_be_stored_is_rerun(bench: MakeBench, tmp_path: Path) -> None:
+    """Its record would otherwise stay running, which blocks even a manual cleaning."""
     made, pool = given_back(bench, script(tmp_path, f"echo wiped >> {tmp_path}/log")), Later()
     cleaning.clean_waiting(made.host, pool, lambda: None)
     cleaning.resume(made.host, (), starting=False)
@@ -189,14 +189,14 @@ def test_a_cleaning_of_which_the_database_took_no_end_is_run_again(bench: MakeBe
     ("text", "reason"),
     [("kill -9 $$", "signal SIGKILL"), ("sleep 60 & sleep 60", "timed out after 0.2 s")],
 )
-def test_how_a_cleaner_can_end(tmp_path: Path, text: str, reason: str) -> None:
+def test_a_killed_or_timed_out_cleaner_reports_the_reason(tmp_path: Path, text: str, reason: str) -> None:
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 0.2 if "timed out" in reason else 60, "mark")
     assert outcome.reason is not None
     assert reason in outcome.reason
 
 
-def test_what_a_cleaner_leaves_in_the_background_is_not_waited_for(tmp_path: Path) -> None:
-    """A daemon that the driver's tool starts, say: it keeps the cleaner's output open."""
+def test_background_processes_of_a_cleaner_are_not_waited_for(tmp_path: Path) -> None:
+    """For example, a vendor tool may start a daemon that keeps the cleaner's output open."""
     text = "printf '\\351'; seq 30; setsid sleep 20 & exit 0"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 10, "of-a-daemon")
     assert (outcome.exit_code, outcome.reason) == (0, None)
@@ -204,14 +204,14 @@ def test_what_a_cleaner_leaves_in_the_background_is_not_waited_for(tmp_path: Pat
     assert outcome.seconds < 10
 
 
-def test_what_a_cleaner_says_can_be_stored_anywhere(tmp_path: Path) -> None:
-    """PostgreSQL takes no NUL in a text: the device was cleaned again and again, for it could not be written that it was clean."""
+def test_nul_bytes_in_cleaner_output_are_replaced(tmp_path: Path) -> None:
+    """PostgreSQL rejects NUL in text, so the result could not be stored and the device would be cleaned endlessly."""
     outcome = run_cleaner(script(tmp_path, r"printf 'first bytes: \000\000\n'"), ADDRESS, 60, "of-a-wiping-tool")
     assert (outcome.output, outcome.reason) == ("first bytes: \ufffd\ufffd", None)
 
 
-def test_a_cleaner_is_not_waited_for_when_the_service_stops(bench: MakeBench, tmp_path: Path) -> None:
-    """It says nothing of the device: the next start cleans it."""
+def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path: Path) -> None:
+    """The interruption is not a failure of the device, and the next start cleans it."""
     made = given_back(
         bench, script(tmp_path, f"cd {tmp_path}; echo begun >> log; touch running; test -e quick || sleep 50")
     )
@@ -235,21 +235,21 @@ def test_a_cleaner_is_not_waited_for_when_the_service_stops(bench: MakeBench, tm
     assert (tmp_path / "log").read_text() == "begun\nbegun\n"
 
 
-def test_of_a_cleaner_that_takes_too_long_nothing_is_left(tmp_path: Path) -> None:
-    """Nor what it had put into a session of its own."""
+def test_a_timeout_kills_the_cleaner_and_its_children(tmp_path: Path) -> None:
+    """That includes a child in its own session."""
     child = tmp_path / "child"
     text = f"setsid sh -c 'echo $$ >{child}; exec sleep 30' & sleep 30"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 1, "of-a-slow-one")
     assert outcome.reason == "the cleaner timed out after 1 s"
     assert outcome.seconds < 20
     left, end = Path("/proc") / child.read_text().strip() / "cmdline", time.monotonic() + 10
-    while left.exists() and left.read_bytes():  # empty: dead, and nobody has asked how it ended
+    while left.exists() and left.read_bytes():  # an empty cmdline means a zombie
         assert time.monotonic() < end, left.read_bytes()
         time.sleep(0.05)
 
 
 @pytest.mark.parametrize("command", ["/nonexistent/wipe", "'unbalanced"])
-def test_a_cleaner_that_can_not_be_run(command: str) -> None:
+def test_a_command_that_cannot_be_run_is_a_failed_outcome(command: str) -> None:
     outcome = run_cleaner(command, ADDRESS, 60, "mark")
     assert outcome.exit_code is None
     assert "can't be run" in str(outcome.reason)

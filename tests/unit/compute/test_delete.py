@@ -1,4 +1,4 @@
-"""Whom a host deletes, and whom it leaves to another."""
+"""The agent deletes its own servers and forwards the deletes of other hosts' servers."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ GPU = {"address": "0000:01:00.0", **T4}
 
 
 def delete(bench: Bench, uuid: str) -> list[Any]:
-    """What the host sent to another one."""
+    """Send a delete to the agent, and return the messages that it forwarded to the other host."""
     passed_on: list[Any] = []
     bench.host.bus.serve(
         "compute", {"delete_server": lambda context, payload: passed_on.append(payload)}, server="other"
@@ -25,7 +25,7 @@ def delete(bench: Bench, uuid: str) -> list[Any]:
     return passed_on
 
 
-def test_a_server_on_the_host_leaves_nothing_of_itself(bench: MakeBench) -> None:
+def test_deleting_a_local_server_removes_its_row_and_frees_its_device(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     server = made.server(request())
     tracker.claim(made.host, CONTEXT, server.uuid, made.selection())
@@ -35,7 +35,7 @@ def test_a_server_on_the_host_leaves_nothing_of_itself(bench: MakeBench) -> None
     assert [device.status for device in made.devices().values()] == [Status.AVAILABLE]
 
 
-def test_a_server_that_lost_its_host_on_the_way_is_deleted_where_the_message_came(bench: MakeBench) -> None:
+def test_a_server_without_a_host_is_deleted_by_the_receiving_agent(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     server = made.server(request())
     assert delete(made, server.uuid) == []
@@ -43,7 +43,7 @@ def test_a_server_that_lost_its_host_on_the_way_is_deleted_where_the_message_cam
         assert servers.get_many(conn, [server.uuid]) == {}
 
 
-def test_a_server_on_another_host_is_deleted_there(bench: MakeBench) -> None:
+def test_the_delete_of_a_server_on_another_host_is_forwarded(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     server = made.server(request())
     made.host.database.write(lambda conn: servers.place(conn, server.uuid, "other", "other", made.node_id + 1))
@@ -51,6 +51,6 @@ def test_a_server_on_another_host_is_deleted_there(bench: MakeBench) -> None:
     assert made.get(server).host == "other"
 
 
-def test_a_server_that_is_gone_is_nobodys(bench: MakeBench) -> None:
+def test_the_delete_of_an_unknown_server_is_not_forwarded(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     assert delete(made, "gone") == []

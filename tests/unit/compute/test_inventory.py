@@ -1,4 +1,4 @@
-"""Inventory: what the host says goes into its rows; a probe that fails changes nothing but that it failed."""
+"""Inventory stores what the host reports. A failed discovery records only the failure."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def node(bench: Bench) -> compute_nodes.ComputeNode:
         return compute_nodes.get(conn, bench.node_id)
 
 
-def test_the_row_says_what_the_host_has_and_under_which_options(bench: MakeBench) -> None:
+def test_inventory_stores_the_host_resources_and_options(bench: MakeBench) -> None:
     settings = Settings(cpu_allocation_ratio=2.0, reserved_host_memory_mb=256, reserved_host_disk_mb=1025)
     host = bench(devices=GPUS, disk_gb=77, vcpus=None, memory_mb=None, numa=NUMA, settings=settings)
     row = node(host)
@@ -37,7 +37,7 @@ def test_the_row_says_what_the_host_has_and_under_which_options(bench: MakeBench
     assert row.probe_error is None
 
 
-def test_a_pass_that_finds_nothing_new_moves_no_generation(bench: MakeBench) -> None:
+def test_an_unchanged_inventory_keeps_the_generation(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     before = node(host)
     take_inventory(host.host)
@@ -45,7 +45,7 @@ def test_a_pass_that_finds_nothing_new_moves_no_generation(bench: MakeBench) -> 
     assert node(host) == before
 
 
-def test_a_host_that_left_under_a_look_at_it_comes_back_with_a_start_only(bench: MakeBench) -> None:
+def test_a_removed_host_is_recreated_only_by_an_agent_start(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     host.host.database.write(lambda conn: hosts.forget(conn, host.host.name, now=host.host.now()))
     with pytest.raises(HostNotFound):
@@ -56,7 +56,7 @@ def test_a_host_that_left_under_a_look_at_it_comes_back_with_a_start_only(bench:
     assert list(host.devices()) == [each["address"] for each in GPUS]
 
 
-def test_devices_come_change_and_go_with_the_hardware(bench: MakeBench) -> None:
+def test_inventory_replaces_devices_when_the_hardware_changes(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     host.change({"devices": [{"address": "0000:09:00.0", **T4}]})
     take_inventory(host.host)
@@ -69,7 +69,7 @@ def test_devices_come_change_and_go_with_the_hardware(bench: MakeBench) -> None:
 def test_bug_1897528_a_host_with_a_device_in_a_32_bit_domain_starts_with_its_others(
     bench: MakeBench, accelerators: tuple[str, ...], caplog: pytest.LogCaptureFixture
 ) -> None:
-    """As Intel's VMD makes them of NVMe disks. Whoever looks at a host's lines has to leave it out."""
+    """Intel VMD puts NVMe disks in such domains. Both PCI and accelerator discovery must skip them."""
     odd = {"address": "10000:e1:00.0", "vendor_id": "144d", "product_id": "a80a"}
     nineteen = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in range(1, 20)]
     with caplog.at_level(logging.INFO):
@@ -81,7 +81,7 @@ def test_bug_1897528_a_host_with_a_device_in_a_32_bit_domain_starts_with_its_oth
     assert len(host.devices()) == 19
 
 
-def test_networks_of_the_host_are_known(bench: MakeBench) -> None:
+def test_inventory_follows_the_host_networks(bench: MakeBench) -> None:
     host = bench(devices=[], networks=["default", "lab"])
     host_networks = lambda: {network.name for network in _networks(host)}  # noqa: E731
     assert host_networks() == {"default", "lab"}
@@ -96,7 +96,7 @@ def _networks(bench: Bench) -> tuple[networks.HostNetwork, ...]:
 
 
 @pytest.mark.parametrize("mode", ["raise", "empty", "half"])
-def test_a_failed_probe_makes_devices_unknown_until_a_good_one(
+def test_failed_discovery_marks_devices_unknown_until_it_succeeds(
     bench: MakeBench, mode: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     host = bench(devices=GPUS)
@@ -117,7 +117,7 @@ def test_a_failed_probe_makes_devices_unknown_until_a_good_one(
     assert host.devices() == before
 
 
-def test_a_host_that_does_not_answer_at_all_keeps_what_was_known_of_it(bench: MakeBench) -> None:
+def test_an_unreachable_hypervisor_keeps_the_last_known_resources(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     host.change({"devices": GPUS, "simulate": {"fail": {"capabilities": {"error": "internal error: hung"}}}})
     take_inventory(host.host)
@@ -127,13 +127,15 @@ def test_a_host_that_does_not_answer_at_all_keeps_what_was_known_of_it(bench: Ma
     assert {device.condition for device in host.devices().values()} == {Condition.UNKNOWN}
 
 
-def test_a_host_that_never_answered_offers_nothing(bench: MakeBench) -> None:
+def test_a_hypervisor_that_was_never_reachable_offers_nothing(bench: MakeBench) -> None:
     host = bench(devices=GPUS, simulate={"fail": {"version": {"error": "internal error: hung"}}})
     assert (node(host).vcpus, node(host).memory_mb) == (0, 0)
     assert host.devices() == {}
 
 
-def test_shadowed_and_misspelt_lines_are_told_at_start_only(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_shadowed_and_misspelt_lines_are_logged_only_at_start(
+    bench: MakeBench, caplog: pytest.LogCaptureFixture
+) -> None:
     lines = [{"vendor_id": "10de"}, {"address": "0000:01:00.0", "physical_networks": "x"}]
     with caplog.at_level(logging.WARNING):
         host = bench(devices=GPUS, device_spec=lines)
@@ -145,7 +147,7 @@ def test_shadowed_and_misspelt_lines_are_told_at_start_only(bench: MakeBench, ca
     assert caplog.text == ""
 
 
-def test_a_device_that_vanishes_in_use_is_told_once_and_again_at_each_start(
+def test_a_device_that_vanishes_in_use_is_logged_once_and_again_at_each_start(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     host = bench(devices=GPUS[:1])
@@ -166,7 +168,7 @@ def test_a_device_that_vanishes_in_use_is_told_once_and_again_at_each_start(
     assert host.devices() == {}
 
 
-def test_a_line_that_cannot_be_read_raises_and_changes_nothing(bench: MakeBench) -> None:
+def test_an_invalid_device_spec_raises_and_changes_nothing(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     before = host.devices()
     with pytest.raises(PciConfigInvalidSpec, match="vendor_id"):
@@ -176,7 +178,7 @@ def test_a_line_that_cannot_be_read_raises_and_changes_nothing(bench: MakeBench)
 
 @pytest.mark.parametrize("word", ["true", "false"])
 @pytest.mark.parametrize(("libvirt", "qemu"), [(9_999_999, 8_002_002), (10_000_000, 8_002_001)])
-def test_live_migratable_needs_a_hypervisor_that_can(word: str, libvirt: int, qemu: int) -> None:
+def test_live_migratable_is_refused_with_old_libvirt_or_qemu(word: str, libvirt: int, qemu: int) -> None:
     lines = specs('{"vendor_id":"8086"}', json.dumps({"vendor_id": "10de", "live_migratable": word}))
     with pytest.raises(InvalidConfiguration, match=r"line 2 .*libvirt 10\.0\.0 and QEMU 8\.2\.2") as refused:
         check_live_migratable(lines, lambda: HypervisorVersion(libvirt, qemu, "QEMU"))

@@ -35,7 +35,7 @@ def test_operations_on_different_servers_do_overlap() -> None:
         list(pool.map(work, ["s1", "s2"]))
 
 
-def test_trying_a_lock_that_is_held_says_so_at_once_and_leaves_it_held() -> None:
+def test_try_hold_of_a_held_lock_fails_at_once_and_leaves_it_held() -> None:
     locks = ServerLocks()
     with locks.hold("s1"):
         with locks.try_hold("s1") as free:

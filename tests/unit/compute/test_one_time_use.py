@@ -17,7 +17,7 @@ def marked(device: PciDevice, mark: str | None, condition: Condition = Condition
     return replace(device, extra_info={} if mark is None else {"one_time_use": mark}, condition=condition)
 
 
-def test_a_claim_uses_a_one_time_device_and_no_other() -> None:
+def test_a_claim_marks_only_one_time_use_devices_as_used() -> None:
     assert after_claim(OWNED) == marked(OWNED, "used")
     plain = replace(OWNED, one_time_use=False)
     assert after_claim(plain) == plain
@@ -29,26 +29,28 @@ WAITS = Condition.CLEANING
 @pytest.mark.parametrize(
     ("before", "reserved", "more", "after"),
     [
-        # Placement has set it apart.
+        # The mark becomes "reserved" once Placement has the reservation.
         (marked(OWNED, "used"), 1, {}, marked(OWNED, "reserved")),
         (marked(OWNED, "used"), 0, {}, marked(OWNED, "used")),
         (marked(FRESH, "used", WAITS), 1, {}, marked(FRESH, "reserved", WAITS)),
-        # The line got one_time_use while a server has the device: the row doesn't know yet.
+        # device_spec gained one_time_use while the device was in use, so its row does not have the flag yet.
         (replace(OWNED, one_time_use=False), 1, {}, replace(marked(OWNED, "reserved"), one_time_use=False)),
         (replace(OWNED, one_time_use=False), 1, {"one_time_use": False}, replace(OWNED, one_time_use=False)),
-        # An operator lowered it.
+        # An operator lowered the reservation.
         (marked(FRESH, "reserved", WAITS), 0, {}, marked(FRESH, None, WAITS)),
         (marked(FRESH, "reserved"), 0, {}, marked(FRESH, None)),
         (marked(FRESH, "reserved", WAITS), 0, {"cleaner": True}, marked(FRESH, "reserved", WAITS)),
         (marked(OWNED, "reserved"), 0, {}, marked(OWNED, "reserved")),
-        # It was cleaned, and Placement knows now.
+        # A cleaned device loses its mark once Placement has lifted the reservation.
         (marked(FRESH, "cleaned"), 0, {}, marked(FRESH, None)),
         (marked(FRESH, "cleaned"), 1, {}, marked(FRESH, "cleaned")),
-        # An operator reserved a device that nobody has used.
+        # An operator reserved an unused device.
         (FRESH, 1, {}, FRESH),
     ],
 )
-def test_what_a_report_finds(before: PciDevice, reserved: int, more: dict[str, Any], after: PciDevice) -> None:
+def test_a_report_updates_the_mark_from_the_reserved_count(
+    before: PciDevice, reserved: int, more: dict[str, Any], after: PciDevice
+) -> None:
     facts = {"one_time_use": True, "cleaner": False, **more}
     assert after_report(before, reserved, **facts) == after
 

@@ -1,4 +1,4 @@
-"""Which builds of its own process a look at a host ends, and which it leaves to who works on them."""
+"""Which of this process's builds reconciliation fails, and which it leaves alone."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ GPU = {"address": "0000:01:00.0", **T4}
 
 
 def begun(made: Bench) -> tuple[Server, int]:
-    """A server whose build has claimed its device."""
+    """Return a server whose build has claimed its device, and the build's ID."""
     server = made.server(request())
 
     def write(conn: Connection) -> int:
@@ -37,7 +37,7 @@ def states(made: Bench, server: Server) -> list[str]:
         return [build.state for build in operations.of_server(conn, server.uuid)]
 
 
-def test_a_build_that_nobody_works_on_is_ended(bench: MakeBench) -> None:
+def test_an_abandoned_build_is_failed_and_its_device_freed(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     server, _ = begun(made)
     reconcile(made.host)
@@ -45,8 +45,8 @@ def test_a_build_that_nobody_works_on_is_ended(bench: MakeBench) -> None:
     assert [device.instance_uuid for device in made.devices().values()] == [None]
 
 
-def test_a_build_that_was_given_back_is_the_conductors(bench: MakeBench) -> None:
-    """It is about to send it to another host: ended here, the server would be in ERROR beside free ones."""
+def test_a_build_returned_to_the_conductor_is_left_running(bench: MakeBench) -> None:
+    """The conductor is about to reschedule it. Failing it here would cause an ERROR although other hosts are free."""
     made = bench(devices=[GPU])
     server, build_id = begun(made)
     made.host.database.write(lambda conn: operations.give_back(conn, build_id, made.host.name))
@@ -55,7 +55,7 @@ def test_a_build_that_was_given_back_is_the_conductors(bench: MakeBench) -> None
 
 
 class JustFreed(ServerLocks):
-    """Whoever has a server's lock is done with it just before somebody tries to have it."""
+    """Locks that let the holder finish its work just before each ``try_hold``."""
 
     def __init__(self, finish: Callable[[], None]) -> None:
         super().__init__()
@@ -68,7 +68,7 @@ class JustFreed(ServerLocks):
             yield free
 
 
-def test_a_build_that_is_done_while_it_is_looked_at_keeps_what_it_made(bench: MakeBench) -> None:
+def test_a_build_that_finishes_during_reconciliation_keeps_its_device(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
     server, build_id = begun(made)
 

@@ -12,7 +12,7 @@ Work = Callable[[], None]
 
 
 class Pool:
-    """Does what it is given when it is told to."""
+    """A pool that runs its tasks only when the test says so."""
 
     def __init__(self) -> None:
         self.tasks: list[Work] = []
@@ -28,7 +28,7 @@ class Pool:
             self.do_one()
 
 
-def test_no_more_than_a_few_at_once() -> None:
+def test_concurrent_reports_are_limited() -> None:
     pool, done = Pool(), list[int]()
     queue = ReportQueue(pool, at_once=2)
     for number in range(5):
@@ -41,7 +41,7 @@ def test_no_more_than_a_few_at_once() -> None:
     assert queue.settle(timeout=0)
 
 
-def test_who_waits_is_not_asked_twice_and_who_runs_once_more() -> None:
+def test_a_waiting_key_is_replaced_and_a_running_key_runs_once_more() -> None:
     pool, done = Pool(), list[str]()
     queue = ReportQueue(pool, at_once=1)
 
@@ -57,7 +57,7 @@ def test_who_waits_is_not_asked_twice_and_who_runs_once_more() -> None:
     assert done == ["first", "b, newer", "again"]
 
 
-def test_a_report_that_fails_stops_nobody(caplog: pytest.LogCaptureFixture) -> None:
+def test_a_failed_report_does_not_block_later_ones(caplog: pytest.LogCaptureFixture) -> None:
     pool, done = Pool(), list[str]()
     queue = ReportQueue(pool, at_once=1)
 
@@ -75,7 +75,7 @@ def test_a_report_that_fails_stops_nobody(caplog: pytest.LogCaptureFixture) -> N
     assert "The report of a to Placement failed: Placement is away" in caplog.text
 
 
-def test_progress_of_many_is_told(caplog: pytest.LogCaptureFixture) -> None:
+def test_progress_is_logged_for_many_reports(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO)
     pool = Pool()
     queue = ReportQueue(pool)
@@ -87,7 +87,7 @@ def test_progress_of_many_is_told(caplog: pytest.LogCaptureFixture) -> None:
     assert len(caplog.records) == 10
 
 
-def test_while_it_is_held_nothing_begins() -> None:
+def test_no_report_starts_while_the_queue_is_held() -> None:
     pool, done = Pool(), list[str]()
     queue = ReportQueue(pool, at_once=2)
     queue.ask("before", lambda: done.append("before"))

@@ -1,4 +1,4 @@
-"""Claim, allocate, free: all or nothing, and never to two."""
+"""Claiming, allocating and freeing devices is atomic, and no device gets two owners."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def statuses(bench: Bench) -> list[str]:
     return sorted(str(device.status) for device in bench.devices().values())
 
 
-def test_a_claim_gives_devices_and_places_the_server(bench: MakeBench) -> None:
+def test_a_claim_assigns_devices_and_places_the_server(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     wanted = request(2)
     server = host.server(wanted)
@@ -48,12 +48,12 @@ def test_a_claim_gives_devices_and_places_the_server(bench: MakeBench) -> None:
     assert statuses(host) == ["available", "claimed", "claimed"]
 
 
-def test_the_whole_way_and_back(bench: MakeBench) -> None:
+def test_claim_allocate_and_delete_free_all_resources(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     server = host.server(request())
     claim(host, server)
     tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)
-    tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)  # twice is once
+    tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)  # idempotent
     assert statuses(host) == ["allocated", "available", "available"]
     tracker.leave(host.host, CONTEXT, server.uuid, host.node_id)
     assert statuses(host) == ["available"] * 3
@@ -73,7 +73,7 @@ def test_a_released_claim_leaves_everything_as_it_was(bench: MakeBench) -> None:
     assert host.get(server).compute_node_id is None
 
 
-def test_what_does_not_fit_though_nothing_moved_is_the_hosts_failure(bench: MakeBench) -> None:
+def test_a_misfit_on_an_unchanged_host_is_not_a_lost_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     server = host.server(request(), request())
     with pytest.raises(ComputeResourcesUnavailable) as refused:
@@ -83,7 +83,7 @@ def test_what_does_not_fit_though_nothing_moved_is_the_hosts_failure(bench: Make
     assert host.get(server).compute_node_id is None
 
 
-def test_what_does_not_fit_any_more_is_a_lost_claim(bench: MakeBench) -> None:
+def test_a_misfit_after_a_concurrent_claim_is_a_lost_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     seen = host.selection()
@@ -93,7 +93,7 @@ def test_what_does_not_fit_any_more_is_a_lost_claim(bench: MakeBench) -> None:
     assert [device.instance_uuid for device in host.devices().values()] == [first.uuid]
 
 
-def test_what_still_fits_is_claimed_though_the_host_moved(bench: MakeBench) -> None:
+def test_a_claim_with_a_stale_generation_succeeds_if_it_still_fits(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     seen = host.selection()
     for _ in range(3):
@@ -101,7 +101,7 @@ def test_what_still_fits_is_claimed_though_the_host_moved(bench: MakeBench) -> N
     assert statuses(host) == ["claimed"] * 3
 
 
-def test_thirty_claims_at_once_on_three_devices_give_each_once(bench: MakeBench) -> None:
+def test_thirty_concurrent_claims_assign_each_of_three_devices_once(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     waiting = [host.server(request()) for _ in range(30)]
     seen = host.selection()
@@ -133,7 +133,7 @@ def test_cpus_memory_and_disk_are_checked_with_the_devices(bench: MakeBench, fla
     assert statuses(host) == ["available"] * 3
 
 
-def test_a_server_that_is_being_deleted_or_gone_is_not_placed(bench: MakeBench) -> None:
+def test_a_deleting_deleted_or_placed_server_cannot_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     deleting, gone, placed = (host.server(request()) for _ in range(3))
     host.host.database.write(lambda conn: servers.set_task_state(conn, deleting.uuid, None, TaskState.DELETING))
@@ -154,7 +154,7 @@ def test_nothing_is_claimed_while_the_devices_are_unknown(bench: MakeBench) -> N
     claim(host, host.server())  # a guest without devices needs none
 
 
-def test_the_fitted_topology_is_kept_and_given_back(bench: MakeBench) -> None:
+def test_the_fitted_topology_is_stored_on_claim_and_reset_on_release(bench: MakeBench) -> None:
     host = bench(devices=[{**GPUS[0], "numa_node": 1}], vcpus=None, memory_mb=None, numa=NUMA)
     guest = GuestTopology((GuestCell(0, frozenset({0}), frozenset(), 512),))
     server = host.server(request(policy=NumaPolicy.REQUIRED), numa_topology=guest)
@@ -169,9 +169,11 @@ def test_the_fitted_topology_is_kept_and_given_back(bench: MakeBench) -> None:
 
 
 @pytest.mark.parametrize("packing", [False, True])
-def test_a_claim_comes_to_the_cell_that_the_scheduler_counts_with(bench: MakeBench, packing: bool) -> None:
-    """A guest without devices keeps away from cell 0 with its GPU at the claim too, whether guests are packed or spread; the
-    second of three cells has a guest already, by which packing and spreading differ."""
+def test_a_claim_picks_the_same_numa_node_as_the_scheduler(bench: MakeBench, packing: bool) -> None:
+    """A guest without devices avoids node 0, which has the GPU.
+
+    Packing puts the second guest on the first one's node, and spreading puts it on the remaining node.
+    """
     cells = {**NUMA, "cells": 3, "sockets": 1}
     host = bench(devices=[{**GPUS[0], "numa_node": 0}], vcpus=None, memory_mb=None, numa=cells)
     settings = replace(host.host.settings, packing_host_numa_cells_allocation_strategy=packing)
@@ -192,10 +194,10 @@ def test_a_claim_comes_to_the_cell_that_the_scheduler_counts_with(bench: MakeBen
         ((2.0, 1.0), (1, 3072), (1, 1500), "1500 MiB within the memory allocation ratio"),
     ],
 )
-def test_a_claim_overcommits_no_cell_beyond_the_ratios_though_the_host_has_room(
+def test_a_claim_does_not_overcommit_a_numa_node_although_the_host_has_capacity(
     bench: MakeBench, ratios: tuple[float, float], first: tuple[int, int], last: tuple[int, int], words: str
 ) -> None:
-    """The host has enough left, in two cells of which neither has."""
+    """The two nodes together have enough left, but neither has alone."""
     settings = Settings(cpu_allocation_ratio=ratios[0], ram_allocation_ratio=ratios[1])
     host = bench(settings=settings, vcpus=None, memory_mb=None, numa=NUMA)
 
@@ -209,7 +211,7 @@ def test_a_claim_overcommits_no_cell_beyond_the_ratios_though_the_host_has_room(
         claim(host, server(*last))
 
 
-def test_a_guest_topology_on_a_host_without_cells_is_refused(bench: MakeBench) -> None:
+def test_a_guest_topology_on_a_host_without_numa_nodes_is_refused(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     guest = GuestTopology((GuestCell(0, frozenset({0}), frozenset(), 512),))
     server = host.server(numa_topology=guest)
@@ -232,7 +234,7 @@ def test_a_device_without_node_in_a_guest_with_topology_is_warned_about(
     ("options", "company"),
     [({}, True), ({"cpu_dedicated_set": "0-3"}, False), ({"cpu_dedicated_set": "0-3", "cpu_shared_set": "4-7"}, False)],
 )
-def test_dedicated_cpus_on_which_others_run_too_are_warned_about_once(
+def test_dedicated_cpus_without_cpu_dedicated_set_log_one_warning(
     bench: MakeBench, caplog: pytest.LogCaptureFixture, options: dict[str, str], company: bool
 ) -> None:
     host = bench(settings=Settings(**options), vcpus=None, memory_mb=None, numa=NUMA)  # type: ignore[arg-type]
@@ -247,7 +249,7 @@ def test_dedicated_cpus_on_which_others_run_too_are_warned_about_once(
     assert all(vars(record)["request_id"] == CONTEXT.request_id for record in told)
 
 
-def test_the_life_of_one_record_whose_device_spec_line_goes_and_comes(bench: MakeBench) -> None:
+def test_a_device_removed_from_device_spec_stays_until_freed_and_returns_as_new(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     [first] = host.devices().values()
     server = host.server(request())
@@ -278,7 +280,7 @@ def test_a_change_reported_while_in_use_applies_when_the_device_is_free(bench: M
     assert (device.numa_node, device.stale_update, device.status) == (1, None, Status.AVAILABLE)
 
 
-def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone(bench: MakeBench) -> None:
+def test_an_orphan_that_was_reclaimed_since_the_snapshot_is_not_freed(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     claim(host, first)
@@ -290,7 +292,7 @@ def test_a_stray_that_changed_hands_since_it_was_seen_is_left_alone(bench: MakeB
     assert [device.instance_uuid for device in host.devices().values()] == [second.uuid]
 
 
-def test_a_pf_and_its_vfs_are_never_both_given(bench: MakeBench) -> None:
+def test_a_pf_and_its_vfs_are_never_both_assigned(bench: MakeBench) -> None:
     card = {"address": "0000:01:00.0", **T4, "pf": {"vfs": 2, "vf_product_id": "1eb9"}}
     host = bench(devices=[card], device_spec=[{"vendor_id": "10de"}])
     pf, vf = request(dev_type="type-PF"), request(product_id="1eb9", dev_type="type-VF")

@@ -1,4 +1,7 @@
-"""What holds for every history of a host's ledgers, on a real database and a simulated hypervisor; `make test-long` tries longer ones."""
+"""Invariants of a host's device rows under random operations, on a real database and a simulated hypervisor.
+
+`make test-long` tries longer sequences.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +56,7 @@ HARDWARE: dict[str, dict[str, Any]] = {
 BLIND = ("blind", "half blind")
 NIC = {"vendor_id": "15b3"}
 BREAKS = st.sampled_from((None, None, None, None, 0, 1, 3))
-"""After how many looks at the clock a transaction breaks."""
+"""The number of clock reads after which a transaction fails. None: it does not fail."""
 
 
 def _asked(kind: str) -> tuple[PciRequest, ...]:
@@ -71,11 +74,11 @@ def _asked(kind: str) -> tuple[PciRequest, ...]:
 
 
 class Broken(Exception):
-    """What breaks in the middle of a transaction."""
+    """The failure injected into a transaction."""
 
 
 class Clock:
-    """Breaks when it has been asked ``left`` times more."""
+    """A clock that raises ``Broken`` after ``left`` more reads."""
 
     left: int | None = None
 
@@ -89,7 +92,7 @@ class Clock:
 
 
 class Ledgers(RuleBasedStateMachine):
-    """``owners``: server to how many devices it has to own; ``settled``: those whose guest runs."""
+    """The model: ``owners`` maps each server to its expected device count, and ``settled`` has the running servers."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -130,7 +133,7 @@ class Ledgers(RuleBasedStateMachine):
         )
         return Bench(host, self.folder)
 
-    # --- what happens ---
+    # --- rules ---
 
     @rule(
         kind=st.sampled_from(["gpu", "gpus", "pf", "vf", "mixed", "both"]),
@@ -158,7 +161,7 @@ class Ledgers(RuleBasedStateMachine):
 
     @rule(kind=st.sampled_from(["gpu", "gpus", "pf", "vf", "mixed"]))
     def boot(self, kind: str) -> None:
-        """As it goes when nothing is in the way."""
+        """Claim and allocate without an injected failure."""
         before = set(self.owners)
         self.claim(kind, False, None)
         for new in self.owners.keys() - before:
@@ -167,7 +170,7 @@ class Ledgers(RuleBasedStateMachine):
     @precondition(lambda self: self.owners)
     @rule(data=st.data())
     def claim_again(self, data: st.DataObject) -> None:
-        """Somebody who owns already can't claim, wherever the message comes from."""
+        """A server that already has a claim cannot claim again."""
         uuid_ = data.draw(st.sampled_from(list(self.owners)))
         before = self.dump()
         try:
@@ -217,8 +220,7 @@ class Ledgers(RuleBasedStateMachine):
 
     @rule(hardware=st.sampled_from(sorted(HARDWARE)))
     def crash(self, hardware: str) -> None:
-        """The process dies, another begins, perhaps on other hardware: claims that nobody builds on return, unless the host can't be
-        seen."""
+        """Restart the agent, possibly on other hardware. Unfinished claims are freed unless discovery fails."""
         self.hardware = hardware
         self.bench = self._process()
         owned = self.owned()
@@ -231,7 +233,7 @@ class Ledgers(RuleBasedStateMachine):
 
     @rule()
     def forget(self) -> None:
-        """A periodic pass, with whatever was deleted in the tables alone."""
+        """Delete a server in the database only, then reconcile."""
         if self.settled and self.hardware not in BLIND:
             uuid_ = next(one for one in self.owners if one in self.settled)
             self.database.write(lambda conn: servers.soft_delete(conn, uuid_))
@@ -241,7 +243,7 @@ class Ledgers(RuleBasedStateMachine):
             reconcile(self.bench.host, starting=True)
             self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.settled}
 
-    # --- what holds ---
+    # --- invariants ---
 
     @invariant()
     def one_owner_per_device_and_all_that_was_asked_for(self) -> None:
@@ -270,10 +272,10 @@ class Ledgers(RuleBasedStateMachine):
                     other.owned for other in devices.values() if other.parent_addr == parent.address
                 ), parent
 
-    # --- help ---
+    # --- helpers ---
 
     def unbroken(self, change: Any, breaks: int | None) -> bool:
-        """Whether the change happened; one that broke changed nothing."""
+        """Apply the change and return whether it succeeded. A failed change must leave the database as it was."""
         before = self.dump()
         self.clock.left = breaks
         try:
@@ -294,7 +296,7 @@ class Ledgers(RuleBasedStateMachine):
             return {name: [tuple(row) for row in conn.execute(sa.text(f"SELECT * FROM {name}"))] for name in tables}
 
 
-def test_ledgers_hold_whatever_happens(request: Any) -> None:
+def test_device_invariants_hold_under_random_operations(request: Any) -> None:
     long = request.config.getoption("--long")
     run_state_machine_as_test(
         Ledgers,

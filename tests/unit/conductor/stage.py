@@ -1,4 +1,4 @@
-"""A conductor between a scheduler and hosts whose answers are written down here."""
+"""A real conductor with a scripted scheduler and scripted hosts."""
 
 from __future__ import annotations
 
@@ -36,8 +36,11 @@ class AtOnce(Executor):
 
 
 class Stage:
-    """``answers``: what the scheduler says, in order (hosts, best first; none: no valid host). ``outcomes``: how a build ends on
-    which host, in order of the builds; "ok" or a kind of failure."""
+    """A conductor and the scripts of its peers.
+
+    ``answers`` has the scheduler's responses in order: hosts, best first, or an empty list for no valid host.
+    ``outcomes`` has the result of each build in order: "ok" or a failure kind.
+    """
 
     def __init__(self, database: Database, answers: Sequence[Sequence[str]], outcomes: Sequence[str]) -> None:
         self.database = database

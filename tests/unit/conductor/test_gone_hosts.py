@@ -1,4 +1,4 @@
-"""Requests that wait for a host that doesn't come back."""
+"""The conductor ends the requests that wait for a host whose heartbeat has timed out."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ POWER = [TaskState.POWERING_OFF, TaskState.POWERING_ON, TaskState.REBOOTING, Tas
 
 
 class Gone(Stage):
-    """Host a served ``owner`` until it fell silent."""
+    """A setup in which host ``a``, served by process ``owner``, sent its last heartbeat an hour ago."""
 
     def __init__(self, database: Database) -> None:
         super().__init__(database, [], [])
@@ -50,7 +50,7 @@ class Gone(Stage):
             return [action.action for action in actions.of_server(conn, server) if action.finish_time is None]
 
 
-def test_a_build_is_in_error_with_its_step_and_stays_for_the_host_to_undo(database: Database) -> None:
+def test_a_build_on_a_down_host_ends_in_error_and_is_left_for_the_host_to_undo(database: Database) -> None:
     stage = Gone(database)
     server = stage.building("define")
     assert stage.answer() == 1
@@ -64,7 +64,7 @@ def test_a_build_is_in_error_with_its_step_and_stays_for_the_host_to_undo(databa
     assert stage.answer() == 0
 
 
-def test_a_build_that_the_host_had_undone_is_over(database: Database) -> None:
+def test_a_build_that_the_down_host_had_returned_is_failed(database: Database) -> None:
     stage = Gone(database)
     server = stage.building(RETURNED)
     assert stage.answer() == 1
@@ -73,7 +73,7 @@ def test_a_build_that_the_host_had_undone_is_over(database: Database) -> None:
     assert stage.unanswered(server) == []
 
 
-def test_a_delete_is_finished_in_the_tables(database: Database) -> None:
+def test_a_delete_on_a_down_host_is_finished_in_the_database(database: Database) -> None:
     stage = Gone(database)
     deleting = stage.placed(TaskState.DELETING)
     building = stage.building("start")
@@ -86,7 +86,7 @@ def test_a_delete_is_finished_in_the_tables(database: Database) -> None:
 
 
 @pytest.mark.parametrize("task", POWER)
-def test_another_task_is_given_up_and_its_request_answered(database: Database, task: TaskState) -> None:
+def test_a_power_task_on_a_down_host_is_abandoned_and_its_action_ended(database: Database, task: TaskState) -> None:
     stage = Gone(database)
     server = stage.placed(task)
     assert stage.answer() == 1
@@ -95,7 +95,7 @@ def test_another_task_is_given_up_and_its_request_answered(database: Database, t
     assert stage.unanswered(server) == []
 
 
-def test_a_request_that_puts_its_server_into_no_task_is_answered(database: Database) -> None:
+def test_an_old_action_without_a_task_is_ended(database: Database) -> None:
     stage = Gone(database)
     server = stage.placed(None)
     stage.write(actions.start, server, "detach_interface", "req-1")
@@ -107,7 +107,7 @@ def test_a_request_that_puts_its_server_into_no_task_is_answered(database: Datab
 
 
 @pytest.mark.parametrize("sign", ["agent", "build"])
-def test_a_build_whose_agent_or_process_gives_a_sign_of_life_goes_on(database: Database, sign: str) -> None:
+def test_a_build_with_an_agent_or_operation_heartbeat_continues(database: Database, sign: str) -> None:
     stage = Gone(database)
     server = stage.building("define")
     stage.write(services.heartbeat if sign == "agent" else operations.heartbeat, "owner")
@@ -115,7 +115,7 @@ def test_a_build_whose_agent_or_process_gives_a_sign_of_life_goes_on(database: D
     assert stage.get(server).vm_state is VmState.BUILDING
 
 
-def test_a_host_that_somebody_declares_down_may_be_at_work(database: Database) -> None:
+def test_a_forced_down_host_with_a_heartbeat_keeps_its_build(database: Database) -> None:
     stage = Gone(database)
     server = stage.building("define")
     stage.write(services.set_forced_down, "s1", True)
@@ -124,7 +124,7 @@ def test_a_host_that_somebody_declares_down_may_be_at_work(database: Database) -
     assert stage.get(server).vm_state is VmState.BUILDING
 
 
-def test_a_task_that_was_just_asked_for_waits_for_a_host_that_restarts(database: Database) -> None:
+def test_a_recent_task_waits_for_the_host_to_restart(database: Database) -> None:
     stage = Gone(database)
     server = stage.placed(TaskState.POWERING_OFF)
     stage.write(servers.set_task_state, server, None, TaskState.REBOOTING)
@@ -132,8 +132,8 @@ def test_a_task_that_was_just_asked_for_waits_for_a_host_that_restarts(database:
     assert stage.get(server).task_state is TaskState.REBOOTING
 
 
-def test_a_failure_that_comes_after_its_host_was_given_up_is_not_built_elsewhere(database: Database) -> None:
-    """The host was only silent: what it says at last must not wake a server that is in ERROR."""
+def test_a_late_failure_from_a_timed_out_host_is_not_rescheduled(database: Database) -> None:
+    """The host was only unreachable. Its late message must not revive a server that is in ERROR."""
     stage = Gone(database)
     server = stage.building("define")
     stage.answer()
@@ -153,7 +153,7 @@ def test_a_failure_that_comes_after_its_host_was_given_up_is_not_built_elsewhere
     assert stage.get(server).vm_state is VmState.ERROR
 
 
-def test_a_server_whose_host_left_for_good_is_answered_too(database: Database) -> None:
+def test_a_delete_is_finished_when_the_host_service_was_removed(database: Database) -> None:
     stage = Gone(database)
     server = stage.placed(TaskState.DELETING)
 

@@ -1,4 +1,4 @@
-"""Who builds what next."""
+"""The conductor's scheduling, rescheduling, deletes and crash recovery."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ def test_a_server_goes_to_the_best_host_and_the_others_are_kept_as_alternates(da
     assert [selection.host for selection in build.alternates] == ["b", "c"]
 
 
-def test_hosts_that_fail_count_and_the_scheduler_is_asked_again_without_them(database: Database) -> None:
-    """An alternate of before has no allocation in Placement: the scheduler chooses anew."""
+def test_a_host_failure_counts_as_an_attempt_and_excludes_the_host(database: Database) -> None:
+    """A stored alternate has no allocation in Placement, so the scheduler is called again."""
     stage = Stage(database, [["a", "b", "c"], ["b", "c"], ["c"]], ["host_failed", "host_failed", "ok"])
     server = stage.server()
     stage.build(server)
@@ -40,7 +40,7 @@ def test_hosts_that_fail_count_and_the_scheduler_is_asked_again_without_them(dat
     assert (build.attempts, build.tried_hosts, build.host) == (2, ("a", "b"), "c")
 
 
-def test_attempts_end_with_the_last_failure_told(database: Database) -> None:
+def test_exceeding_max_attempts_reports_the_last_failure(database: Database) -> None:
     stage = Stage(database, [["a"], ["b"], ["c"], ["d"]], ["host_failed"] * 3)
     server = stage.server()
     stage.build(server)
@@ -62,7 +62,7 @@ def test_a_lost_claim_is_scheduled_again_and_is_no_attempt(database: Database) -
     assert (build.attempts, build.tried_hosts) == (0, ())
 
 
-def test_who_loses_for_ever_is_sent_to_another_host(database: Database) -> None:
+def test_too_many_lost_claims_count_as_a_host_failure(database: Database) -> None:
     stage = Stage(database, [["a"], ["b"]], ["claim_lost", "ok"])
     server = stage.server()
     seen = [VerdictGroup(None, None, 1, ("a",))]
@@ -74,7 +74,7 @@ def test_who_loses_for_ever_is_sent_to_another_host(database: Database) -> None:
     assert (build.attempts, build.tried_hosts) == (1, ("a",))
 
 
-def test_what_no_host_can_do_is_tried_once(database: Database) -> None:
+def test_an_aborted_build_is_not_rescheduled(database: Database) -> None:
     stage = Stage(database, [["a", "b"]], ["aborted"])
     server = stage.server()
     stage.build(server)
@@ -99,7 +99,7 @@ def test_no_valid_host_is_an_error_whose_fault_says_why(database: Database, capl
         assert told.getMessage().startswith(f"Server {server} is in ERROR: No valid host")
 
 
-def test_a_reschedule_that_finds_nobody_tells_the_failure_that_led_there(database: Database) -> None:
+def test_a_reschedule_without_a_valid_host_reports_the_earlier_failure(database: Database) -> None:
     stage = Stage(database, [["a"], []], ["host_failed"])
     server = stage.server()
     stage.build(server)
@@ -134,7 +134,7 @@ def test_an_old_failure_of_another_host_changes_nothing(database: Database) -> N
     assert stage.builds(server) == [build]
 
 
-def test_a_host_whose_agent_is_gone_has_failed(database: Database) -> None:
+def test_a_host_without_an_agent_counts_as_failed(database: Database) -> None:
     stage = Stage(database, [["gone"], ["b"]], ["ok"])
     server = stage.server()
     stage.build(server)
@@ -155,7 +155,7 @@ def test_a_server_being_deleted_is_not_sent_to_another_host(database: Database) 
     assert stage.get(server).vm_state is VmState.BUILDING
 
 
-def test_a_server_on_no_host_is_deleted_here(database: Database) -> None:
+def test_a_server_without_a_host_is_deleted_by_the_conductor(database: Database) -> None:
     stage = Stage(database, [], [])
     server = stage.server()
     stage.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
@@ -177,7 +177,7 @@ def test_a_placed_server_is_deleted_by_its_host_if_it_has_an_agent(
         assert (servers.get_many(conn, [server]) == {}) == (not asked)
 
 
-def test_a_server_goes_to_be_deleted_where_it_was_seen_without_another_look(database: Database) -> None:
+def test_a_delete_that_names_the_host_is_sent_without_a_query(database: Database) -> None:
     stage = Stage(database, [], [])
     server = stage.server()
     statements: list[str] = []
@@ -187,7 +187,7 @@ def test_a_server_goes_to_be_deleted_where_it_was_seen_without_another_look(data
     assert (stage.deleted, statements) == (["a"], [])
 
 
-def test_requests_that_a_dead_process_left_get_an_answer_at_start(database: Database) -> None:
+def test_requests_of_a_dead_process_are_ended_at_start(database: Database) -> None:
     stage = Stage(database, [], [])
     lost, scheduling, deleting, placed = (stage.server() for _ in range(4))
 
@@ -203,7 +203,7 @@ def test_requests_that_a_dead_process_left_get_an_answer_at_start(database: Data
     for server in (lost, scheduling):
         assert stage.get(server).vm_state is VmState.ERROR
         assert "step scheduling" in stage.fault(server).message
-    assert stage.get(placed).vm_state is VmState.BUILDING  # the host ends what it has begun
+    assert stage.get(placed).vm_state is VmState.BUILDING  # the host recovers the builds that it has begun
     with database.read() as conn:
         assert servers.get_many(conn, [deleting]) == {}
 
@@ -234,7 +234,7 @@ def test_builds_that_were_queued_during_an_outage_wait_while_services_catch_up(d
     assert reconcile_unplaced(database, now=lambda: later, service_down_time=60) == 2
 
 
-def test_what_a_living_process_works_on_is_left_alone(database: Database) -> None:
+def test_work_of_a_live_process_is_left_alone(database: Database) -> None:
     stage = Stage(database, [], [])
     fresh, scheduling = stage.server(), stage.server()
     database.write(lambda conn: operations.start(conn, scheduling, "alive"))
@@ -243,13 +243,13 @@ def test_what_a_living_process_works_on_is_left_alone(database: Database) -> Non
 
 
 @pytest.mark.parametrize("ended", [False, True], ids=["under way", "over"])
-def test_a_request_that_is_begun_after_the_look_for_lost_ones_is_not_lost(database: Database, ended: bool) -> None:
-    """It waited long in its queue, and the look at many others takes seconds."""
+def test_a_build_started_during_reconciliation_is_not_failed_as_lost(database: Database, ended: bool) -> None:
+    """The request waited long in its queue, and a pass over many servers takes seconds."""
     stage = Stage(database, [], [])
     waiting = [stage.server(), stage.server()]
 
     class Begun(logging.Handler):
-        """When the first was declared lost the other is begun."""
+        """Starts the second server's build when the first one is logged as lost."""
 
         def emit(self, record: logging.LogRecord) -> None:
             for server, one in start_builds(database, CONTEXT, waiting, "alive", utcnow(), EVENT).items():
@@ -312,11 +312,11 @@ def test_a_delete_that_comes_twice_is_done_once(database: Database) -> None:
 
 
 def _moved(database: Database, owner: str, at: datetime) -> None:
-    """The build moved last at that time, and is of that process."""
+    """Set the owner and the last activity time of every build."""
     database.write(lambda conn: conn.execute(tables.builds.update().values(owner=owner, heartbeat=at, updated_at=at)))
 
 
-def test_a_build_whose_message_was_lost_is_sent_again_and_only_by_who_sent_it(database: Database) -> None:
+def test_a_lost_build_message_is_resent_only_by_its_own_conductor(database: Database) -> None:
     stage = Stage(database, [["a", "b"], ["b"]], ["ok", "ok"])
     server = stage.server()
     stage.build(server)
@@ -331,7 +331,7 @@ def test_a_build_whose_message_was_lost_is_sent_again_and_only_by_who_sent_it(da
     assert stage.conductor.send_again() == 0
 
 
-def test_a_build_whose_conductor_failed_before_it_was_sent_is_ended_and_only_by_who_had_it(database: Database) -> None:
+def test_an_unsent_build_is_failed_only_by_its_own_conductor(database: Database) -> None:
     stage = Stage(database, [], [])
     server = stage.server()
     long_ago = utcnow() - timedelta(seconds=3600)

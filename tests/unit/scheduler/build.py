@@ -1,4 +1,4 @@
-"""A small cloud in a real database, and hosts and requests as values."""
+"""Builders for a small cloud in a real database, and for in-memory hosts and requests."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def state(name: str = "h1", number: int = 1, **facts: Any) -> HostState:
 
 
 class Cloud:
-    """Hosts and servers in a database of its own; ``now`` is the time that services are judged by."""
+    """Hosts and servers in a private database. ``now`` is the clock for service heartbeats."""
 
     def __init__(self, folder: Path) -> None:
         self.database = new_database(folder / "cloud.sqlite3")
@@ -118,7 +118,7 @@ class Cloud:
         network_names: Sequence[str] = ("default",),
         **facts: Any,
     ) -> ComputeNode:
-        """``gpus``: plain free GPUs; ``devices``: others, as arguments of ``PciDevice``."""
+        """Add a host with ``gpus`` free GPUs, and other ``devices`` given as ``PciDevice`` arguments."""
         node = ComputeNode(
             uuid=new_id(),
             host=name,
@@ -156,7 +156,7 @@ class Cloud:
         return PciDevice(compute_node_id=node, **{**known, **facts})
 
     def server(self, wanted: RequestSpec, index: int = 0) -> str:
-        """A server that waits for its host, and its frozen request."""
+        """Add an unscheduled server and its request spec."""
         server = Server(
             id=0,
             uuid=wanted.instance_uuid,
@@ -180,7 +180,7 @@ class Cloud:
         return wanted.instance_uuid
 
     def place(self, server_uuid: str, node: ComputeNode, topology=None) -> None:
-        """As a claim without devices."""
+        """Place the server as a claim without devices would."""
 
         def store(conn: Connection) -> None:
             compute_nodes.lock(conn, node.id)
@@ -189,7 +189,7 @@ class Cloud:
         self.database.write(store)
 
     def take_devices(self, node: ComputeNode, server_uuid: str, count: int) -> None:
-        """Give the server so many devices of the host."""
+        """Claim ``count`` of the host's devices for the server."""
 
         def store(conn: Connection) -> None:
             compute_nodes.lock(conn, node.id)
@@ -200,7 +200,7 @@ class Cloud:
         self.database.write(store)
 
     def delete(self, server_uuid: str, node: ComputeNode) -> None:
-        """As its host does in the end: what it had is free."""
+        """Delete the server and free its devices, as the last step of a delete does."""
 
         def store(conn: Connection) -> None:
             compute_nodes.lock(conn, node.id)

@@ -17,17 +17,17 @@ def test_each_group_gets_a_provider_of_its_own() -> None:
     assert set(found) == {"a", "b"}
 
 
-def test_who_came_first_makes_way_for_who_has_no_other_choice() -> None:
+def test_an_earlier_group_is_reassigned_for_a_group_without_alternatives() -> None:
     assert assigned([["a", "b"], ["b", "c"], ["a"]], {"a": 1, "b": 1, "c": 1}) == ("b", "c", "a")
 
 
-def test_a_provider_serves_as_many_as_it_has_places() -> None:
+def test_a_provider_serves_at_most_its_limit_of_groups() -> None:
     assert assigned([["a"], ["a"]], {"a": 2}) == ("a", "a")
     assert assigned([["a"], ["a"]], {"a": 1}) is None
     assert assigned([["a"]], {}) is None
 
 
-def test_nobody_can_serve_it() -> None:
+def test_a_group_without_eligible_providers_cannot_be_assigned() -> None:
     assert assigned([["a"], []], {"a": 9}) is None
     assert assigned([], {}) == ()
 
@@ -39,7 +39,7 @@ PROVIDERS = "abc"
     st.lists(st.lists(st.sampled_from(PROVIDERS), unique=True, max_size=3), max_size=4),
     st.dictionaries(st.sampled_from(PROVIDERS), st.integers(0, 2)),
 )
-def test_it_finds_a_way_exactly_when_there_is_one(eligible: list[list[str]], places: dict[str, int]) -> None:
+def test_assignment_succeeds_exactly_when_brute_force_does(eligible: list[list[str]], places: dict[str, int]) -> None:
     def fits(way: tuple[str, ...]) -> bool:
         return all(used <= places.get(provider, 0) for provider, used in Counter(way).items())
 
@@ -60,8 +60,9 @@ def test_it_finds_a_way_exactly_when_there_is_one(eligible: list[list[str]], pla
         (2, {"a": 0, "b": -1, "c": 2}, {"c": 2}),
     ],
 )
-def test_split(amount: int, free: dict[str, int], parts: dict[str, int] | None) -> None:
-    """Of as few providers as can be."""
+def test_an_amount_is_split_over_the_fewest_providers(
+    amount: int, free: dict[str, int], parts: dict[str, int] | None
+) -> None:
     assert split(amount, free) == parts
 
 
@@ -71,7 +72,7 @@ VGPU = {"VGPU": 1}
 @pytest.mark.parametrize(
     ("wanted", "free", "found"),
     [
-        # Classes of one card are apart: a card whose VFs carry two types.
+        # Classes are counted separately, as on a card whose VFs have two types.
         ([{"VGPU": 1}, {"CUSTOM_B": 1}], {"a": {"VGPU": 1, "CUSTOM_B": 2}}, ("a", "a")),
         ([{"VGPU": 1}, {"CUSTOM_B": 3}], {"a": {"VGPU": 1, "CUSTOM_B": 2}}, None),
         # Groups of several sizes.
@@ -90,7 +91,7 @@ def test_groups_share_a_provider_that_has_enough(
     assert packed(wanted, [list(free)] * len(wanted), free) == found
 
 
-def test_what_is_not_eligible_serves_nobody() -> None:
+def test_packing_uses_only_eligible_providers() -> None:
     assert packed([VGPU, VGPU], [["b"], ["a", "b"]], {"a": {"VGPU": 2}, "b": {"VGPU": 1}}) == ("b", "a")
 
 
@@ -99,7 +100,9 @@ rooms = st.lists(st.integers(0, 6), min_size=3, max_size=3)
 
 
 @given(sizes, rooms, st.data())
-def test_groups_are_served_whenever_there_is_a_way(sizes: list[int], rooms: list[int], data: st.DataObject) -> None:
+def test_packing_succeeds_exactly_when_brute_force_does(
+    sizes: list[int], rooms: list[int], data: st.DataObject
+) -> None:
     eligible = [data.draw(st.lists(st.sampled_from(PROVIDERS), min_size=1, unique=True)) for _ in sizes]
     free = {card: {"VGPU": room} for card, room in zip(PROVIDERS, rooms, strict=True)}
 
@@ -116,7 +119,7 @@ def test_groups_are_served_whenever_there_is_a_way(sizes: list[int], rooms: list
         assert all(card in cards for card, cards in zip(found, eligible, strict=True))
 
 
-def test_a_search_without_an_end_in_sight_is_given_up() -> None:
+def test_packing_gives_up_at_its_search_limit() -> None:
     sizes = [2 * prime for prime in (7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67)]
     free = {f"card-{number}": {"VGPU": sum(sizes) // 8 + 1 - 2 * (number % 2)} for number in range(8)}
     assert packed([{"VGPU": size} for size in sizes], [list(free)] * len(sizes), free) is None

@@ -1,4 +1,4 @@
-"""Which of a host's providers are cards."""
+"""Selecting the vGPU cards among a host's providers."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ def record(uuid: str, kind: str, name: str, generation: int | None = 1) -> Provi
     return ProviderRecord(uuid, 1, kind, name, generation, {"VGPU": {"total": 4}})
 
 
-def test_cards_are_the_hosts_providers_of_that_kind_that_placement_has() -> None:
+def test_only_reported_vgpu_providers_are_cards() -> None:
     found = cards_of(
         [
             record("1", ROOT, "gpu_7"),

@@ -1,4 +1,4 @@
-"""The sentence that a person reads when no host was found."""
+"""The message that explains why no host was found."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ NO_GPU = Reason("pci.properties", "no free device matches GPU (10de:1eb8)", befo
 DISABLED = Reason("service.disabled", "disabled: maintenance")
 
 
-def test_by_filter_how_many_and_why() -> None:
+def test_the_summary_counts_refused_hosts_by_filter_with_reasons() -> None:
     verdicts = [refused("a", "PciPassthroughFilter", NO_GPU), refused("b", "PciPassthroughFilter", NO_GPU)]
     assert summary([*verdicts, refused("c", "ComputeFilter", DISABLED)]) == (
         "3 hosts considered: 2 refused by PciPassthroughFilter (no free device matches GPU (10de:1eb8)), "
@@ -25,13 +25,13 @@ def test_by_filter_how_many_and_why() -> None:
     )
 
 
-def test_one_host() -> None:
+def test_one_host_is_reported_in_the_singular() -> None:
     assert summary([refused("a", "ComputeFilter", DISABLED)]) == (
         "1 host considered: 1 refused by ComputeFilter (disabled: maintenance)"
     )
 
 
-def test_hosts_that_differ_only_in_counts_are_told_together_with_one_hint() -> None:
+def test_refusals_that_differ_only_in_counts_are_grouped_with_one_hint() -> None:
     one = Reason("numa.cpu", "4 dedicated CPUs wanted", before=1, hint="the most is 1")
     two = Reason("numa.cpu", "4 dedicated CPUs wanted", before=2, hint="the most is 2")
     assert summary([refused("a", "F", one), refused("b", "F", two)]) == (
@@ -39,7 +39,7 @@ def test_hosts_that_differ_only_in_counts_are_told_together_with_one_hint() -> N
     )
 
 
-def test_a_host_without_advice_doesnt_hide_that_of_the_next() -> None:
+def test_a_refusal_without_a_hint_does_not_hide_a_later_hint() -> None:
     reasons = (NO_GPU, replace(NO_GPU, hint="one differs only in product_id"), replace(NO_GPU, hint="later"), NO_GPU)
     assert summary([refused(f"h{at}", "F", reason) for at, reason in enumerate(reasons)]) == (
         "4 hosts considered: 4 refused by F (no free device matches GPU (10de:1eb8)). Hint: one differs only in product_id"
@@ -63,7 +63,7 @@ def test_hosts_with_other_models_do_not_hide_the_host_with_the_requested_one() -
 
 
 def test_hints_come_last_each_once() -> None:
-    """A fault's message is short: what happened must not be cut off for the sake of advice."""
+    """A fault's message is truncated, so hints must not push out the causes."""
     verdicts = [
         refused("a", "F", Reason("r", "one", hint="do this")),
         refused("b", "F", Reason("r", "two", hint="do that")),
@@ -74,18 +74,18 @@ def test_hints_come_last_each_once() -> None:
     )
 
 
-def test_no_hosts_at_all() -> None:
+def test_an_empty_fleet_advises_starting_an_agent() -> None:
     assert summary([]) == "No compute host is known: start an agent and check its log."
 
 
-def test_it_is_never_endless() -> None:
+def test_a_long_summary_is_truncated() -> None:
     verdicts = [refused("a", f"Filter{at}", Reason("r", "x" * 200)) for at in range(20)]
     text = summary(verdicts)
     assert len(text) == MOST_CHARACTERS
     assert text.endswith("…")
 
 
-def test_where_all_devices_of_an_alias_are_in_use_other_devices_are_no_hint() -> None:
+def test_other_devices_are_not_hinted_when_the_alias_matches_devices_in_use() -> None:
     busy = Reason("pci.properties", "no free device matches T4", request="T4", hint="one differs only in product_id")
     typo = Reason("pci.properties", "no free device matches X", request="X", hint="two differ only in product_id")
     known = {"T4": "8 devices of T4 in all, none of them free", "A40": "1 device of A40 in all, 1 of them free"}
@@ -96,8 +96,8 @@ def test_where_all_devices_of_an_alias_are_in_use_other_devices_are_no_hint() ->
     assert "in all" not in summary([refused("a", "G", Reason("ram", "4 MiB wanted"))], known)
 
 
-def test_an_alias_of_which_no_host_offers_a_device_is_told() -> None:
-    """Who forgets device_spec read that the host has no free device, and looked for who has them."""
+def test_an_alias_that_no_host_offers_points_to_device_spec() -> None:
+    """Without this, an operator who forgot device_spec would look for the servers that use the devices."""
     empty = Reason("pci.count", "the host has no free device", request="T4")
     assert summary([refused("a", "F", empty)], {"T4": None}).endswith(
         "(the host has no free device). No host offers a device of T4: [pci]device_spec must list the devices to expose"
@@ -106,8 +106,8 @@ def test_an_alias_of_which_no_host_offers_a_device_is_told() -> None:
     assert "No host offers" not in summary([refused("a", "G", Reason("ram", "4 MiB wanted"))], {"T4": None})
 
 
-def test_free_devices_of_two_aliases_are_no_contradiction() -> None:
-    """Each alias had free devices in all, and nothing said that they are on different hosts."""
+def test_two_aliases_free_on_different_hosts_are_explained() -> None:
+    """Each alias has free devices, so the message must say that no host has both."""
     no_t4, no_h100 = (
         Reason("pci.properties", f"no free device matches {name}", request=name) for name in ("T4", "H100")
     )
@@ -120,8 +120,8 @@ def test_free_devices_of_two_aliases_are_no_contradiction() -> None:
     )
 
 
-def test_enough_free_devices_in_all_are_no_contradiction_either() -> None:
-    """Five were wanted and five free, four of them on one host."""
+def test_enough_free_devices_split_over_hosts_are_explained() -> None:
+    """Five are requested and five are free, but at most four on one host."""
     few = [Reason("pci.count", f"{free} match T4, 5 wanted", request="T4", after=free) for free in (1, 4)]
     verdicts = [refused(host, "F", reason) for host, reason in zip("ab", few, strict=True)]
     known = {"T4": "8 devices of T4 in all, 5 of them free"}
@@ -130,7 +130,7 @@ def test_enough_free_devices_in_all_are_no_contradiction_either() -> None:
     assert summary(verdicts, known, beside_others=True).endswith("5 of them free")
 
 
-def test_advice_for_the_hosts_that_have_the_devices_comes_before_that_for_the_many_that_have_others() -> None:
+def test_hints_for_hosts_with_the_requested_devices_come_first() -> None:
     others = Reason("pci.properties", "no free device matches H100", hint="one differs only in product_id")
     cards = Reason("pci.pfs", "8 devices match the ids but are type-PF", hint="set device_type to type-PF in the alias")
     verdicts = [refused("t1", "F", others), refused("t2", "F", others), refused("h1", "F", cards)]

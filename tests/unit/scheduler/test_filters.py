@@ -1,4 +1,4 @@
-"""Each filter's yes and no, and how filters are found by name."""
+"""What each filter accepts and refuses, and how filters are loaded by name."""
 
 from __future__ import annotations
 
@@ -39,11 +39,13 @@ def rule(reason: Reason | None) -> str | None:
         ({"networks": frozenset({"other"})}, "network"),
     ],
 )
-def test_resources(facts: dict[str, object], expected: str | None) -> None:
+def test_resource_filter_refuses_a_host_short_of_cpu_memory_disk_or_network(
+    facts: dict[str, object], expected: str | None
+) -> None:
     assert rule(ResourceFilter().check(state(**facts), spec(networks=("default",)))) == expected
 
 
-def test_a_host_whose_discovery_failed_says_so() -> None:
+def test_a_host_with_failed_discovery_is_refused_only_for_device_requests() -> None:
     unknown = state(pools=(), devices_known=False)
     reason = PciPassthroughFilter().check(unknown, spec(request()))
     assert reason is not None
@@ -51,7 +53,7 @@ def test_a_host_whose_discovery_failed_says_so() -> None:
     assert PciPassthroughFilter().check(unknown, spec()) is None
 
 
-def test_everything_that_is_short_is_told_at_once() -> None:
+def test_all_missing_resources_are_reported_together() -> None:
     reason = ResourceFilter().check(state(vcpus_used=64, memory_mb_used=65536), spec(networks=("lab",)))
     assert reason is not None
     assert reason.rule == "cpu"
@@ -68,13 +70,15 @@ def test_everything_that_is_short_is_told_at_once() -> None:
         ({"alive": False}, "service.down", "the compute service is down"),
     ],
 )
-def test_compute(facts: dict[str, object], expected: str | None, text: str) -> None:
+def test_compute_filter_refuses_disabled_and_down_hosts(
+    facts: dict[str, object], expected: str | None, text: str
+) -> None:
     reason = ComputeFilter().check(state(**facts), spec())
     assert rule(reason) == expected
     assert (reason.text if reason else "") == text
 
 
-def test_availability_zone() -> None:
+def test_compute_filter_refuses_another_availability_zone() -> None:
     assert ComputeFilter().check(state(), spec(availability_zone="nova")) is None
     assert rule(ComputeFilter().check(state(), spec(availability_zone="east"))) == "availability_zone"
 
@@ -110,7 +114,7 @@ def test_a_pf_and_a_vf_of_one_card_are_refused_by_the_filter() -> None:
     assert PciPassthroughFilter().check(state(pools=CARD + second), wanted) is None
 
 
-def test_numa() -> None:
+def test_numa_filter_refuses_a_host_that_cannot_fit_the_guest_topology() -> None:
     check = NUMATopologyFilter(packing=False).check
     plain, asked = spec(), spec(numa_topology=guest(shared=2))
     assert check(state(), plain) is None
@@ -119,7 +123,7 @@ def test_numa() -> None:
     assert rule(check(state(numa=host(host_cell(0, shared=1))), asked)) == "numa.cpu"
 
 
-def test_numa_uses_the_host_s_ratios() -> None:
+def test_numa_filter_uses_the_host_allocation_ratios() -> None:
     check = NUMATopologyFilter(packing=False).check
     asked = spec(numa_topology=guest(shared=2))
     full = host(host_cell(0, shared=2, cpu_usage=4))
@@ -127,7 +131,7 @@ def test_numa_uses_the_host_s_ratios() -> None:
     assert check(state(numa=full, cpu_allocation_ratio=3.0), asked) is None
 
 
-def test_a_device_without_node_in_a_guest_with_topology() -> None:
+def test_a_device_without_a_numa_node_fails_only_the_required_policy() -> None:
     check = NUMATopologyFilter(packing=False).check
     here = state(numa=host(host_cell(0, shared=2)), pools=(pool(address="0000:5e:00.0"),))
 
@@ -142,20 +146,20 @@ def test_a_device_without_node_in_a_guest_with_topology() -> None:
     assert "0000:5e:00.0" in reason.text
 
 
-def test_require_without_hyper_threads() -> None:
+def test_thread_policy_require_refuses_a_host_without_smt() -> None:
     check = NUMATopologyFilter(packing=False).check
     asked = spec(numa_topology=guest(dedicated=2, thread_policy="require"))
     assert rule(check(state(numa=host(host_cell(0, dedicated=4))), asked)) == "numa.pinning"
     assert check(state(numa=host(host_cell(0, dedicated=4, threads=2))), asked) is None
 
 
-def test_many_reasons_become_one() -> None:
+def test_merged_reasons_join_their_texts_and_share_a_hint() -> None:
     one, two = Reason("a", "first", hint="do this"), Reason("b", "second", hint="do this")
     assert merged([one]) is one
     assert merged([one, two]) == Reason("a", "first; second", hint="do this")
 
 
-# --- by name ----------------------------------------------------------------------------------
+# --- loading by name ---
 
 
 def test_the_default_filters_in_order_resources_first() -> None:
@@ -170,7 +174,7 @@ def test_the_default_filters_in_order_resources_first() -> None:
     assert all(OWN[name](Settings()).name == name for name in OWN)
 
 
-def test_names_of_others_are_warned_about_and_left_out(caplog: pytest.LogCaptureFixture) -> None:
+def test_unknown_filter_names_are_skipped_with_a_warning(caplog: pytest.LogCaptureFixture) -> None:
     names = ("ComputeFilter", "JsonFilter", "PciPasthroughFilter", "Zzz", "JsonFilter")
     with caplog.at_level(logging.WARNING):
         loaded = load_filters(Settings(enabled_filters=names), {})
@@ -192,7 +196,7 @@ class OddHosts:
         return None if state.compute_node_id % 2 else Reason("even", "even")
 
 
-def test_a_filter_from_another_package() -> None:
+def test_an_installed_filter_is_loaded_by_name() -> None:
     settings = Settings(enabled_filters=("OddHosts",))
     assert [one.name for one in load_filters(settings, {"OddHosts": OddHosts})] == ["ResourceFilter", "OddHosts"]
 
@@ -206,5 +210,5 @@ def test_a_filter_from_another_package() -> None:
         ((), False),
     ],
 )
-def test_when_pools_are_needed(names: tuple[str, ...], expected: bool) -> None:
+def test_pools_are_needed_only_by_the_pci_and_numa_filters(names: tuple[str, ...], expected: bool) -> None:
     assert needs_pools(Settings(enabled_filters=names)) is expected

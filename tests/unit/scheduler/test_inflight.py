@@ -35,14 +35,14 @@ def test_many_in_flight_are_spread_over_the_hosts_that_have_devices(cloud: Cloud
     assert Counter(chosen) == {f"h{number}": 1 for number in range(20)}
 
 
-def test_they_are_no_reason_to_refuse(cloud: Cloud) -> None:
+def test_a_pending_single_server_does_not_cause_a_refusal(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     scheduler = manager(cloud)
     assert [first_host(scheduler, cloud.server(spec(request()))) for _ in range(2)] == ["h1", "h1"]
 
 
-def test_several_servers_are_all_built_or_none_beside_others(cloud: Cloud) -> None:
-    """They are not sent where others may take what they need, and nobody is sent where they are promised something."""
+def test_a_multi_server_request_is_all_or_nothing_with_pending_servers_counted(cloud: Cloud) -> None:
+    """It does not compete with pending servers for devices, and later requests do not compete with it."""
     cloud.host("h1", gpus=3)
     scheduler = manager(cloud)
 
@@ -62,7 +62,7 @@ def test_several_servers_are_all_built_or_none_beside_others(cloud: Cloud) -> No
     assert "pending builds" not in caught.value.message, "it has no room on the empty host either"
 
 
-def test_the_log_of_who_is_refused_beside_others_ends_with_the_filter_that_left_no_host(
+def test_the_log_of_a_refusal_due_to_pending_servers_ends_with_zero_hosts(
     cloud: Cloud, caplog: pytest.LogCaptureFixture
 ) -> None:
     cloud.host("h1", gpus=2)
@@ -88,7 +88,7 @@ def test_a_server_that_claimed_is_counted_once(cloud: Cloud) -> None:
     assert first_host(scheduler, cloud.server(spec(request()))) == "h1"
 
 
-def test_a_server_that_failed_is_not_expected_any_more(cloud: Cloud) -> None:
+def test_a_failed_server_is_no_longer_counted_as_pending(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     cloud.host("h2", gpus=2)
     scheduler = manager(cloud)
@@ -99,7 +99,7 @@ def test_a_server_that_failed_is_not_expected_any_more(cloud: Cloud) -> None:
     assert first_host(scheduler, cloud.server(spec(request()))) == "h1"
 
 
-def test_a_server_that_is_scheduled_again_is_not_in_its_own_way(cloud: Cloud) -> None:
+def test_a_rescheduled_server_is_not_counted_against_itself(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     cloud.host("h2", gpus=2)
     scheduler = manager(cloud)
@@ -107,7 +107,7 @@ def test_a_server_that_is_scheduled_again_is_not_in_its_own_way(cloud: Cloud) ->
     assert [first_host(scheduler, uuid) for _ in range(3)] == ["h1"] * 3
 
 
-def test_a_message_that_was_lost_is_forgotten() -> None:
+def test_a_pending_server_is_forgotten_after_the_timeout() -> None:
     now = 0.0
     book = InFlight(packing=False, monotonic=lambda: now)
     sent = spec(request())
@@ -120,8 +120,8 @@ def test_a_message_that_was_lost_is_forgotten() -> None:
     assert book.servers == frozenset()
 
 
-def test_who_is_on_the_way_takes_the_devices_of_the_providers_that_placement_gave() -> None:
-    """Also when it was counted before Placement had answered."""
+def test_a_pending_server_consumes_the_devices_of_its_placement_providers() -> None:
+    """This holds even if it was first counted before Placement responded."""
     book, asked = InFlight(packing=False), request()
     sent = spec(asked, groups=pci_groups([asked]))
     cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(2))
@@ -137,7 +137,7 @@ def test_who_is_on_the_way_takes_the_devices_of_the_providers_that_placement_gav
         assert left() == [each.address for each in cards if each is not card]
 
 
-def test_a_host_that_moved_is_looked_at_anew_and_others_stay_the_same_values() -> None:
+def test_pending_servers_are_reapplied_to_a_changed_host_and_other_hosts_are_reused() -> None:
     book = InFlight(packing=False)
     sent = [spec(request()) for _ in range(3)]
     host, other = state("h1", 1, pools=gpus(4)), state("h2", 2)

@@ -42,7 +42,7 @@ def ask(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...
     return [[Selection.from_message(message) for message in server] for server in answer["selections"]]
 
 
-def test_a_host_and_alternates_for_each_server(cloud: Cloud) -> None:
+def test_each_server_gets_a_host_and_alternates(cloud: Cloud) -> None:
     nodes = {name: cloud.host(name, gpus=free) for name, free in {"h1": 3, "h2": 1, "h3": 0, "h4": 2}.items()}
     uuids = [cloud.server(spec(request()), index) for index in range(2)]
     first, second = ask(manager(cloud), *uuids)
@@ -51,7 +51,7 @@ def test_a_host_and_alternates_for_each_server(cloud: Cloud) -> None:
     assert first[0] == Selection("h2", nodes["h2"].id, nodes["h2"].generation)
 
 
-def test_max_attempts_gives_the_alternates(cloud: Cloud) -> None:
+def test_max_attempts_limits_the_alternates(cloud: Cloud) -> None:
     for number in range(4):
         cloud.host(f"h{number}", gpus=1)
     uuid = cloud.server(spec(request()))
@@ -59,7 +59,7 @@ def test_max_attempts_gives_the_alternates(cloud: Cloud) -> None:
     assert len(ask(manager(cloud, max_attempts=9), uuid)[0]) == 4
 
 
-def test_it_sees_what_changed_between_two_requests(cloud: Cloud) -> None:
+def test_a_second_request_sees_devices_claimed_since_the_first(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=1)
     cloud.host("h2", gpus=2)
     scheduler = manager(cloud)
@@ -69,7 +69,7 @@ def test_it_sees_what_changed_between_two_requests(cloud: Cloud) -> None:
     assert [selection.host for selection in ask(scheduler, uuids[1])[0]] == ["h2"]
 
 
-def test_no_host_says_by_rule_how_many_fell_and_why(cloud: Cloud) -> None:
+def test_no_valid_host_reports_counts_and_reasons_by_filter(cloud: Cloud) -> None:
     cloud.host("h1")
     cloud.host("h2")
     cloud.host("h3", gpus=1)
@@ -87,7 +87,7 @@ def test_no_host_says_by_rule_how_many_fell_and_why(cloud: Cloud) -> None:
     )
 
 
-def test_devices_that_are_all_in_use_are_counted_and_others_are_no_hint(cloud: Cloud) -> None:
+def test_too_few_free_devices_reports_the_total_and_free_counts(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=2)
     others, uuid = cloud.server(spec(request())), cloud.server(spec(request(count=2)))
     cloud.take_devices(node, others, 1)
@@ -96,8 +96,8 @@ def test_devices_that_are_all_in_use_are_counted_and_others_are_no_hint(cloud: C
 
 
 @pytest.mark.parametrize("gpus", [0, 1])
-def test_devices_of_other_ids_are_a_hint_only_where_the_alias_names_none(cloud: Cloud, gpus: int) -> None:
-    """Who followed it while all GPUs were in use had an alias for something else."""
+def test_other_device_ids_are_hinted_only_if_the_alias_matches_nothing(cloud: Cloud, gpus: int) -> None:
+    """While the GPUs are merely in use, following that hint would point the alias at the wrong device."""
     node = cloud.host("h1", gpus=gpus)
     cloud.take_devices(node, cloud.server(spec(request())), gpus)
     cloud.host("h2", devices=[{"address": "0000:81:00.0", "product_id": "26b9"}])
@@ -113,8 +113,8 @@ def test_devices_of_other_ids_are_a_hint_only_where_the_alias_names_none(cloud: 
     assert bool(hints["h2",]) is not bool(gpus)
 
 
-def test_cards_in_use_that_the_alias_would_never_get_are_told(cloud: Cloud) -> None:
-    """Whoever reads that all are in use waits for them in vain."""
+def test_used_pfs_that_the_alias_cannot_match_are_reported_by_type(cloud: Cloud) -> None:
+    """If they were reported as in use, the user would wait for devices that the alias can never get."""
     node = cloud.host("h1", devices=[{"address": "0000:81:00.0", "dev_type": DeviceType.PF}])
     others, uuid = cloud.server(spec(request())), cloud.server(spec(request()))
     cloud.take_devices(node, others, 1)
@@ -123,7 +123,7 @@ def test_cards_in_use_that_the_alias_would_never_get_are_told(cloud: Cloud) -> N
         ask(manager(cloud), uuid)
 
 
-def test_devices_that_wait_to_be_cleaned_or_that_placement_keeps_are_told(cloud: Cloud) -> None:
+def test_devices_awaiting_cleaning_or_reserved_in_placement_are_reported(cloud: Cloud) -> None:
     waiting = {"address": "0000:81:00.0", "condition": Condition.CLEANING}
     kept = {"address": "0000:82:00.0", "extra_info": {MARK: RESERVED}}
     cloud.host("h1", devices=[waiting, kept])
@@ -136,7 +136,7 @@ def test_devices_that_wait_to_be_cleaned_or_that_placement_keeps_are_told(cloud:
     )
 
 
-def test_a_class_counts_its_own_devices(cloud: Cloud) -> None:
+def test_an_alias_by_resource_class_counts_only_devices_of_that_class(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1, devices=[{"address": "0000:81:00.0", "resource_class": "own"}])
     wanted = replace(request(count=3), spec=({"resource_class": "own"},))
     groups = tuple(RequestGroup(f"{wanted.request_id}-{at}", {"CUSTOM_OWN": 1}) for at in range(3))
@@ -145,7 +145,7 @@ def test_a_class_counts_its_own_devices(cloud: Cloud) -> None:
         ask(manager(cloud), uuid)
 
 
-def test_verdicts_are_kept_by_identical_reason_and_pass(cloud: Cloud) -> None:
+def test_filter_results_are_stored_by_reason_and_attempt(cloud: Cloud) -> None:
     cloud.host("h1")
     cloud.host("h2")
     cloud.host("h3", gpus=1)
@@ -167,7 +167,7 @@ def test_verdicts_are_kept_by_identical_reason_and_pass(cloud: Cloud) -> None:
     assert kept[0].group.reason.rule == "pci.count"
 
 
-def test_the_chosen_host_is_told_from_others_that_passed_also_for_a_server_without_devices(cloud: Cloud) -> None:
+def test_the_chosen_host_is_stored_apart_from_others_for_a_server_without_devices(cloud: Cloud) -> None:
     for name in ("h1", "h2", "h3"):
         cloud.host(name)
     uuid = cloud.server(spec())
@@ -178,14 +178,14 @@ def test_the_chosen_host_is_told_from_others_that_passed_also_for_a_server_witho
     assert kept == {(chosen.host,): Reason("chosen", "chosen; the next best host is as good"), others: None}
 
 
-def test_refused_before_any_host_is_asked(cloud: Cloud) -> None:
+def test_two_aliases_for_one_device_find_no_valid_host(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     both = cloud.server(spec(request(name="a"), request(name="b")))
     with pytest.raises(NoValidHost):
         ask(manager(cloud), both)
 
 
-def test_all_servers_of_a_request_or_none(cloud: Cloud) -> None:
+def test_a_request_schedules_all_its_servers_or_none(cloud: Cloud) -> None:
     cloud.host("h1", gpus=2)
     uuids = [cloud.server(spec(request()), index) for index in range(3)]
     with pytest.raises(NoValidHost, match="For server 3 of 3 in the request"):
@@ -193,8 +193,8 @@ def test_all_servers_of_a_request_or_none(cloud: Cloud) -> None:
     assert len(ask(manager(cloud), *uuids[:2])) == 2
 
 
-def test_pools_of_filters_that_are_off_are_never_read(cloud: Cloud) -> None:
-    """The claim decides then: the scheduler sends a GPU server to a host without GPUs."""
+def test_pools_are_not_read_without_a_device_filter(cloud: Cloud) -> None:
+    """The scheduler then sends a GPU server to a host without GPUs, and the claim decides."""
     cloud.host("h1")
     uuid = cloud.server(spec(request()))
     scheduler = SchedulerManager(
@@ -212,7 +212,7 @@ def test_a_server_without_a_request_is_not_found(cloud: Cloud) -> None:
         ask(manager(cloud), "no-such-server")
 
 
-def test_no_hosts(cloud: Cloud) -> None:
+def test_an_empty_fleet_gives_no_valid_host(cloud: Cloud) -> None:
     uuid = cloud.server(spec())
     with pytest.raises(NoValidHost, match=r"No compute host is known"):
         ask(manager(cloud), uuid)
@@ -256,7 +256,7 @@ def test_a_deletion_that_is_stuck_is_not_waited_for(cloud: Cloud) -> None:
     assert time.monotonic() - start < LEAVING_SECONDS
 
 
-def test_who_fits_nowhere_waits_for_nobody(cloud: Cloud) -> None:
+def test_deletes_are_not_awaited_if_they_cannot_help_or_workers_are_few(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=1)
     leaving = cloud.server(spec(request()))
     cloud.place(leaving, node)
@@ -266,5 +266,5 @@ def test_who_fits_nowhere_waits_for_nobody(cloud: Cloud) -> None:
     with pytest.raises(NoValidHost):
         ask(manager(cloud), cloud.server(spec(request(2))))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud, workers=3), cloud.server(spec(request())))  # its threads are for the deletion
+        ask(manager(cloud, workers=3), cloud.server(spec(request())))  # the few workers stay free for the delete
     assert time.monotonic() - start < LEAVING_SECONDS

@@ -24,11 +24,11 @@ from jetbridge.scheduler.placement_reasons import CardRoom, described, no_room, 
         ),
     ],
 )
-def test_what_was_asked_for_in_words(group: RequestGroup, words: str) -> None:
+def test_a_request_group_is_described_in_words(group: RequestGroup, words: str) -> None:
     assert described(group) == words
 
 
-def test_the_hint_is_a_command_that_asks_the_same() -> None:
+def test_the_hint_is_the_equivalent_allocation_candidate_command() -> None:
     group = RequestGroup(
         "1", {"VGPU": 2}, frozenset({"CUSTOM_A", "OWNER_NOVA"}), frozenset({"CUSTOM_B"}), frozenset({"one"})
     )
@@ -38,8 +38,8 @@ def test_the_hint_is_a_command_that_asks_the_same() -> None:
     )
 
 
-def test_hosts_without_room_are_told_together() -> None:
-    """Placement's words name the provider."""
+def test_conflicts_on_different_providers_give_the_same_reason() -> None:
+    """Placement's own message names the provider, which would keep the hosts from being grouped."""
     said = [
         PlacementConflict(reason=f"Unable to allocate inventory: Unable to create allocation for '{name}' on {where}")
         for name, where in (("VCPU", "resource provider 'one'"), ("VCPU", "resource provider 'two'"))
@@ -49,7 +49,7 @@ def test_hosts_without_room_are_told_together() -> None:
     assert no_room(PlacementConflict(reason="something else"), {}).text.endswith("something else")
 
 
-def test_a_name_that_nobody_reported() -> None:
+def test_an_unknown_custom_name_is_explained_as_never_reported() -> None:
     assert "no host has ever reported it" in unknown(PlacementUnknownName(names="CUSTOM_ODD")).text
 
 
@@ -73,7 +73,7 @@ def test_a_name_that_nobody_reported() -> None:
         ((CardRoom("a"),), ""),
     ],
 )
-def test_cards_are_named_with_what_they_have(cards: tuple[CardRoom, ...], told: str) -> None:
+def test_a_refusal_names_each_card_with_its_free_capacity(cards: tuple[CardRoom, ...], told: str) -> None:
     one = RequestGroup("1", {"VGPU": 1})
     assert none_free(one, cards).text == f"Placement has no free VGPU{told}"
     text = "Placement has too few providers for all of VGPU; VGPU"
@@ -82,7 +82,7 @@ def test_cards_are_named_with_what_they_have(cards: tuple[CardRoom, ...], told: 
     assert too_few([one, one], 1, cards, apart=True).text == apart
 
 
-def test_a_card_that_others_fill_again_and_again_is_named() -> None:
+def test_a_conflict_on_a_vgpu_provider_names_the_card() -> None:
     conflict = PlacementConflict(reason="Unable to create allocation for 'VGPU' on resource provider 'uuid-2'")
     cards = {"uuid-1": "pci_0000_3b_00_0", "uuid-2": "pci_0000_5e_00_0"}
     assert no_room(conflict, cards).text == "Placement has not enough VGPU free on card pci_0000_5e_00_0"

@@ -1,4 +1,4 @@
-"""Whole requests: filters, order, alternates, and what earlier servers leave to later ones."""
+"""Scheduling whole requests: filters, ranking, alternates, and the resources that earlier servers consume."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def hosts(outcome: Outcome) -> list[list[str]]:
     return [[selection.host for selection in server] for server in outcome.selections]
 
 
-def test_the_best_host_and_alternates_in_order_none_twice() -> None:
+def test_the_best_host_and_distinct_alternates_are_returned_in_order() -> None:
     states = [state(f"h{free}", free, pools=gpus(free)) for free in (4, 2, 0, 3, 1)]
     assert hosts(choose(states, [spec(request())])) == [["h1", "h2", "h3"]]
     assert hosts(choose(states, [spec(request())], alternates=0)) == [["h1"]]
@@ -55,7 +55,7 @@ def test_the_best_host_and_alternates_in_order_none_twice() -> None:
     assert hosts(choose(states, [spec(request(3))])) == [["h3", "h4"]]
 
 
-def test_a_selection_tells_the_generation_it_was_made_on() -> None:
+def test_a_selection_carries_the_host_generation() -> None:
     outcome = choose([state("h1", 7, generation=42)], [spec()])
     assert outcome.selections is not None
     ((chosen,),) = outcome.selections
@@ -63,7 +63,7 @@ def test_a_selection_tells_the_generation_it_was_made_on() -> None:
 
 
 def test_several_servers_fill_hosts_exactly() -> None:
-    """Case: three servers with a device each over hosts with two and one."""
+    """Three servers with one device each fill two hosts that have two devices and one."""
     states = [state("two", 1, pools=gpus(2)), state("one", 2, pools=gpus(1))]
     chosen = hosts(choose(states, [spec(request()) for _ in range(3)]))
     assert Counter(server[0] for server in chosen) == {"two": 2, "one": 1}
@@ -82,7 +82,7 @@ def test_more_servers_than_devices_and_none_gets_a_host() -> None:
     assert not any(verdict.passed for verdict in outcome.verdicts[asked[3].instance_uuid])
 
 
-def test_who_would_have_had_a_host_is_told_why_it_is_not_built() -> None:
+def test_earlier_servers_of_a_failed_request_record_why_they_are_not_built() -> None:
     asked = [spec(request()) for _ in range(2)]
     outcome = choose([state("one", 1, pools=gpus(1))], asked)
     assert failure(outcome, asked).endswith(
@@ -93,8 +93,11 @@ def test_who_would_have_had_a_host_is_told_why_it_is_not_built() -> None:
     assert first.reason.text.endswith("; not built, since server 2 of the request found none")
 
 
-def test_what_is_free_beside_those_before_it_is_not_told_as_free_in_all() -> None:
-    """Two hosts with four each, three for each server: "8 of them free, at most 1 on one host" was said of the third."""
+def test_the_per_host_maximum_is_omitted_when_earlier_servers_are_counted() -> None:
+    """Two hosts have four GPUs each, and each server wants three.
+
+    For the third server, "8 of them free, at most 1 on one host" would contradict itself.
+    """
     asked = [spec(request(3)) for _ in range(3)]
     outcome = choose([state("one", 1, pools=gpus(4)), state("two", 2, pools=gpus(4))], asked)
     told = failure(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
@@ -115,14 +118,14 @@ def test_cpu_memory_and_disk_are_used_up_within_a_request(facts: dict[str, Any],
     assert choose(one, [spec() for _ in range(fit_in + 1)]).selections is None
 
 
-def test_cells_are_used_up_within_a_request() -> None:
+def test_numa_nodes_are_used_up_within_a_request() -> None:
     one = [state(numa=host(host_cell(0, dedicated=4), host_cell(1, dedicated=3)))]
     asked = [spec(numa_topology=guest(dedicated=2)) for _ in range(4)]
     assert choose(one, asked[:3]).selections is not None
     assert choose(one, asked).selections is None
 
 
-def test_a_vf_that_is_given_takes_the_pf_away_from_the_next_server() -> None:
+def test_a_vf_taken_by_one_server_blocks_the_pf_for_the_next() -> None:
     card = (
         pool(4, product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0"),
         pool(product_id="1572", dev_type=DeviceType.PF, address="0000:81:00.0"),
@@ -135,7 +138,7 @@ def test_a_vf_that_is_given_takes_the_pf_away_from_the_next_server() -> None:
     assert choose(one, [pf, vf]).selections is None
 
 
-def test_one_refusal_and_no_host_is_named() -> None:
+def test_a_pf_and_vf_conflict_refuses_all_hosts_with_one_reason() -> None:
     card = (
         pool(4, product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0"),
         pool(product_id="1572", dev_type=DeviceType.PF, address="0000:81:00.0"),
@@ -150,12 +153,12 @@ def test_one_refusal_and_no_host_is_named() -> None:
     assert "exclude each other" in failure(outcome, [asked])
 
 
-def test_two_aliases_one_device_no_host() -> None:
+def test_two_aliases_for_one_device_find_no_host() -> None:
     outcome = choose([state(pools=gpus(1))], [spec(request(name="a"), request(name="b"))])
     assert outcome.selections is None
 
 
-def test_nothing_passed_in_is_changed() -> None:
+def test_selection_does_not_modify_the_host_states() -> None:
     states = [state("h1", 1, pools=gpus(2), numa=host(host_cell(0, shared=8)))]
     before = repr(states)
     choose(states, [spec(request(), numa_topology=guest(shared=1)) for _ in range(2)])
@@ -178,7 +181,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
     )
 
 
-def test_a_forced_host_is_the_only_one_looked_at() -> None:
+def test_only_the_forced_host_is_checked() -> None:
     states = [state("h1", 1), state("h2", 2)]
     assert hosts(choose(states, [spec(force_host="h2")])) == [["h2"]]
     asked = [spec(force_host="h2")]
@@ -188,7 +191,7 @@ def test_a_forced_host_is_the_only_one_looked_at() -> None:
     assert failure(choose(states, asked), asked) == "The host h3, which the server was sent to, is not known."
 
 
-def test_what_there_is_at_all_is_asked_for_servers_with_an_alias_alone() -> None:
+def test_fleet_device_totals_are_read_only_for_alias_requests() -> None:
     def not_to_be_asked() -> list[Existing]:
         raise AssertionError("asked without an alias")
 
@@ -200,8 +203,8 @@ def test_what_there_is_at_all_is_asked_for_servers_with_an_alias_alone() -> None
     assert ". 3 devices of GPU in all, 1 of them free" in told
 
 
-def test_verdicts_are_grouped_by_identical_answer_and_name_the_first_hundred() -> None:
-    """Hosts that differ and are refused for the same reason are one group, wherever they stand; those that pass are another."""
+def test_results_are_grouped_by_reason_and_name_the_first_hundred_hosts() -> None:
+    """Different hosts with the same reason form one group, whatever their position. Those that pass form another."""
     states = [state(f"h{at:03}", at, memory_mb_used=at, pools=gpus(2) if at % 5 == 0 else ()) for at in range(300)]
     asked = spec(request())
     chosen, passed, refused = choose(states, [asked]).verdicts[asked.instance_uuid]
@@ -211,7 +214,7 @@ def test_verdicts_are_grouped_by_identical_answer_and_name_the_first_hundred() -
     assert refused.hosts == tuple(one.host for one in states if one.pools == ())[:100]
 
 
-def test_the_verdict_of_the_chosen_host_tells_its_devices_and_why() -> None:
+def test_the_chosen_host_result_names_its_devices() -> None:
     states = [state(f"h{at}", at, pools=PAIR) for at in range(3)]
     asked = spec(request(2))
     chosen, others = choose(states, [asked]).verdicts[asked.instance_uuid]
@@ -234,7 +237,7 @@ def test_the_verdict_of_the_chosen_host_tells_its_devices_and_why() -> None:
         ({"pools": PAIR}, 2, "is as good"),
     ],
 )
-def test_the_verdict_of_the_chosen_host_tells_why_not_another(other: dict[str, Any], wanted: int, words: str) -> None:
+def test_the_chosen_host_result_explains_why_the_next_host_lost(other: dict[str, Any], wanted: int, words: str) -> None:
     asked = spec(*([request(wanted)] if wanted else []))
     states = [state("h1", 1, pools=PAIR), state("h2", 2, **other)]
     chosen, *_ = choose(states, [asked]).verdicts[asked.instance_uuid]
@@ -243,8 +246,8 @@ def test_the_verdict_of_the_chosen_host_tells_why_not_another(other: dict[str, A
     assert chosen.reason.text.endswith(f"; the next best host {words}")
 
 
-def test_the_verdict_of_the_chosen_host_tells_the_devices_of_the_providers_that_placement_gave() -> None:
-    """And the next server is chosen on what is left then."""
+def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -> None:
+    """The next server is then scheduled on the remaining devices."""
     cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(3))
     asked = request()
     specs = [spec(asked, groups=pci_groups([asked])) for _ in range(2)]
@@ -273,10 +276,10 @@ def test_the_verdict_of_the_chosen_host_tells_the_devices_of_the_providers_that_
     st.integers(1, 4),
     st.integers(0, 2),
 )
-def test_the_best_of_many_are_the_first_of_all_in_order(
+def test_host_order_matches_sorting_all_hosts_by_score(
     free: list[tuple[int, int]], devices: bool, enough: int, multiplier: int
 ) -> None:
-    """However few are asked for at once."""
+    """The number of alternates does not affect the order."""
     states = [
         state(f"h{at}", at, memory_mb_used=1000 * used, pools=gpus(count)) for at, (count, used) in enumerate(free)
     ]
@@ -299,7 +302,7 @@ def test_equal_hosts_keep_their_order() -> None:
     assert hosts(choose(states, [spec()], alternates=4)) == [["h0", "h1", "h2", "h3", "h4"]]
 
 
-def test_the_best_are_shuffled_when_wanted() -> None:
+def test_shuffle_best_randomises_only_the_equally_best_hosts() -> None:
     states = [state(f"h{number}", number) for number in range(5)] + [state("full", 9, memory_mb_used=9000)]
     seen = {
         tuple(hosts(choose(states, [spec()], alternates=5, shuffle_best=True, random=random.Random(seed)))[0])
@@ -309,7 +312,7 @@ def test_the_best_are_shuffled_when_wanted() -> None:
     assert all(order[-1] == "full" for order in seen)
 
 
-def test_one_of_a_subset_of_the_best() -> None:
+def test_host_subset_size_picks_randomly_among_the_best() -> None:
     states = [state(f"h{number}", number, memory_mb_used=number * 100) for number in range(5)]
     told: dict[str, set[str]] = {}
     for seed in range(60):
@@ -325,7 +328,7 @@ def test_one_of_a_subset_of_the_best() -> None:
     assert sorted(order) == ["h0", "h1", "h2", "h3", "h4"]
 
 
-def test_one_line_per_filter_with_request_and_server(caplog: pytest.LogCaptureFixture) -> None:
+def test_each_filter_logs_one_line_with_request_and_server(caplog: pytest.LogCaptureFixture) -> None:
     asked = spec(request(2))
     with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"):
         choose([state("h1", 1, pools=gpus(1)), state("h2", 2, alive=False)], [asked])
@@ -338,7 +341,7 @@ def test_one_line_per_filter_with_request_and_server(caplog: pytest.LogCaptureFi
     ]
 
 
-def test_filters_that_pass_say_so_too(caplog: pytest.LogCaptureFixture) -> None:
+def test_filters_that_refuse_nothing_are_logged_too(caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"):
         choose([state("h1", 1, pools=gpus(1))], [spec(request())])
     always_logged = "ResourceFilter", "ComputeFilter", "PciPassthroughFilter", "NUMATopologyFilter"
@@ -349,8 +352,7 @@ def test_filters_that_pass_say_so_too(caplog: pytest.LogCaptureFixture) -> None:
 
 @settings(max_examples=100, deadline=None)
 @given(st.lists(st.integers(0, 3), min_size=1, max_size=4), st.lists(st.integers(1, 2), min_size=1, max_size=5))
-def test_what_is_promised_can_be_given(free: list[int], wanted: list[int]) -> None:
-    """No host is chosen for more devices than it has, and the same generation order gives the same answer."""
+def test_selection_never_overcommits_devices_and_is_repeatable(free: list[int], wanted: list[int]) -> None:
     states = [state(f"h{at}", at, pools=gpus(count)) for at, count in enumerate(free)]
     asked = [spec(request(count)) for count in wanted]
     outcome = choose(states, asked)
@@ -364,10 +366,10 @@ def test_what_is_promised_can_be_given(free: list[int], wanted: list[int]) -> No
     assert choose(states, asked).selections == outcome.selections
 
 
-# --- a host after one more server -------------------------------------------------------------
+# --- consuming a server's resources ---
 
 
-def test_consumed() -> None:
+def test_consuming_a_server_updates_counters_pools_and_numa_usage() -> None:
     before = state(pools=gpus(2), numa=host(host_cell(0, shared=8)))
     after = consumed(before, spec(request(), numa_topology=guest(shared=2)), packing=False)
     assert (after.vcpus_used, after.memory_mb_used, after.disk_gb_used, after.running_servers) == (
@@ -384,17 +386,17 @@ def test_consumed() -> None:
 
 
 def test_consumed_without_the_numa_filter_counts_the_devices_still() -> None:
-    """The cells don't fit, and no filter asked: only the claim can say no."""
+    """The guest topology does not fit, but no filter checked it. Only the claim can refuse the server."""
     after = consumed(state(pools=gpus(2)), spec(request(), numa_topology=guest(shared=2)), packing=False)
     assert after.pools is not None
     assert len(after.pools) == 1
 
 
-def test_consumed_without_pools_stays_without() -> None:
+def test_consuming_on_a_host_without_pools_leaves_them_unset() -> None:
     assert consumed(state(pools=None), spec(request()), packing=False).pools is None
 
 
-def test_without_keeps_cards_apart() -> None:
+def test_taking_a_vf_or_pf_affects_only_its_own_card() -> None:
     def card(bus: int) -> tuple[Any, ...]:
         address = f"0000:{bus:02x}:00.0"
         return (

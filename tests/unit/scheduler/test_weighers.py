@@ -1,4 +1,4 @@
-"""Which host is the better one."""
+"""Ranking of hosts."""
 
 from __future__ import annotations
 
@@ -49,7 +49,10 @@ def test_the_fewer_free_devices_the_better(free: tuple[int, ...], weights: tuple
 
 
 def test_only_devices_of_the_requested_kind_count() -> None:
-    """Host a: 2 free GPUs and 128 NIC VFs; host b: 8 free GPUs. One GPU wanted: a, or b's eight are broken up."""
+    """Host a has 2 free GPUs and 128 NIC VFs, and host b has 8 free GPUs.
+
+    One GPU goes to a, which keeps b's eight whole.
+    """
     nic = pool(128, vendor_id="8086", product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0")
     hosts = [state("b", 1, pools=gpus(8)), state("a", 2, pools=(*gpus(2), nic))]
     assert best(hosts, spec(request())) == "a"
@@ -60,15 +63,15 @@ def nic(free: int, size: int) -> Pool:
     return replace(functions, groups=(Group(Level.NODE, "0", size), Group(Level.CARD, "0000:81:00.0", size)))
 
 
-def test_a_nics_functions_decide_nothing_about_gpus() -> None:
-    """Whether the server wants one of them too, or no device at all."""
+def test_nic_vfs_do_not_outweigh_gpus() -> None:
+    """This holds whether the server also requests a VF or requests no device."""
     hosts = [state("few", 1, pools=(*gpus(2), nic(64, 64))), state("many", 2, pools=(*gpus(8), nic(8, 8)))]
     function = PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC")
     assert best(hosts, spec(request(), function)) == "few"
     assert best([*hosts, state("none", 3, pools=(nic(128, 128),))], spec()) == "none"
 
 
-def test_gpus_that_are_whole_are_kept_before_a_nic_is() -> None:
+def test_keeping_gpu_groups_whole_outranks_keeping_a_nic_whole() -> None:
     """One host has 7 of 8 GPUs and an unused NIC, the other 8 GPUs and a used NIC."""
     node = (Group(Level.NODE, "0", 8),)
     cards = [replace(one, groups=node) for one in gpus(8)]
@@ -76,8 +79,11 @@ def test_gpus_that_are_whole_are_kept_before_a_nic_is() -> None:
     assert best(hosts, spec(request(), PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC"))) == "begun"
 
 
-def test_devices_of_another_resource_class_are_not_taken_for_those_that_placement_gives() -> None:
-    """Each host has a card of another class, first in order; one has a whole pair of those that are asked for, the other half of one too."""
+def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> None:
+    """Each host's first card is of another class.
+
+    Both have a whole pair of the requested class; "odd" also has half a pair.
+    """
 
     def on(host: str, number: int, *pairs: str) -> HostState:
         other, *cards = gpus(len(pairs) + 1)
@@ -93,8 +99,11 @@ def test_devices_of_another_resource_class_are_not_taken_for_those_that_placemen
 
 
 @pytest.mark.parametrize("by_ids", [True, False])
-def test_devices_of_another_resource_class_are_of_another_kind(by_ids: bool) -> None:
-    """Host a: 10 free cards, 2 of them big ones; host b: 5 big ones. One big one wanted: a, by whatever the alias knows them."""
+def test_only_devices_of_the_requested_resource_class_are_counted(by_ids: bool) -> None:
+    """Host a has 10 free cards, 2 of them big, and host b has 5 big ones.
+
+    A request for one big card goes to a, whether or not the alias also has vendor and product IDs.
+    """
     many = tuple(replace(one, resource_class="big" if at < 2 else None) for at, one in enumerate(gpus(10)))
     hosts = [
         state("b", 1, pools=tuple(replace(one, resource_class="big") for one in gpus(5))),
@@ -107,8 +116,7 @@ def test_devices_of_another_resource_class_are_of_another_kind(by_ids: bool) -> 
 
 
 def test_devices_that_are_near_each_other_come_before_packing() -> None:
-    """Of two GPUs: on one NVLink fabric rather than on one PCIe switch, there rather than on one NUMA node, and there rather than on two. One GPU alone
-    is packed."""
+    """Two GPUs prefer one NVLink fabric, then one PCIe switch, then one NUMA node. A single GPU is packed."""
 
     def on(host: str, number: int, *places: tuple[Group, ...]) -> HostState:
         cards = gpus(len(places))
@@ -130,7 +138,10 @@ def test_devices_that_are_near_each_other_come_before_packing() -> None:
 
 
 def test_devices_near_the_guest_come_before_all_else() -> None:
-    """Policy preferred: on one host the CPUs beside its GPU are taken, on the other four GPUs stay together."""
+    """The policy is "preferred".
+
+    One host's CPUs near its GPU are taken; the other host must split a group of four GPUs.
+    """
     many = tuple(replace(one, numa_node=0, groups=(Group(Level.NODE, "0", 4),)) for one in gpus(4))
     few = (replace(many[0], groups=(Group(Level.NODE, "0", 1),)),)
     full, free, other = host_cell(0, dedicated=2, pinned=2), host_cell(0, dedicated=2), host_cell(1, dedicated=2)
@@ -139,8 +150,11 @@ def test_devices_near_the_guest_come_before_all_else() -> None:
     assert best(hosts, spec(request(policy=NumaPolicy.PREFERRED))) == "far", "without cells nothing is near"
 
 
-def test_only_devices_near_which_the_guest_can_lie_are_looked_at() -> None:
-    """Both hosts have an NVLink pair on cell 0; on one of them its CPUs are taken, and the guest would get two plain GPUs of cell 1."""
+def test_only_devices_on_numa_nodes_that_fit_the_guest_are_weighed() -> None:
+    """Both hosts have an NVLink pair on node 0.
+
+    On one, that node's CPUs are taken, so the guest would get two unlinked GPUs of node 1.
+    """
     pair = (Group(Level.NODE, "0", 2), Group(Level.FABRIC, "pair", 2))
     plain = (Group(Level.NODE, "1", 2),)
     pools = tuple(
@@ -157,7 +171,10 @@ def test_only_devices_near_which_the_guest_can_lie_are_looked_at() -> None:
 
 
 def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one() -> None:
-    """Whole: one pair, both free. Broken: one of each of three pairs; more free devices, and the better one for a single GPU."""
+    """ "whole" has one free pair.
+
+    "lone" has half of each of three pairs: more free devices, yet better for a single GPU.
+    """
 
     def pair(name: str) -> tuple[Group, ...]:
         return (Group(Level.FABRIC, name, 2),)
@@ -178,8 +195,11 @@ def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one()
     assert equal[0] == equal[1]
 
 
-def test_the_devices_are_those_of_the_cells_that_the_claim_will_take() -> None:
-    """Two guest cells on four: the empty cells have a whole pair of GPUs each, the fuller ones two broken ones."""
+def test_the_weigher_uses_the_numa_nodes_that_the_claim_will_take() -> None:
+    """A two-node guest on a four-node host.
+
+    Each empty node has a whole GPU pair; each fuller node has two half pairs.
+    """
     groups = ["a", "a", "b", "b", "c", "d", "e", "f"]
     pools = tuple(
         replace(one, numa_node=at // 2, groups=(Group(Level.SWITCH, groups[at], 2),)) for at, one in enumerate(gpus(8))
@@ -226,5 +246,5 @@ def test_without_pools_only_memory_counts() -> None:
 @pytest.mark.parametrize(
     ("values", "expected"), [([], []), ([3.0], [0.0]), ([1.0, 1.0], [0.0, 0.0]), ([10.0, 20.0, 15.0], [0.0, 1.0, 0.5])]
 )
-def test_normalised(values: list[float], expected: list[float]) -> None:
+def test_values_are_normalised_to_the_unit_range(values: list[float], expected: list[float]) -> None:
     assert normalised(values) == expected

@@ -1,4 +1,7 @@
-"""Steps: the record before the change, undo in reverse, an undo that fails doesn't stop the others."""
+"""Running steps: each is recorded before its change and undone in reverse order.
+
+A failed undo does not stop the others.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ def test_all_steps_run_in_order_and_each_is_recorded_before_its_change() -> None
     assert log == ["record a", "do a", "record b", "do b"]
 
 
-def test_what_the_caller_recorded_is_not_recorded_again_and_undone_as_the_others() -> None:
+def test_a_step_recorded_by_the_caller_is_not_recorded_again_but_is_undone() -> None:
     log: Log = []
     moments: list[tuple[str, Moment]] = []
     with pytest.raises(StepFailed):
@@ -70,7 +73,7 @@ def test_an_undo_that_fails_is_reported_and_the_others_still_run() -> None:
     assert [left.step for left in failed.value.left] == ["b"]
 
 
-def test_what_a_step_holds_that_can_not_be_undone_is_not_taken_from_it() -> None:
+def test_a_failed_undo_of_a_holding_step_stops_the_rollback() -> None:
     log: Log = []
     holding = replace(step("b", undo_fails=True), holds=True)
     with pytest.raises(StepFailed) as failed:
@@ -127,7 +130,7 @@ def test_an_unknown_recorded_step_counts_as_all_steps() -> None:
     assert begun_steps(steps, "of another release") == steps
 
 
-def test_a_step_without_undo_is_not_recorded_for_nobody_would_take_it_back() -> None:
+def test_a_step_without_undo_is_not_recorded() -> None:
     log: Log = []
     last = Step[Log]("b", step("b").do)
     run_steps([step("a"), last], log, record=lambda name: log.append(f"record {name}"))
