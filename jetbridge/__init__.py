@@ -2,7 +2,7 @@
 
 import sys
 
-from jetbridge.moved import MovedModules
+from jetbridge.moved import MovedModules, RenamedNames
 
 try:
     from jetbridge.build_version import VERSION
@@ -12,3 +12,4 @@ except ModuleNotFoundError:  # a checkout that was never installed
 __version__: str = VERSION
 
 sys.meta_path.append(MovedModules())
+sys.meta_path.insert(0, RenamedNames())

@@ -1,13 +1,14 @@
-"""The alias table that keeps released modules importable by their old paths."""
+"""The alias tables that keep released modules and names working after a move or a rename."""
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Sequence
+from functools import wraps
 from importlib import import_module
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 MOVED = {
@@ -80,6 +81,14 @@ MOVED = {
     "jetbridge.virt.pci_names": "jetbridge.pci.names",
 }
 
+RENAMED: dict[str, dict[str, str]] = {
+}
+"""The old and new names in each module, by its current path.
+
+An old name is ``name``, ``Class.attribute`` or ``function(keyword)``. Entries apply in order. Type checkers do not see
+the aliases, so they report any use of an old name in Jetbridge itself.
+"""
+
 
 class MovedModules:
     """Import hook that resolves an old path to the same module object as the new path."""
@@ -93,6 +102,53 @@ class MovedModules:
 
     def exec_module(self, module: ModuleType) -> None:
         sys.modules[module.__name__] = import_module(MOVED[module.__name__])
+
+
+class RenamedNames:
+    """Import hook that adds the old names to a module of ``RENAMED`` once its code has run."""
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path, target) if name in RENAMED else None
+        if spec is not None:
+            spec.loader = _AliasingLoader(spec.loader)  # type: ignore[assignment]
+        return spec
+
+
+class _AliasingLoader:
+    def __init__(self, loader: Any) -> None:
+        self._loader = loader
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._loader, name)
+
+    def exec_module(self, module: ModuleType) -> None:
+        self._loader.exec_module(module)
+        for old, new in RENAMED[module.__name__].items():
+            _add_alias(module, old, new)
+
+
+def _add_alias(module: ModuleType, old: str, new: str) -> None:
+    path, _, keyword = old.removesuffix(")").partition("(")
+    class_name, _, name = path.rpartition(".")
+    owner = getattr(module, class_name) if class_name else module
+    if keyword:
+        alias = _with_old_keyword(getattr(owner, name), keyword, new)
+    elif not class_name or isinstance(getattr(owner, new, None), FunctionType):
+        alias = getattr(owner, new)
+    else:
+        alias = property(lambda self: getattr(self, new), lambda self, value: setattr(self, new, value))
+    setattr(owner, name, alias)
+
+
+def _with_old_keyword(function: Callable[..., Any], old: str, new: str) -> Any:
+    @wraps(function)
+    def call(*args: Any, **kwargs: Any) -> Any:
+        if old in kwargs:
+            value = kwargs.pop(old)
+            return function(*args, **kwargs, **{new: value})
+        return function(*args, **kwargs)
+
+    return call
 
 
 def former_names(package: str) -> Callable[[str], Any]:
