@@ -18,7 +18,7 @@ from benchmarks.fleets import CONTEXT, FLAVOR, Hosts, for_peer, gpu_request, req
 from benchmarks.measure import ratio, report
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import Constraints
-from jetbridge.model.host_state import HostState, Look
+from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy, ServerGroup
 from jetbridge.scheduler.filters.load import active_filters
@@ -69,14 +69,14 @@ def main() -> None:
     parser.add_argument("--no-peer", action="store_true")
     options = parser.parse_args()
     logging.disable(logging.CRITICAL)
-    count, rng, kinds, looks = options.hosts, random.Random(1), Hosts(2500), Shared[Look](MOST_SHARED)
+    count, rng, kinds, fingerprints = options.hosts, random.Random(1), Hosts(2500), Shared[Fingerprint](MOST_SHARED)
     memberships = [membership(AGGREGATES, aggregates_of(number, count)) for number in range(count)]
 
     def host(number: int) -> HostState:
         return replace(kinds.host(number), aggregates=memberships[number])
 
     def shared(state: HostState) -> HostState:
-        state.share_look(looks.of(state.look))
+        state.intern_fingerprint(fingerprints.of(state.fingerprint))
         return state
 
     choosing = Choosing(active_filters(Settings(enabled_filters=NAMES), {}), rng)

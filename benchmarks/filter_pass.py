@@ -21,7 +21,7 @@ from benchmarks.fleets import CONTEXT, Hosts, for_peer, gpu_request, request_for
 from benchmarks.measure import cpu_seconds, ratio, report, rss_mb
 from benchmarks.stored import reload_ms
 from jetbridge.config.settings import Settings
-from jetbridge.model.host_state import HostState, Look
+from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Memo
@@ -44,7 +44,7 @@ class Pass:
 
     def __init__(self, hosts: int, kinds: int) -> None:
         self._make = Hosts(kinds)
-        self._looks: Shared[Look] = Shared(max(MOST_SHARED, 2 * hosts))
+        self._fingerprints: Shared[Fingerprint] = Shared(max(MOST_SHARED, 2 * hosts))
         self._random = random.Random(2)
         self.states = [self._make.host(number) for number in range(hosts)]
         self._fleet = self.fleet()
@@ -56,13 +56,13 @@ class Pass:
         return Fleet(self.states)
 
     def share(self, state: HostState) -> None:
-        state.share_look(self._looks.of(state.look))
+        state.intern_fingerprint(self._fingerprints.of(state.fingerprint))
 
     def forget(self) -> None:
         """Drop the cached host fingerprints, as after a restart."""
-        self._looks = Shared(max(MOST_SHARED, 2 * len(self.states)))
+        self._fingerprints = Shared(max(MOST_SHARED, 2 * len(self.states)))
         for state in self.states:
-            state.__dict__.pop("look", None)
+            state.__dict__.pop("fingerprint", None)
 
     def decide(self, memo: Memo) -> None:
         self.number += 1
@@ -120,7 +120,7 @@ def main() -> None:
     run = Pass(options.hosts, options.kinds)
     figures: dict[str, Any] = {
         "hosts": options.hosts,
-        "states": len({state.look for state in run.states}),
+        "states": len({state.fingerprint for state in run.states}),
         "warm_s": run.warm(),
         "cold_s": cpu_seconds(run.cold, 3, run.forget),
         "no_memo_s": cpu_seconds(lambda: run.decide(Memo(FILTERS, most_answers=0)), 3),

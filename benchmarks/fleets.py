@@ -70,7 +70,7 @@ class Hosts:
         kind_set: dict[Any, HostState] = {}
         while len(kind_set) < kinds:
             state = self._kind()
-            kind_set[state.look] = state
+            kind_set[state.fingerprint] = state
         self.kinds = list(kind_set.values())
 
     def _kind(self) -> HostState:

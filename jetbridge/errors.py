@@ -30,7 +30,7 @@ class JetbridgeError(Exception):
         return type(self).__name__
 
 
-def in_words(error: Exception) -> str:
+def error_text(error: Exception) -> str:
     """Return the user-facing text of any exception."""
     return error.message if isinstance(error, JetbridgeError) else f"{type(error).__name__}: {error}"
 

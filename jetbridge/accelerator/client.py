@@ -18,10 +18,10 @@ from requests import Response
 
 from jetbridge.accelerator.service import Binding
 from jetbridge.errors import AcceleratorRequestBindingFailed, AcceleratorRequestOpFailed, DeviceProfileError
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.accelerator import ArqState, DeviceProfile
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 
 logger = logging.getLogger(__name__)
 
@@ -63,7 +63,7 @@ class AcceleratorClient:
     """A thread-safe client that a process shares. ``by`` sets the tracing context of its calls."""
 
     adapter: Adapter
-    seams: Seams = field(default_factory=Seams)
+    hops: HopTracer = field(default_factory=HopTracer)
     source: str = "jetbridge"
     request_id: str | None = None
     server: str | None = None
@@ -198,10 +198,10 @@ class AcceleratorClient:
         body: object = None,
         version: str | None = None,
     ) -> dict[str, Any]:
-        with self.seams.crossing(
-            Seam.REST, self.source, TARGET, f"{method} {path}", request_id=self.request_id, server=self.server
-        ) as crossing:
-            crossing.essentials.update(params or {})
+        with self.hops.span(
+            HopKind.REST, self.source, TARGET, f"{method} {path}", request_id=self.request_id, server=self.server
+        ) as hop:
+            hop.attributes.update(params or {})
             headers = {"Content-Type": "application/json", "Accept": "application/json"}
             try:
                 # Catalogs list the endpoint with or without its version.
@@ -223,18 +223,18 @@ class AcceleratorClient:
                 )
             except exceptions.ClientException as error:
                 said = (str(error).splitlines() or [type(error).__name__])[0]
-                crossing.fail("could not communicate", said)
+                hop.fail("could not communicate", said)
                 raise _Refused(f"could not communicate with the accelerator service: {said}") from error
-            crossing.essentials["status"] = str(answer.status_code)
+            hop.attributes["status"] = str(answer.status_code)
             if answer.status_code >= 400:
-                crossing.fail(f"HTTP {answer.status_code}")
+                hop.fail(f"HTTP {answer.status_code}")
                 raise _Refused(
                     f"invalid response of the accelerator service: {answer.status_code} {_said(answer)}",
                     answer.status_code,
                 )
             content = _content(answer)
             if arqs := content.get("arqs"):
-                crossing.essentials["state"] = ", ".join(sorted({str(arq.get("state")) for arq in arqs}))
+                hop.attributes["state"] = ", ".join(sorted({str(arq.get("state")) for arq in arqs}))
             return content
 
 

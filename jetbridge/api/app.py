@@ -106,5 +106,5 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
     app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
-    app.add_middleware(RequestFrame, seams=services.seams)
+    app.add_middleware(RequestFrame, hops=services.hops)
     return app

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from jetbridge.config.settings import Settings
 from jetbridge.image.catalog import EmbeddedCatalog, GlanceCatalog, ImageCatalog
 from jetbridge.image.client import ImageClient
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.network.ports import Ports
@@ -43,7 +43,7 @@ class ApiServices:
     images: ImageDirectory
     new_id: Callable[[], str]
     listen: str = "127.0.0.1"
-    seams: Seams = field(default_factory=Seams)
+    hops: HopTracer = field(default_factory=HopTracer)
     accelerators: AcceleratorService | None = None
     accelerator_client: AcceleratorClient | None = None
     settle_spans: Callable[[], None] = lambda: None

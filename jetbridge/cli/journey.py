@@ -56,7 +56,7 @@ def journey(
 
 def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
     """Format the traces as lines of (text, style) pairs."""
-    from jetbridge.cli.output import SEAM_STYLES
+    from jetbridge.cli.output import HOP_STYLES
 
     shown: list[list[tuple[str, str]]] = [[(f"{answer['name']} ({answer['server']})", "bold")]]
     if not answer["requests"]:
@@ -77,12 +77,12 @@ def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
             shown.append(
                 [
                     (f"  {span['at'] * 1000:6.0f} ms  ", "dim"),
-                    (f"{span['seam']:<9}", SEAM_STYLES.get(span["seam"], "")),
+                    (f"{span['seam']:<9}", HOP_STYLES.get(span["seam"], "")),
                     (way.ljust(width) + "  ", ""),
                     (span["what"], "bold"),
                     # A cast's duration is only the time to send it. The next line shows when it took effect.
                     ("" if span["seam"] == "CAST" else f"  {_ms(span['seconds'])}", "dim"),
-                    (_essentials(span["essentials"]), "dim"),
+                    (_attributes(span["essentials"]), "dim"),
                 ]
             )
             if span["error"]:
@@ -90,10 +90,10 @@ def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
     return shown
 
 
-def _essentials(essentials: Mapping[str, str]) -> str:
+def _attributes(attributes: Mapping[str, str]) -> str:
     from jetbridge.cli.output import cell
 
-    short = {key: value for key, value in essentials.items() if key != "xml"}
+    short = {key: value for key, value in attributes.items() if key != "xml"}
     return f"  {cell(short)}" if short else ""
 
 

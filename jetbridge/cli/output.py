@@ -36,7 +36,7 @@ STYLES = {
     "disabled": "red",
 }
 
-SEAM_STYLES = {"CAST": "magenta", "CALL": "blue", "REST": "yellow", "LIBRARY": "cyan"}
+HOP_STYLES = {"CAST": "magenta", "CALL": "blue", "REST": "yellow", "LIBRARY": "cyan"}
 
 
 def console() -> Console:

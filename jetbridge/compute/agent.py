@@ -34,7 +34,7 @@ from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, ServerInval
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.network.nics import Wish
+from jetbridge.network.nics import NicRequest
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Handler
 from jetbridge.virt.connection import HypervisorEvent
@@ -318,9 +318,9 @@ class ComputeAgent:
     def _attach_interface(self, context: RequestContext, payload: payloads.AttachInterface) -> replies.AttachedPort:
         """Attach synchronously, so that errors reach the caller."""
         uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
-        wish = Wish(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
+        requested = NicRequest(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
         with self._change_nics(context, uuid, interfaces.ATTACH_EVENT):
-            nic = interfaces.attach_interface(self.host, context, self._present(uuid, "attach_interface"), wish)
+            nic = interfaces.attach_interface(self.host, context, self._present(uuid, "attach_interface"), requested)
         self._follow_up()
         self._catch_up(uuid)
         return {"port_id": nic.port_id}

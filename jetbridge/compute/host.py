@@ -22,10 +22,10 @@ from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
 from jetbridge.image.files import FolderImages, ImageFiles
 from jetbridge.image.store import ImageDirectory
-from jetbridge.journey.seams import Crossing, Seams
+from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
@@ -68,7 +68,7 @@ class AgentHost:
     disk_gb: int
     random: Callable[[int], bytes]
     driver_types: Sequence[Callable[[AgentHost], DeviceDriver]]
-    seams: Seams = field(default_factory=Seams)
+    hops: HopTracer = field(default_factory=HopTracer)
     observe: Observer = nobody
     shutdown_seconds: float = 60.0
     accelerator_client: AcceleratorClient | None = None  # None: no accelerator service is configured
@@ -132,32 +132,32 @@ class AgentHost:
         return f"compute:{self.name}"
 
     def library(
-        self, context: RequestContext | None, what: str, server: str | None = None, **essentials: str
-    ) -> AbstractContextManager[Crossing]:
+        self, context: RequestContext | None, what: str, server: str | None = None, **attributes: str
+    ) -> AbstractContextManager[HopSpan]:
         """Trace a call to the hypervisor."""
-        return self.seams.crossing(
-            Seam.LIBRARY,
+        return self.hops.span(
+            HopKind.LIBRARY,
             self.source,
             "libvirt",
             what,
             request_id=context.request_id if context else None,
             server=server,
-            essentials={"host": self.name, **essentials},
+            attributes={"host": self.name, **attributes},
         )
 
     def network(
-        self, context: RequestContext | None, what: str, server: str, **essentials: str
+        self, context: RequestContext | None, what: str, server: str, **attributes: str
     ) -> AbstractContextManager[object]:
         """Trace a call to Neutron or to the embedded network service."""
-        seam, target = (Seam.LIBRARY, "network") if self.neutron is None else (Seam.REST, "neutron")
-        return self.seams.crossing(
-            seam,
+        kind, target = (HopKind.LIBRARY, "network") if self.neutron is None else (HopKind.REST, "neutron")
+        return self.hops.span(
+            kind,
             self.source,
             target,
             what,
             request_id=context.request_id if context else None,
             server=server,
-            essentials={"host": self.name, **essentials},
+            attributes={"host": self.name, **attributes},
         )
 
 

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import actions, faults, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, in_words
+from jetbridge.errors import JetbridgeError, error_text
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import NOT_DELETING
@@ -58,7 +58,7 @@ def operation_failed(
     of_delete: bool = False,
 ) -> None:
     """Record the fault and end the task. With ``to_error``, set ERROR. A delete's task ends only with ``of_delete``."""
-    message = in_words(error)
+    message = error_text(error)
     code = error.http_status if isinstance(error, JetbridgeError) else 500
 
     def write(conn: Connection) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import spans
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
 
 _t = spans.c
@@ -79,7 +79,7 @@ def _span(row: Row[Any]) -> Span:
         parent_id=row.parent_id,
         request_id=row.request_id,
         server=row.server,
-        seam=Seam(row.seam),
+        seam=HopKind(row.seam),
         source=row.source,
         target=row.target,
         what=row.what,

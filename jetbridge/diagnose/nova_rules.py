@@ -11,7 +11,7 @@ from oslo_config import types
 
 from jetbridge.config.ini import Entry, read_entries
 from jetbridge.findings import INFO, WARNING, Finding
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.scheduler.filters.load import OTHERS, OWN
 from jetbridge.scheduler.filters.unsupported import intended_filter
 

@@ -8,32 +8,32 @@ from typing import TYPE_CHECKING
 
 from opentelemetry.trace import format_span_id, format_trace_id
 
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
 
 if TYPE_CHECKING:
     from opentelemetry.sdk.trace import ReadableSpan
 
-SEAM = "jetbridge.seam"
+HOP_KIND = "jetbridge.seam"
 _SOURCE = "jetbridge.source"
 _TARGET = "jetbridge.target"
 _REQUEST_ID = "jetbridge.request_id"
 _SERVER = "jetbridge.server"
-_ESSENTIAL = "jetbridge.essential."
+_ATTRIBUTE_PREFIX = "jetbridge.essential."
 
 _EPOCH = datetime(1970, 1, 1)
 
 
 def of(
-    seam: Seam, source: str, target: str, request_id: str | None, server: str | None, essentials: Mapping[str, str]
+    kind: HopKind, source: str, target: str, request_id: str | None, server: str | None, extra: Mapping[str, str]
 ) -> dict[str, str]:
-    known = {SEAM: seam.value, _SOURCE: source, _TARGET: target}
+    known = {HOP_KIND: kind.value, _SOURCE: source, _TARGET: target}
     if request_id is not None:
         known[_REQUEST_ID] = request_id
     if server is not None:
         known[_SERVER] = server
-    for key, value in essentials.items():
-        known[_ESSENTIAL + key] = value
+    for key, value in extra.items():
+        known[_ATTRIBUTE_PREFIX + key] = value
     return known
 
 
@@ -44,7 +44,8 @@ def request_of(recorded: ReadableSpan) -> str | None:
 def only_reads(recorded: ReadableSpan) -> bool:
     """Return whether the span is an HTTP request with a safe method (RFC 9110, 9.2.1)."""
     return (
-        recorded.name.partition(" ")[0] in ("GET", "HEAD", "OPTIONS") and _text(recorded.attributes, SEAM) == Seam.REST
+        recorded.name.partition(" ")[0] in ("GET", "HEAD", "OPTIONS")
+        and _text(recorded.attributes, HOP_KIND) == HopKind.REST
     )
 
 
@@ -60,14 +61,16 @@ def span_of(recorded: ReadableSpan) -> Span:
         parent_id=None if recorded.parent is None else format_span_id(recorded.parent.span_id),
         request_id=_text(attributes, _REQUEST_ID),
         server=_text(attributes, _SERVER),
-        seam=Seam(str(attributes[SEAM])),
+        seam=HopKind(str(attributes[HOP_KIND])),
         source=str(attributes[_SOURCE]),
         target=str(attributes[_TARGET]),
         what=recorded.name,
         started_at=_EPOCH + timedelta(microseconds=recorded.start_time // 1000),
         seconds=(recorded.end_time - recorded.start_time) / 1e9,
         essentials={
-            key.removeprefix(_ESSENTIAL): str(value) for key, value in attributes.items() if key.startswith(_ESSENTIAL)
+            key.removeprefix(_ATTRIBUTE_PREFIX): str(value)
+            for key, value in attributes.items()
+            if key.startswith(_ATTRIBUTE_PREFIX)
         },
         error=None if recorded.status.is_ok else recorded.status.description,
     )

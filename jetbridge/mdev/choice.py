@@ -11,7 +11,7 @@ from jetbridge.mdev.values import State, Vgpu
 
 
 @dataclass(frozen=True)
-class Wanted:
+class VgpuRequest:
     """A request for ``amount`` vGPUs of a resource class from one card. ``card`` is its node device name."""
 
     card: str
@@ -20,7 +20,7 @@ class Wanted:
 
 
 def choose(
-    wanted: Wanted, found: Sequence[Share], ours: Sequence[Vgpu], server: str, new_uuid: Callable[[], str]
+    wanted: VgpuRequest, found: Sequence[Share], ours: Sequence[Vgpu], server: str, new_uuid: Callable[[], str]
 ) -> tuple[Vgpu, ...]:
     """Return the vGPU records to store for ``server``. ``found`` and ``ours`` must be the host's current state.
 
@@ -49,7 +49,7 @@ def _new(share: Share, parent: str, resource_class: str, server: str, uuid: str)
     return Vgpu(uuid, share.kind, share.card, parent, share.type.id, resource_class, server, State.RESERVED)
 
 
-def _no_share(wanted: Wanted, found: Sequence[Share]) -> str:
+def _no_share(wanted: VgpuRequest, found: Sequence[Share]) -> str:
     classes = sorted({share.type.resource_class for share in found if share.card == wanted.card})
     offered = f"it offers {', '.join(classes)}" if classes else "it offers no vGPUs now"
     return (

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
 
-class Seam(enum.StrEnum):
+class HopKind(enum.StrEnum):
     CAST = "CAST"  # a one-way message
     CALL = "CALL"  # a blocking call, in process or over the bus
     REST = "REST"  # HTTP to a service
@@ -15,7 +15,7 @@ class Seam(enum.StrEnum):
 
 
 @dataclass(frozen=True)
-class SeamEvent:
+class HopEvent:
     """One hop of a request between services.
 
     ``source`` and ``target`` are service names, such as api, compute:HOST or libvirt. ``what`` names the message or
@@ -23,7 +23,7 @@ class SeamEvent:
     known.
     """
 
-    seam: Seam
+    seam: HopKind
     source: str
     target: str
     what: str
@@ -34,9 +34,9 @@ class SeamEvent:
     essentials: Mapping[str, str] = field(default_factory=dict)
 
 
-EventSink = Callable[[SeamEvent], None]
+EventSink = Callable[[HopEvent], None]
 """Receives an event. It must return quickly and never raise."""
 
 
-def no_events(event: SeamEvent) -> None:
+def no_events(event: HopEvent) -> None:
     """Discard the event."""

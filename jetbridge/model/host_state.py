@@ -12,7 +12,7 @@ from jetbridge.numa.topology import HostTopology
 from jetbridge.pci.pool import Pool
 
 
-class Look(frozenset[Hashable]):
+class Fingerprint(frozenset[Hashable]):
     """A host's fingerprint. Hosts with equal fingerprints get the same filter result for the same request.
 
     ``devices`` covers the inputs of the PCI fit, ``cells`` the additional inputs of the NUMA fit, and ``room`` the
@@ -25,11 +25,11 @@ class Look(frozenset[Hashable]):
     cells: Hashable
     room: Hashable
 
-    def __new__(cls, devices: Hashable, cells: Hashable, room: Hashable) -> Look:
+    def __new__(cls, devices: Hashable, cells: Hashable, room: Hashable) -> Fingerprint:
         kept = frozenset((devices,)), frozenset((cells,))  # these are also cache keys on their own
-        look = super().__new__(cls, ((room, *kept),))
-        look.devices, look.cells, look.room = *kept, room
-        return look
+        fingerprint = super().__new__(cls, ((room, *kept),))
+        fingerprint.devices, fingerprint.cells, fingerprint.room = *kept, room
+        return fingerprint
 
 
 class Hypervisor(NamedTuple):
@@ -85,14 +85,16 @@ class HostState:
 
     @property
     def profile(self) -> Hashable:
-        """Facts that boots do not change. They are not in ``look``, and their filters have a cache of their own."""
+        """Facts that boots do not change. They are not in ``fingerprint``, and their filters have a cache of their own."""
         return self.aggregates.pairs, self.hypervisor
 
     @cached_property
-    def look(self) -> Look:
+    def fingerprint(self) -> Fingerprint:
         """The fingerprint. It omits the host's identity, generation and profile, and its devices' provider ids."""
-        pools = None if self.pools is None else tuple([pool.look for pool in self.pools])  # faster than a generator
-        return Look(
+        pools = (
+            None if self.pools is None else tuple([pool.fingerprint for pool in self.pools])
+        )  # faster than a generator
+        return Fingerprint(
             devices=(self.devices_known, pools),
             cells=(self.numa, self.cpu_allocation_ratio, self.ram_allocation_ratio),
             room=(
@@ -118,6 +120,6 @@ class HostState:
             ),
         )
 
-    def share_look(self, look: Look) -> None:
+    def intern_fingerprint(self, fingerprint: Fingerprint) -> None:
         """Replace the fingerprint with an equal one that other hosts share, so that comparison is by identity."""
-        self.__dict__["look"] = look
+        self.__dict__["fingerprint"] = fingerprint

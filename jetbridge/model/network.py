@@ -8,7 +8,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from jetbridge.model.context import ADMIN_ID
-from jetbridge.pci.port import PortWish, VnicType
+from jetbridge.pci.port import PortAttributes, VnicType
 from jetbridge.pci.request import NumaPolicy
 
 DEVICE_OWNER = "compute:nova"
@@ -96,8 +96,8 @@ class Port:
     def status(self) -> str:
         return self.reported_status or ("ACTIVE" if self.host and self.admin_state_up else "DOWN")
 
-    def wish(self, network: Network) -> PortWish:
-        return PortWish(self.id, self.vnic_type, network.physical_network, self.profile, self.numa_policy)
+    def attributes(self, network: Network) -> PortAttributes:
+        return PortAttributes(self.id, self.vnic_type, network.physical_network, self.profile, self.numa_policy)
 
 
 @dataclass(frozen=True)

@@ -28,7 +28,7 @@ class Provider:
 
 
 @dataclass(frozen=True)
-class Seen:
+class ObservedProvider:
     """A provider as read from Placement. ``allocations`` are by consumer and class; ``reserved`` is by class."""
 
     traits: frozenset[str] = frozenset()

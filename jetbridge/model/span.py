@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 
 
 @dataclass(frozen=True)
 class Span:
     """``trace_id`` (32) and ``span_id``, ``parent_id`` (16) are hexadecimal digits (W3C Trace Context); ``parent_id`` None: the first of its
-    trace. ``source``, ``target``, ``what`` and ``essentials`` as in ``SeamEvent``. ``started_at`` is UTC without zone, ``seconds`` how
+    trace. ``source``, ``target``, ``what`` and ``essentials`` as in ``HopEvent``. ``started_at`` is UTC without zone, ``seconds`` how
     long it took: of a CAST until the message was handed over. ``error``: how it failed, beginning with the class of the error."""
 
     trace_id: str
@@ -20,7 +20,7 @@ class Span:
     parent_id: str | None
     request_id: str | None
     server: str | None
-    seam: Seam
+    seam: HopKind
     source: str
     target: str
     what: str

@@ -8,14 +8,14 @@ from typing import Any
 
 from jetbridge.reasons import Reason
 
-MOST_HOSTS_NAMED = 100
+MAX_HOSTS_NAMED = 100
 
 
 @dataclass(frozen=True)
 class VerdictGroup:
     """Hosts with the same filter result. ``filter`` and ``reason`` are None if they passed.
 
-    ``hosts`` names the first ``MOST_HOSTS_NAMED``, and ``host_count`` counts them all.
+    ``hosts`` names the first ``MAX_HOSTS_NAMED``, and ``host_count`` counts them all.
     """
 
     filter: str | None

@@ -19,7 +19,7 @@ DEFAULT = "default"
 
 
 @dataclass(frozen=True)
-class Wish:
+class NicRequest:
     """A NIC request: a network by id or name, or a port by id."""
 
     network: str | None = None
@@ -28,11 +28,11 @@ class Wish:
     fixed_ips: tuple[str, ...] = ()
 
 
-Requested = Literal["auto", "none"] | Sequence[Wish]
+Requested = Literal["auto", "none"] | Sequence[NicRequest]
 
 
 @dataclass(frozen=True)
-class Chosen:
+class ResolvedNic:
     """A resolved NIC request. ``port`` is None if a port must be created."""
 
     network: Network
@@ -46,7 +46,7 @@ class Chosen:
         return self.port.vnic_type if self.port else VnicType.NORMAL
 
 
-def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple[Chosen, ...]:
+def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple[ResolvedNic, ...]:
     """Resolve the NIC requests, in order.
 
     Raises ``NotFound`` for a network or port that the caller cannot see, ``PortInUse``, ``Invalid`` for an ambiguous
@@ -55,13 +55,13 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "none":
         return ()
     if requested == "auto":
-        return (Chosen(ports.network(_auto(seen_networks(ports, context)).id, context)),)
+        return (ResolvedNic(ports.network(_auto(seen_networks(ports, context)).id, context)),)
     assert not isinstance(requested, str)
-    named = [wish.port for wish in requested if wish.port]
+    named = [nic.port for nic in requested if nic.port]
     for port_id in named:
         if named.count(port_id) > 1:
             raise Invalid(f"Port {port_id} is asked for more than once: a port is one NIC.")
-    chosen = tuple(_choose(ports, context, wish) for wish in requested)
+    chosen = tuple(_choose(ports, context, nic) for nic in requested)
     for number, one in enumerate(chosen):
         if one.port is not None:
             check_mac(one.port, {each.port.mac: each.port.id for each in chosen[:number] if each.port})
@@ -81,7 +81,7 @@ def check_mac(port: Port, others: Mapping[str, str | None]) -> None:
         )
 
 
-def nic_of(chosen: Chosen, mac: str, request: PciRequest | None) -> NetworkRequest:
+def nic_of(chosen: ResolvedNic, mac: str, request: PciRequest | None) -> NetworkRequest:
     """Build the NIC record. ``mac`` is used only if the port is still to be created."""
     port = chosen.port
     return NetworkRequest(
@@ -98,23 +98,23 @@ def nic_of(chosen: Chosen, mac: str, request: PciRequest | None) -> NetworkReque
     )
 
 
-def request_of(chosen: Chosen, policy: NumaPolicy | None, new_id: Callable[[], str]) -> PciRequest | None:
+def request_of(chosen: ResolvedNic, policy: NumaPolicy | None, new_id: Callable[[], str]) -> PciRequest | None:
     """Return the PCI request of the NIC's port, if it needs one. ``policy`` comes from the flavor or image."""
-    return None if chosen.port is None else request_of_port(chosen.port.wish(chosen.network), policy, new_id)
+    return None if chosen.port is None else request_of_port(chosen.port.attributes(chosen.network), policy, new_id)
 
 
-def _choose(ports: Ports, context: RequestContext, wish: Wish) -> Chosen:
-    if wish.port is None:
-        assert wish.network is not None
-        network = seen_network(ports, context, wish.network)
-        _check_addresses(context, network, wish.fixed_ips)
-        return Chosen(network, None, wish.tag, wish.fixed_ips)
-    port = seen_port(ports, context, wish.port)
+def _choose(ports: Ports, context: RequestContext, requested: NicRequest) -> ResolvedNic:
+    if requested.port is None:
+        assert requested.network is not None
+        network = seen_network(ports, context, requested.network)
+        _check_addresses(context, network, requested.fixed_ips)
+        return ResolvedNic(network, None, requested.tag, requested.fixed_ips)
+    port = seen_port(ports, context, requested.port)
     if port.device_id:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
         raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: take the policy off the port")
-    return Chosen(seen_network(ports, context, port.network_id), port, wish.tag)
+    return ResolvedNic(seen_network(ports, context, port.network_id), port, requested.tag)
 
 
 def _check_addresses(context: RequestContext, network: Network, addresses: Sequence[str]) -> None:

@@ -11,16 +11,16 @@ from math import factorial
 from jetbridge.numa.search import Demand
 from jetbridge.numa.topology import HostCell
 from jetbridge.pci.device import VIRTUAL, DeviceType
-from jetbridge.pci.fit import MOST_ORDERS, Refusal
+from jetbridge.pci.fit import MAX_ORDERS, Refusal
+from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Level, Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, ProviderChoice
-from jetbridge.pci.wanted import Wanted
 from jetbridge.reasons import Reason
 
-MOST_TOGETHER = 3
+MAX_TOGETHER = 3
 """The largest subset of request kinds whose demand is summed for pruning. The full set is also summed."""
 
-MOST_DEMANDS = 100
+MAX_DEMANDS = 100
 """The maximum number of summed demands. With many kinds of requests, some subsets are skipped."""
 
 
@@ -30,11 +30,11 @@ class Devices:
     def __init__(self, pools: Sequence[Pool], requests: Sequence[PciRequest], providers: ProviderChoice | None) -> None:
         self._requests = requests
         self._providers = providers or ProviderChoice()
-        wanted = Wanted(requests, providers)
+        wanted = PoolMatcher(requests, providers)
         self._users = [(pool, users) for pool in pools if (users := wanted.users(pool))]
         self.pools = tuple(pool for pool, _ in self._users)
         self.order_free = self._is_order_free()
-        self.orders = min(factorial(len(requests)), MOST_ORDERS)
+        self.orders = min(factorial(len(requests)), MAX_ORDERS)
         """The number of request orders that the PCI fit may try for one placement."""
         self.by_socket = any(request.policy is NumaPolicy.SOCKET for request in requests)
 
@@ -69,7 +69,7 @@ class Devices:
 
     # --- equivalent NUMA nodes
 
-    def looks(self, cells: Sequence[HostCell]) -> list[Hashable]:
+    def fingerprints(self, cells: Sequence[HostCell]) -> list[Hashable]:
         """Return a device fingerprint for each host NUMA node.
 
         Nodes with equal fingerprints are interchangeable; under the socket policy, only within one socket.
@@ -102,7 +102,7 @@ class Devices:
         kinds = Counter((node, tuple(card)) for (node, _), card in cards.items())
         places = {cell.id: (at, cell.socket) for at, cell in enumerate(cells)}
         demands = []
-        for weights in islice(self._weights([card for _, card in kinds]), MOST_DEMANDS):
+        for weights in islice(self._weights([card for _, card in kinds]), MAX_DEMANDS):
             worth = {card: _worth(card, weights) for _, card in kinds}
             wanted = sum(weight * self._requests[at].count for at, weight in weights.items())
             has = [0] * len(cells)
@@ -136,7 +136,7 @@ class Devices:
         in_parts = frozenset[int]().union(*(share.users[-1] for share in shares if share.part))
         parts = {sum(share.count for share in card if share.part) for card in cards if not all(s.part for s in card)}
         heavy = {1, min(parts - {0}, default=1), max(parts, default=1)} - {0}
-        for size in dict.fromkeys([1, len(teams), *range(2, min(MOST_TOGETHER, len(teams)) + 1)]):
+        for size in dict.fromkeys([1, len(teams), *range(2, min(MAX_TOGETHER, len(teams)) + 1)]):
             for chosen in combinations(teams.values(), size):
                 members = [at for team in chosen for at in team]
                 for weight in {1} if in_parts.issuperset(members) else heavy:

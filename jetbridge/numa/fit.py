@@ -10,7 +10,7 @@ from math import comb
 from jetbridge.numa.cell import CellNeed, CellPlan, Shortage, plan_cell
 from jetbridge.numa.devices import Devices
 from jetbridge.numa.networks import NetworkDemand, far_networks, network_demands
-from jetbridge.numa.order import Judged, ordered_cells
+from jetbridge.numa.order import ScoredChoice, ordered_cells
 from jetbridge.numa.search import MAX_PLACEMENTS, SearchBound, find_placement, matchable
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostCell, HostTopology, NumaLimits
 from jetbridge.pci.fit import AffinityCells, Choice, Refusal, effect, fit
@@ -84,11 +84,11 @@ def _fit_cells(
     def served(near: frozenset[int]) -> Choice | Refusal:
         return fit(pools, requests, AffinityCells(near, sockets), providers)
 
-    def judged(near: frozenset[int]) -> Judged | None:
+    def fit_on_nodes(near: frozenset[int]) -> ScoredChoice | None:
         answer = served(near)
         return (effect(pools, requests, answer, near), answer) if isinstance(answer, Choice) else None
 
-    cells = ordered_cells(host, guest, pools, devices.by_request(), packing, judged)
+    cells = ordered_cells(host, guest, pools, devices.by_request(), packing, fit_on_nodes)
     plans = _plans(cells, guest, limits)
     for row in plans:
         shortages = [plan for plan in row if isinstance(plan, Shortage)]
@@ -105,7 +105,9 @@ def _fit_cells(
 
     networks = network_demands(cells, guest)
     try:
-        found = _nearest(fits, cells, devices, judged, networks) or _placement(fits, cells, devices, serve, networks)
+        found = _nearest(fits, cells, devices, fit_on_nodes, networks) or _placement(
+            fits, cells, devices, serve, networks
+        )
     except SearchBound:
         return _refusal(
             "numa.search",
@@ -134,7 +136,7 @@ def _nearest(
     fits: Sequence[Sequence[bool]],
     cells: Sequence[HostCell],
     devices: Devices,
-    judged: Callable[[frozenset[int]], Judged | None],
+    fit_on_nodes: Callable[[frozenset[int]], ScoredChoice | None],
     networks: Sequence[NetworkDemand],
 ) -> tuple[Sequence[int], Choice] | None:
     """Return the placement of a multi-node guest with the best device ``effect``, if the devices differ in fabric.
@@ -147,14 +149,14 @@ def _nearest(
     if len(fits) == 1 or ways * devices.orders > MAX_COMPARED or not devices.partly_joined:
         return None
 
-    def judge(placed: Sequence[int]) -> Judged | None:
-        return judged(frozenset(cells[at].id for at in placed))
+    def fit_placement(placed: Sequence[int]) -> ScoredChoice | None:
+        return fit_on_nodes(frozenset(cells[at].id for at in placed))
 
     near = [network.demand for network in networks]
-    best: tuple[Sequence[int], Judged] | None = None
+    best: tuple[Sequence[int], ScoredChoice] | None = None
     for chosen in combinations(usable, len(fits)):
         here = [[works and at in chosen for at, works in enumerate(row)] for row in fits]
-        found = find_placement(here, [None] * len(cells), judge, demands=near)
+        found = find_placement(here, [None] * len(cells), fit_placement, demands=near)
         if found is not None and (best is None or found[1][0] < best[1][0]):
             best = found
             if not any(found[1][0]):
@@ -196,7 +198,7 @@ def _placement(
     groups = [cell.socket for cell in cells] if devices.by_socket else None
     demands = [*near, *devices.demands(cells)]
     most = min(MAX_PLACEMENTS, MAX_TRIES // devices.orders)
-    better = find_placement(fits, devices.looks(cells), served, most, groups=groups, demands=demands)
+    better = find_placement(fits, devices.fingerprints(cells), served, most, groups=groups, demands=demands)
     if better is None:
         return Refusal((*devices.explained(first).reasons, *far_networks(networks)))
     return better

@@ -9,7 +9,7 @@ from jetbridge.numa.topology import CpuPolicy, GuestTopology, HostCell, HostTopo
 from jetbridge.pci.fit import Choice, Effect
 from jetbridge.pci.pool import Pool, free_cards
 
-Judged = tuple[Effect, Choice]
+ScoredChoice = tuple[Effect, Choice]
 """A choice of devices, preceded by its ``effect``."""
 
 
@@ -19,11 +19,11 @@ def ordered_cells(
     pools: Sequence[Pool],
     wanted: Sequence[tuple[int, Sequence[Pool]]],
     packing: bool,
-    judged: Callable[[frozenset[int]], Judged | None],
+    fit_on_nodes: Callable[[frozenset[int]], ScoredChoice | None],
 ) -> tuple[HostCell, ...]:
     """Return the host NUMA nodes, best first. If the guest needs them all, keep the host's order.
 
-    ``wanted`` holds each request's device count and candidate pools. ``judged`` fits the devices for a guest on the
+    ``wanted`` holds each request's device count and candidate pools. ``fit_on_nodes`` fits the devices for a guest on the
     given nodes, or returns None.
 
     A guest without devices avoids nodes that have devices. A guest with devices prefers the nodes with the most of
@@ -38,7 +38,7 @@ def ordered_cells(
     has = {cell.id: _served(cell.id, wanted) for cell in host.cells}
 
     alone = [cell.id for cell in host.cells if has[cell.id]] if len(guest.cells) == 1 else []
-    effects = {cell: found[0] for cell in alone if (found := judged(frozenset({cell}))) is not None}
+    effects = {cell: found[0] for cell in alone if (found := fit_on_nodes(frozenset({cell}))) is not None}
 
     def rank(cell: HostCell) -> tuple[float, ...]:
         free_memory = cell.memory_mb - cell.memory_usage_mb

@@ -24,7 +24,7 @@ MAX_VCPUS = 4096
 
 
 @dataclass(frozen=True)
-class Asked:
+class FlavorImageSetting:
     """One setting's value in the flavor (``hw:NAME``) and the image (``hw_NAME``). None means unset."""
 
     name: str
@@ -72,8 +72,10 @@ class _Settings:
     extra_specs: Mapping[str, str]
     image_properties: Mapping[str, str]
 
-    def __getitem__(self, name: str) -> Asked:
-        return Asked(name, _clean(self.extra_specs.get(f"hw:{name}")), _clean(self.image_properties.get(f"hw_{name}")))
+    def __getitem__(self, name: str) -> FlavorImageSetting:
+        return FlavorImageSetting(
+            name, _clean(self.extra_specs.get(f"hw:{name}")), _clean(self.image_properties.get(f"hw_{name}"))
+        )
 
 
 def guest_topology(
@@ -148,15 +150,15 @@ def _clean(value: str | None) -> str | None:
     return None if value is None else str(value).strip()
 
 
-def _one_of(asked: Asked, value: str, words: Iterable[str]) -> str:
+def _one_of(asked: FlavorImageSetting, value: str, words: Iterable[str]) -> str:
     """Return ``value`` if it is in ``words``. Otherwise raise an error that names the flavor or image field."""
     if value in words:
         return value
-    fault = asked if value == asked.value else Asked(asked.name, None, asked.image)
+    fault = asked if value == asked.value else FlavorImageSetting(asked.name, None, asked.image)
     raise fault.refusal(f"use one of {', '.join(words)}")
 
 
-def _cpu_policy(asked: Asked) -> CpuPolicy | None:
+def _cpu_policy(asked: FlavorImageSetting) -> CpuPolicy | None:
     """Return the flavor's policy, or else the image's. The image may not demand more pinning than the flavor."""
     words = [str(policy) for policy in CpuPolicy]
     flavor, image = (
@@ -173,7 +175,7 @@ def _cpu_policy(asked: Asked) -> CpuPolicy | None:
     return policy
 
 
-def _thread_policy(asked: Asked, pins: bool) -> ThreadPolicy | None:
+def _thread_policy(asked: FlavorImageSetting, pins: bool) -> ThreadPolicy | None:
     words = [str(policy) for policy in ThreadPolicy]
     for text in (asked.flavor, asked.image):
         if text is not None:
@@ -191,7 +193,7 @@ def _thread_policy(asked: Asked, pins: bool) -> ThreadPolicy | None:
     return ThreadPolicy(value)
 
 
-def _emulator_policy(asked: Asked, pins: bool) -> tuple[bool, bool]:
+def _emulator_policy(asked: FlavorImageSetting, pins: bool) -> tuple[bool, bool]:
     """Return the flags (isolate, share)."""
     value = asked.agreed()
     if value is None:
@@ -202,7 +204,7 @@ def _emulator_policy(asked: Asked, pins: bool) -> tuple[bool, bool]:
     return value == "isolate", value == "share"
 
 
-def _dedicated_cpus(asked: Asked, policy: CpuPolicy | None, vcpus: int) -> frozenset[int]:
+def _dedicated_cpus(asked: FlavorImageSetting, policy: CpuPolicy | None, vcpus: int) -> frozenset[int]:
     everything = frozenset(range(vcpus))
     if asked.flavor is None:
         if policy is CpuPolicy.MIXED:
@@ -224,10 +226,10 @@ def _dedicated_cpus(asked: Asked, policy: CpuPolicy | None, vcpus: int) -> froze
     return mask
 
 
-def _page_request(asked: Asked) -> str | None:
+def _page_request(asked: FlavorImageSetting) -> str | None:
     """Return one of ``PAGE_WORDS`` or a size in KiB. An image may choose only if the flavor has large or any."""
     flavor = None if asked.flavor is None else _page_size(asked, asked.flavor)
-    image = None if asked.image is None else _page_size(Asked(asked.name, None, asked.image), asked.image)
+    image = None if asked.image is None else _page_size(FlavorImageSetting(asked.name, None, asked.image), asked.image)
     if image is None or image == flavor:
         return flavor
     if flavor in ("large", "any"):
@@ -235,7 +237,7 @@ def _page_request(asked: Asked) -> str | None:
     raise asked.image_refusal("an image may choose a page size only when the flavor has hw:mem_page_size=large or any")
 
 
-def _page_size(asked: Asked, text: str) -> str:
+def _page_size(asked: FlavorImageSetting, text: str) -> str:
     if text in PAGE_WORDS:
         return text
     match = _PAGE_SIZE.fullmatch(text)
@@ -244,7 +246,7 @@ def _page_size(asked: Asked, text: str) -> str:
     return str(int(match["number"]) * _UNITS_KIB[(match["unit"] or "").upper()])
 
 
-def _node_count(asked: Asked, vcpus: int) -> int | None:
+def _node_count(asked: FlavorImageSetting, vcpus: int) -> int | None:
     value = asked.agreed()
     if value is None:
         return None
@@ -321,7 +323,7 @@ def _memory_per_cell(settings: _Settings, nodes: int, memory_mb: int) -> Sequenc
     return cells
 
 
-def _given_per_cell(settings: _Settings, name: str, nodes: int) -> Sequence[tuple[Asked, str]] | None:
+def _given_per_cell(settings: _Settings, name: str, nodes: int) -> Sequence[tuple[FlavorImageSetting, str]] | None:
     """Return the setting and its value for every node, or None if no node sets it."""
     asked_for = [settings[f"{name}.{number}"] for number in range(nodes)]
     given = [(asked, text) for asked in asked_for if (text := asked.agreed()) is not None]
@@ -333,7 +335,7 @@ def _given_per_cell(settings: _Settings, name: str, nodes: int) -> Sequence[tupl
     return given
 
 
-def _cpu_list(asked: Asked, text: str) -> frozenset[int]:
+def _cpu_list(asked: FlavorImageSetting, text: str) -> frozenset[int]:
     try:
         return parse_cpu_list(text)
     except ValueError as error:

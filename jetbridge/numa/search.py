@@ -145,21 +145,25 @@ class _Alike:
     ``classes`` gives each host node a number that identifies its group and fingerprint.
     """
 
-    def __init__(self, groups: Sequence[Hashable], looks: Sequence[Hashable]) -> None:
-        kinds = list(zip(groups, looks, strict=True))
+    def __init__(self, groups: Sequence[Hashable], fingerprints: Sequence[Hashable]) -> None:
+        kinds = list(zip(groups, fingerprints, strict=True))
         numbers = {kind: number for number, kind in enumerate(dict.fromkeys(kinds))}
         self.classes = [numbers[kind] for kind in kinds]
-        look_numbers = {look: number for number, look in enumerate(dict.fromkeys(looks))}
+        fingerprint_numbers = {fingerprint: number for number, fingerprint in enumerate(dict.fromkeys(fingerprints))}
         sizes = Counter(kinds)
         shapes: dict[Hashable, list[tuple[int, int, int]]] = {}
-        for (group, look), number in numbers.items():
-            shapes.setdefault(group, []).append((look_numbers[look], sizes[group, look], number))
+        for (group, fingerprint), number in numbers.items():
+            shapes.setdefault(group, []).append((fingerprint_numbers[fingerprint], sizes[group, fingerprint], number))
         self._shapes = [sorted(shape) for shape in shapes.values()]
 
     def state(self, placed: Sequence[int]) -> Hashable:
         """Return a key that is equal for equivalent placements."""
         taken = Counter(self.classes[host] for host in placed)
-        return tuple(sorted(tuple((look, size, taken[kind]) for look, size, kind in shape) for shape in self._shapes))
+        return tuple(
+            sorted(
+                tuple((fingerprint, size, taken[kind]) for fingerprint, size, kind in shape) for shape in self._shapes
+            )
+        )
 
 
 def matchable(fits: Sequence[Sequence[bool]], closed: frozenset[int]) -> bool:

@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from jetbridge.errors import PciInvalidAlias
+from jetbridge.pci.parsing import bool_word, nearest, read_json, strict_bool
 from jetbridge.pci.request import Alias, AliasTable, NumaPolicy, Properties
-from jetbridge.pci.words import bool_word, nearest, read_json, strict_bool
 
 EXAMPLE = '{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}'
 DEVICE_TYPES = ("type-PCI", "type-PF", "type-VF")

@@ -10,7 +10,7 @@ from jetbridge.reasons import Reason
 
 
 @dataclass(frozen=True)
-class Take:
+class PoolPick:
     """``count`` devices of a pool. The pool is as it was passed to ``fit``."""
 
     pool: Pool
@@ -21,11 +21,11 @@ class Take:
 class Choice:
     """The devices of each request id. ``extras`` come with them unrequested: companion functions and NVSwitches."""
 
-    takes: Mapping[str, tuple[Take, ...]] = field(default_factory=dict)
-    extras: Mapping[str, tuple[Take, ...]] = field(default_factory=dict)
+    takes: Mapping[str, tuple[PoolPick, ...]] = field(default_factory=dict)
+    extras: Mapping[str, tuple[PoolPick, ...]] = field(default_factory=dict)
 
     @property
-    def taken(self) -> list[Take]:
+    def taken(self) -> list[PoolPick]:
         return [take for takes in (*self.takes.values(), *self.extras.values()) for take in takes]
 
 

@@ -181,10 +181,10 @@ def _pick(candidates: Candidates, count: int, prices: _Prices) -> list[Candidate
     return [candidate for members, taken in parts for candidate in _first(members, taken)]
 
 
-def _options(candidates: Candidates, most: int, levels: Sequence[Level], prices: _Prices) -> list[_Option]:
-    """Return the cheapest option for each device count from 0 to ``most``."""
+def _options(candidates: Candidates, limit: int, levels: Sequence[Level], prices: _Prices) -> list[_Option]:
+    """Return the cheapest option for each device count from 0 to ``limit``."""
     if not levels:
-        return [_NOTHING, *((0, ((candidates, taken),)) for taken in range(1, min(most, total(candidates)) + 1))]
+        return [_NOTHING, *((0, ((candidates, taken),)) for taken in range(1, min(limit, total(candidates)) + 1))]
     level, *narrower = levels
     groups: dict[str | None, list[Candidate]] = {}
     for candidate in candidates:
@@ -193,19 +193,19 @@ def _options(candidates: Candidates, most: int, levels: Sequence[Level], prices:
     largest_first = sorted(groups.items(), key=lambda group: 1 if group[0] is None else -prices.free[level, group[0]])
     cheapest = [_NOTHING]
     for name, members in reversed(largest_first):
-        _, *options = _options(members, most, narrower, prices)
+        _, *options = _options(members, limit, narrower, prices)
         if name is not None:
             options = [
                 (price + prices.more((level, name), taken), parts) for taken, (price, parts) in enumerate(options, 1)
             ]
-        cheapest = _merged([_NOTHING, *options], cheapest, most)
+        cheapest = _merged([_NOTHING, *options], cheapest, limit)
     return cheapest
 
 
-def _merged(some: Sequence[_Option], others: Sequence[_Option], most: int) -> list[_Option]:
+def _merged(some: Sequence[_Option], others: Sequence[_Option], limit: int) -> list[_Option]:
     """Return the cheapest combination for each count. On a tie, take as many as possible from ``some``."""
     merged = []
-    for count in range(min(most, len(some) + len(others) - 2) + 1):
+    for count in range(min(limit, len(some) + len(others) - 2) + 1):
         of_some = range(min(count, len(some) - 1), max(0, count - len(others) + 1) - 1, -1)
         pairs = [(some[taken], others[count - taken]) for taken in of_some]
         (price, parts), (rest, more) = min(pairs, key=lambda pair: pair[0][0] + pair[1][0])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
-from jetbridge.pci.choice import Choice, Fitter, Refusal, Take
+from jetbridge.pci.choice import Choice, Fitter, PoolPick, Refusal
 from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.wiring import Partition
@@ -75,7 +75,7 @@ def _lacks(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
 
 def _with_extras(choice: Choice, request_id: str, addresses: Sequence[str], free: Mapping[str, Pool]) -> Choice:
     taken = {take.pool.address for take in choice.taken}
-    more = tuple(Take(free[each], 1) for each in addresses if each in free and each not in taken)
+    more = tuple(PoolPick(free[each], 1) for each in addresses if each in free and each not in taken)
     if not more:
         return choice
     return replace(choice, extras={**choice.extras, request_id: choice.extras.get(request_id, ()) + more})

@@ -18,7 +18,7 @@ from jetbridge.errors import (
 )
 from jetbridge.pci.address import ANY, FIELDS, MAX_ID, AddressPattern, GlobPattern, PciAddress, RegexPattern, parse_hex
 from jetbridge.pci.device import DeviceType
-from jetbridge.pci.words import bool_word, lenient_bool, read_json, strict_bool
+from jetbridge.pci.parsing import bool_word, lenient_bool, read_json, strict_bool
 
 EXAMPLE = '{"vendor_id": "10de", "product_id": "1eb8"}'
 

@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from jetbridge.pci.device import VIRTUAL, DeviceType
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, Properties
-from jetbridge.pci.words import lenient_bool
 
 NOT_COMPARED = frozenset({"resource_class", "traits", "rp_uuid", "rp_uuids"})
 """Properties that only Placement evaluates. They are not matched against pools."""
@@ -41,7 +41,7 @@ Candidates = Sequence[Candidate]
 
 
 @dataclass(frozen=True)
-class Situation:
+class FitContext:
     """A request and the context in which it is fitted.
 
     ``cells`` are the guest's NUMA nodes. ``providers`` are those chosen for the request (empty: unrestricted), and
@@ -88,7 +88,7 @@ def pool_value(pool: Pool, name: str) -> str | None:
     return None if value is None else str(value)
 
 
-def with_properties(situation: Situation, candidates: Candidates) -> Candidates:
+def with_properties(situation: FitContext, candidates: Candidates) -> Candidates:
     return [candidate for candidate in candidates if has_properties(candidate.pool, situation.request)]
 
 
@@ -106,21 +106,21 @@ def could_serve(pool: Pool, request: PciRequest) -> bool:
     )
 
 
-def without_unasked_pfs(situation: Situation, candidates: Candidates) -> Candidates:
+def without_unasked_pfs(situation: FitContext, candidates: Candidates) -> Candidates:
     return _without_type(DeviceType.PF, situation, candidates)
 
 
-def without_unasked_vdpa(situation: Situation, candidates: Candidates) -> Candidates:
+def without_unasked_vdpa(situation: FitContext, candidates: Candidates) -> Candidates:
     return _without_type(DeviceType.VDPA, situation, candidates)
 
 
-def without_unasked_remote_managed(situation: Situation, candidates: Candidates) -> Candidates:
+def without_unasked_remote_managed(situation: FitContext, candidates: Candidates) -> Candidates:
     if _names_remote_managed(situation.request):
         return candidates
     return [candidate for candidate in candidates if not lenient_bool(candidate.pool.tags.get("remote_managed"))]
 
 
-def left_over(situation: Situation, candidates: Candidates) -> Candidates:
+def left_over(situation: FitContext, candidates: Candidates) -> Candidates:
     """Keep the devices that the server's earlier requests neither took nor blocked."""
     kept = []
     for candidate in candidates:
@@ -130,7 +130,7 @@ def left_over(situation: Situation, candidates: Candidates) -> Candidates:
     return kept
 
 
-def among_allowed(situation: Situation, candidates: Candidates) -> Candidates:
+def among_allowed(situation: FitContext, candidates: Candidates) -> Candidates:
     """Keep the devices that Placement could allocate.
 
     A provider with two pools is dropped: the claim receives only the provider, and could not identify the pool.
@@ -146,7 +146,7 @@ def among_allowed(situation: Situation, candidates: Candidates) -> Candidates:
     ]
 
 
-def of_providers(situation: Situation, candidates: Candidates) -> Candidates:
+def of_providers(situation: FitContext, candidates: Candidates) -> Candidates:
     """Keep exactly the devices that Placement allocated.
 
     Each provider must supply as many devices as it is listed times, or it is dropped. Nothing is kept if the list's
@@ -166,7 +166,7 @@ def of_providers(situation: Situation, candidates: Candidates) -> Candidates:
     ]
 
 
-def together(situation: Situation, candidates: Candidates) -> Candidates:
+def together(situation: FitContext, candidates: Candidates) -> Candidates:
     """Drop each PF whose VFs are candidates too. They exclude each other, and the VFs are at least as many."""
     with_vfs = {candidate.pool.address for candidate in candidates if candidate.pool.dev_type in VIRTUAL}
     return [
@@ -176,7 +176,7 @@ def together(situation: Situation, candidates: Candidates) -> Candidates:
     ]
 
 
-def near(situation: Situation, candidates: Candidates) -> Candidates:
+def near(situation: FitContext, candidates: Candidates) -> Candidates:
     if situation.cells is None:
         return candidates
     return allowed_by(situation.request.policy, candidates, situation.cells, situation.request.count)
@@ -209,7 +209,7 @@ def nodes_for(policy: NumaPolicy, cells: AffinityCells) -> frozenset[int | None]
     return cells.chosen | more
 
 
-def is_far(situation: Situation, candidate: Candidate) -> bool:
+def is_far(situation: FitContext, candidate: Candidate) -> bool:
     """Return whether the device is known to be outside the guest's NUMA nodes.
 
     The ``preferred`` and ``socket`` policies allow such devices if there are too few local ones.
@@ -225,7 +225,7 @@ def socket_nodes(cells: AffinityCells) -> frozenset[int]:
     return frozenset(node for node, socket in cells.sockets.items() if socket in sockets)
 
 
-def _without_type(dev_type: DeviceType, situation: Situation, candidates: Candidates) -> Candidates:
+def _without_type(dev_type: DeviceType, situation: FitContext, candidates: Candidates) -> Candidates:
     if _names_type(situation.request, dev_type):
         return candidates
     return [candidate for candidate in candidates if candidate.pool.dev_type is not dev_type]

@@ -11,7 +11,7 @@ from jetbridge.pci.eligible import (
     NOT_COMPARED,
     Candidate,
     Candidates,
-    Situation,
+    FitContext,
     allowed_by,
     could_serve,
     mismatches,
@@ -47,7 +47,7 @@ def bad_count(request: PciRequest) -> Reason:
     )
 
 
-def properties(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def properties(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     request = situation.request
     wanted = " or ".join(_described(alternative) for alternative in request.spec) or "nothing"
     if total(after) == total(before):  # this step removed nothing, so the host has too few devices of any kind
@@ -59,7 +59,7 @@ def properties(situation: Situation, before: Candidates, after: Candidates) -> R
     return _reason("pci.properties", situation, before, after, text, _nearest_miss(situation, before, after))
 
 
-def _too_few(situation: Situation, candidates: Candidates, wanted: str) -> Reason:
+def _too_few(situation: FitContext, candidates: Candidates, wanted: str) -> Reason:
     name, count = label(situation.request), situation.request.count
     if not candidates:
         return _reason("pci.count", situation, candidates, (), f"the host has no free device for {name}", None)
@@ -72,7 +72,7 @@ def _too_few(situation: Situation, candidates: Candidates, wanted: str) -> Reaso
     return _reason("pci.count", situation, candidates, candidates, text, None)
 
 
-def pfs(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def pfs(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     lost = total(before) - total(after)
     hint = (
         "ask for whole PFs with a port of VNIC type direct-physical"
@@ -83,14 +83,14 @@ def pfs(situation: Situation, before: Candidates, after: Candidates) -> Reason:
     return _reason("pci.device_type", situation, before, after, text, hint)
 
 
-def vdpa(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def vdpa(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     lost = total(before) - total(after)
     text = f"{_devices(lost)} {_verb(lost, 'match')} the ids but {_is(lost)} vdpa"
     hint = "vDPA devices are given to ports of VNIC type vdpa only; remove the vDPA device to use the VF itself"
     return _reason("pci.device_type", situation, before, after, text, hint)
 
 
-def remote_managed(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def remote_managed(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     lost = total(before) - total(after)
     text = f"{_devices(lost)} {_verb(lost, 'match')} but {_is(lost)} remote-managed"
     hint = (
@@ -99,7 +99,7 @@ def remote_managed(situation: Situation, before: Candidates, after: Candidates) 
     return _reason("pci.remote_managed", situation, before, after, text, hint)
 
 
-def taken(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     blockers = _taking(situation.blockers, before)
     takers = _taking(situation.takers, before)
     lost, count = total(before) - total(after), total(before)
@@ -123,7 +123,7 @@ def taken(situation: Situation, before: Candidates, after: Candidates) -> Reason
     return _reason("pci.taken", situation, before, after, text, hint)
 
 
-def _kept_apart(situation: Situation, candidates: Candidates) -> int:
+def _kept_apart(situation: FitContext, candidates: Candidates) -> int:
     """Count the free devices excluded because group_policy isolate allows only one device per provider."""
     return sum(
         candidate.count - 1
@@ -132,7 +132,7 @@ def _kept_apart(situation: Situation, candidates: Candidates) -> int:
     )
 
 
-def allowed(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     count = total(before)
     of_class = _class_alone(situation.request)
     pools = Counter(candidate.pool.rp_uuid for candidate in before)
@@ -177,7 +177,7 @@ def left_to_ports(request: PciRequest, pools: Iterable[Pool]) -> str:
     return f"{_devices(count)} of {label(request)} {has} a physical_network, so that only ports get {them}"
 
 
-def providers(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def providers(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     listed = Counter(situation.providers)
     pools = Counter(candidate.pool.rp_uuid for candidate in before if candidate.pool.rp_uuid in listed)
     doubled = sorted(provider for provider, count in pools.items() if provider and count > 1)
@@ -195,7 +195,7 @@ def providers(situation: Situation, before: Candidates, after: Candidates) -> Re
     return _reason("pci.providers", situation, before, after, text, hint)
 
 
-def dependency(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def dependency(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     text = (
         f"{_devices(total(before))} match {label(situation.request)}, but only {total(after)} of them together: "
         "a PF and its VFs exclude each other"
@@ -203,7 +203,7 @@ def dependency(situation: Situation, before: Candidates, after: Candidates) -> R
     return _reason("pci.dependency", situation, before, after, text, "ask for PFs or for VFs, not for either")
 
 
-def numa(situation: Situation, before: Candidates, after: Candidates) -> Reason:
+def numa(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     request, cells = situation.request, situation.cells
     assert cells is not None  # without cells this step takes nothing away
     guest = _nodes(cells.chosen)
@@ -220,7 +220,7 @@ def numa(situation: Situation, before: Candidates, after: Candidates) -> Reason:
     return _reason("pci.numa", situation, before, after, text, _looser_policy(situation, before))
 
 
-def _looser_policy(situation: Situation, before: Candidates) -> str:
+def _looser_policy(situation: FitContext, before: Candidates) -> str:
     request, cells = situation.request, situation.cells
     assert cells is not None
     # ``cells`` may list every node that the guest could use, though it may get only one. Try each alone.
@@ -241,7 +241,7 @@ def _looser_policy(situation: Situation, before: Candidates) -> str:
     )
 
 
-def _nearest_miss(situation: Situation, before: Candidates, after: Candidates) -> str | None:
+def _nearest_miss(situation: FitContext, before: Candidates, after: Candidates) -> str | None:
     """Describe the most common mismatch among the rejected devices that differ in exactly one property."""
     kept = {candidate.index for candidate in after}
     misses: Counter[tuple[str, str | None, str | None]] = Counter()
@@ -312,7 +312,7 @@ def _class_alone(request: PciRequest) -> str | None:
 
 
 def _reason(
-    rule: str, situation: Situation, before: Candidates, after: Candidates, text: str, hint: str | None
+    rule: str, situation: FitContext, before: Candidates, after: Candidates, text: str, hint: str | None
 ) -> Reason:
     return Reason(
         rule=rule,
@@ -332,7 +332,7 @@ def _taking(by_index: Mapping[int, Collection[str]], candidates: Candidates) -> 
     return f"requests {', '.join(names[:-1])} and {names[-1]} take"
 
 
-def _opposite(situation: Situation, candidates: Candidates) -> str:
+def _opposite(situation: FitContext, candidates: Candidates) -> str:
     blocked = [candidate for candidate in candidates if candidate.index in situation.blockers]
     return "VFs" if blocked[0].pool.dev_type is DeviceType.PF else "PF"
 

@@ -14,23 +14,23 @@ from itertools import chain, islice, permutations
 
 from jetbridge.errors import PciDeviceRequestFailed
 from jetbridge.pci import eligible, explain
-from jetbridge.pci.choice import Choice, Refusal, Take
+from jetbridge.pci.choice import Choice, PoolPick, Refusal
 from jetbridge.pci.choose import broken, choose, described, distance
 from jetbridge.pci.constraints import constrained
 from jetbridge.pci.device import VIRTUAL, DeviceType, PciDevice
-from jetbridge.pci.eligible import AffinityCells, Candidate, Candidates, Situation, total
+from jetbridge.pci.eligible import AffinityCells, Candidate, Candidates, FitContext, total
+from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pairing import paired, unpaired
 from jetbridge.pci.pool import Level, Pool, is_free, pool_key, tag_count
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from jetbridge.pci.supply import Supply
-from jetbridge.pci.wanted import Wanted
 from jetbridge.reasons import Reason
 
 __all__ = [
     "AffinityCells",
     "Choice",
+    "PoolPick",
     "Refusal",
-    "Take",
     "acceptable",
     "effect",
     "explained",
@@ -40,7 +40,7 @@ __all__ = [
 ]
 
 
-MOST_ORDERS = 24
+MAX_ORDERS = 24
 """The maximum number of request orders to try. It covers every permutation of up to four requests."""
 
 
@@ -65,7 +65,7 @@ def fit(
         answer = jointly(among)
         if len(requests) < 2 or isinstance(answer, Refusal) or not unpaired(answer):
             return answer
-        wanted = Wanted(requests, providers)
+        wanted = PoolMatcher(requests, providers)
         return paired(answer, [pool for pool in among if wanted.users(pool)], jointly, cost)
 
     return constrained(pools, in_pairs, cost) if any(pool.wiring for pool in pools) else in_pairs(pools)
@@ -125,13 +125,13 @@ def _asked(request: PciRequest, providers: ProviderChoice | None) -> Hashable:
 
 def _shared_out(choice: Choice, teams: Sequence[Sequence[PciRequest]]) -> Choice:
     """Distribute the devices of each group of requests among its members."""
-    takes: dict[str, tuple[Take, ...]] = {}
+    takes: dict[str, tuple[PoolPick, ...]] = {}
     for team in teams:
         together = choice.takes[team[0].request_id]
         if len(team) == 1:
             takes[team[0].request_id] = together
         else:
-            devices = [Take(take.pool, 1) for take in together for _ in range(take.count)]
+            devices = [PoolPick(take.pool, 1) for take in together for _ in range(take.count)]
             takes |= {request.request_id: (device,) for request, device in zip(team, devices, strict=True)}
     return Choice(takes)
 
@@ -151,10 +151,10 @@ def _in_some_order(
     supply = Supply(pools, requests, cells, providers or ProviderChoice())
     if supply.is_short_of(order):
         return first.refusal
-    orders = islice(permutations(order), MOST_ORDERS)
+    orders = islice(permutations(order), MAX_ORDERS)
     asked = [_asked(request, providers) for request in requests]
     tried = {tuple(asked)}
-    while last.served and len(tried) < MOST_ORDERS:
+    while last.served and len(tried) < MAX_ORDERS:
         if supply.is_short_of(order[: last.served + 1]):
             break
         moved = (order[last.served], *order[: last.served], *order[last.served + 1 :])
@@ -204,7 +204,7 @@ def acceptable(
 
 def _alone(pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None) -> Candidates | Refusal:
     stock = _Stock(pools)
-    return _narrowed(Situation(request, cells, (), stock.left, stock.takers, stock.blockers), stock.all)
+    return _narrowed(FitContext(request, cells, (), stock.left, stock.takers, stock.blockers), stock.all)
 
 
 def explained(requests: Sequence[PciRequest], choice: Choice) -> str:
@@ -278,9 +278,9 @@ def _attempt(
     providers: ProviderChoice | None,
 ) -> Choice | _TooFew:
     stock = _Stock(pools)
-    takes: dict[str, tuple[Take, ...]] = {}
+    takes: dict[str, tuple[PoolPick, ...]] = {}
     for number, request in enumerate(requests, start=1):
-        situation = Situation(
+        situation = FitContext(
             request=request,
             cells=cells,
             providers=_providers_of(request, providers),
@@ -295,12 +295,12 @@ def _attempt(
         if isinstance(outcome, Refusal):
             return _TooFew(number - 1, outcome)
         stock.take(outcome, explain.label(request), apart=situation.apart)
-        taken = tuple(Take(pool=candidate.pool, count=candidate.count) for candidate in outcome)
+        taken = tuple(PoolPick(pool=candidate.pool, count=candidate.count) for candidate in outcome)
         takes[request.request_id] = takes.get(request.request_id, ()) + taken
     return Choice(takes=takes)
 
 
-_NOBODY: frozenset[str] = frozenset()
+_NO_REQUESTS: frozenset[str] = frozenset()
 
 
 class _Stock:
@@ -324,10 +324,10 @@ class _Stock:
             self.left[candidate.index] -= candidate.count
             if apart and candidate.pool.rp_uuid is not None:
                 self.left[candidate.index] = 0
-            self.takers[candidate.index] = self.takers.get(candidate.index, _NOBODY) | {label}
+            self.takers[candidate.index] = self.takers.get(candidate.index, _NO_REQUESTS) | {label}
             for relative in self.relatives(candidate.pool):
                 self.left[relative] = 0
-                self.blockers[relative] = self.blockers.get(relative, _NOBODY) | {label}
+                self.blockers[relative] = self.blockers.get(relative, _NO_REQUESTS) | {label}
 
     def relatives(self, pool: Pool) -> list[int]:
         """Return the indexes of the pools that are blocked once a device of this pool is taken."""
@@ -336,8 +336,8 @@ class _Stock:
         return self._pfs.get(pool.address, []) if pool.dev_type in VIRTUAL else []
 
 
-_Keep = Callable[[Situation, Candidates], Candidates]
-_Explain = Callable[[Situation, Candidates, Candidates], Reason]
+_Keep = Callable[[FitContext, Candidates], Candidates]
+_Explain = Callable[[FitContext, Candidates, Candidates], Reason]
 
 STEPS: tuple[tuple[_Keep, _Explain], ...] = (
     (eligible.with_properties, explain.properties),
@@ -355,7 +355,7 @@ STEPS: tuple[tuple[_Keep, _Explain], ...] = (
 _Tier = Callable[[Candidate], tuple[int, ...]]
 
 
-def _tiers(situation: Situation, stock: _Stock, later: Sequence[PciRequest], providers: ProviderChoice) -> _Tier:
+def _tiers(situation: FitContext, stock: _Stock, later: Sequence[PciRequest], providers: ProviderChoice) -> _Tier:
     """Return the sort key that outranks the closeness of devices to each other.
 
     It prefers devices on the guest's NUMA nodes, then those that no later request needs, then those that block the
@@ -374,7 +374,7 @@ def _tiers(situation: Situation, stock: _Stock, later: Sequence[PciRequest], pro
     return tier
 
 
-def _serve(situation: Situation, stock: _Stock, tier: _Tier) -> list[Candidate] | Refusal:
+def _serve(situation: FitContext, stock: _Stock, tier: _Tier) -> list[Candidate] | Refusal:
     """Select the devices of one request, as candidates with the number to take."""
     kept = _narrowed(situation, stock.all)
     if isinstance(kept, Refusal):
@@ -383,7 +383,7 @@ def _serve(situation: Situation, stock: _Stock, tier: _Tier) -> list[Candidate] 
     return choose(kept, situation.request.count, tier, left)
 
 
-def _narrowed(situation: Situation, candidates: Candidates) -> Candidates | Refusal:
+def _narrowed(situation: FitContext, candidates: Candidates) -> Candidates | Refusal:
     """Return the eligible devices, or a refusal if there are fewer than requested."""
     count = situation.request.count
     if count < 1:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from jetbridge.pci.address import ANY, FIELDS, GlobPattern
 from jetbridge.pci.device_spec import KNOWN_TAGS, SELECTORS, DeviceSpec, Report, first_match
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.reasons import some
 
 ALIAS_FIELDS = {

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
 
-from jetbridge.pci.choice import Choice, Fitter, Take
+from jetbridge.pci.choice import Choice, Fitter, PoolPick
 from jetbridge.pci.pool import Kind, Level, Pool, pool_key
 
 _Spread = dict[Kind, Counter[str | None]]
@@ -30,7 +30,7 @@ def paired(choice: Choice, usable: Sequence[Pool], fit: Fitter, cost: Callable[[
 def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Choice]:
     """Yield variants in which each kind leads in turn: as chosen, and limited to switches with partner devices."""
     wanted = {kind: counts.total() for kind, counts in _chosen(choice).items()}
-    supply = _spread(Take(pool, pool.count) for pool in pools)
+    supply = _spread(PoolPick(pool, pool.count) for pool in pools)
     for leader, count in wanted.items():
         partners = [kind for kind in wanted if kind != leader and any(supply[kind].keys() & supply[leader].keys())]
         if not partners:
@@ -70,7 +70,7 @@ def _limited(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], 
     originals = {pool_key(pool): pool for pool in pools}
     return Choice(
         {
-            request_id: tuple(Take(originals[pool_key(take.pool)], take.count) for take in takes)
+            request_id: tuple(PoolPick(originals[pool_key(take.pool)], take.count) for take in takes)
             for request_id, takes in answer.takes.items()
         }
     )
@@ -80,7 +80,7 @@ def _chosen(choice: Choice) -> _Spread:
     return _spread(take for takes in choice.takes.values() for take in takes)
 
 
-def _spread(takes: Iterable[Take]) -> _Spread:
+def _spread(takes: Iterable[PoolPick]) -> _Spread:
     spread: _Spread = {}
     for take in takes:
         if not (take.pool.wiring and take.pool.wiring.primary):  # a companion is part of its GPU

@@ -75,7 +75,7 @@ class Pool:
         return {group.level: group.name for group in self.groups}
 
     @cached_property
-    def look(self) -> Hashable:
+    def fingerprint(self) -> Hashable:
         """A fingerprint of the fields that affect fitting.
 
         It records only whether the pool has a provider. The id differs between hosts, and matters only to requests for

@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from jetbridge.pci.device import DeviceType, PciDevice
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.request import NumaPolicy, PciRequest
-from jetbridge.pci.words import lenient_bool
 
 
 class VnicType(enum.StrEnum):
@@ -55,7 +55,7 @@ _DEV_TYPES = {VnicType.DIRECT_PHYSICAL: DeviceType.PF, VnicType.VDPA: DeviceType
 
 
 @dataclass(frozen=True)
-class PortWish:
+class PortAttributes:
     """The port attributes that determine its PCI request.
 
     ``physical_network`` is None for an overlay network. ``profile`` is the ``binding:profile`` that the owner set.
@@ -68,29 +68,29 @@ class PortWish:
     numa_policy: NumaPolicy | None = None
 
 
-def request_of_port(wish: PortWish, policy: NumaPolicy | None, new_id: Callable[[], str]) -> PciRequest | None:
+def request_of_port(port: PortAttributes, policy: NumaPolicy | None, new_id: Callable[[], str]) -> PciRequest | None:
     """Return the request for the port's device, or None if its VNIC type takes no device from a pool.
 
     ``policy`` comes from the flavor or image, and applies if the port has none. A null ``physical_network`` matches
     only devices that are explicitly tagged with null.
     """
-    if wish.vnic_type not in DEVICE_VNICS:
+    if port.vnic_type not in DEVICE_VNICS:
         return None
     properties: dict[str, str | None] = {
-        "physical_network": wish.physical_network,
-        "remote_managed": str(wish.vnic_type is VnicType.REMOTE_MANAGED),
+        "physical_network": port.physical_network,
+        "remote_managed": str(port.vnic_type is VnicType.REMOTE_MANAGED),
     }
-    if wish.profile.get("trusted") is not None:
-        properties["trusted"] = str(lenient_bool(wish.profile["trusted"]))
-    dev_type = _DEV_TYPES.get(wish.vnic_type)
+    if port.profile.get("trusted") is not None:
+        properties["trusted"] = str(lenient_bool(port.profile["trusted"]))
+    dev_type = _DEV_TYPES.get(port.vnic_type)
     if dev_type is not None:
         properties["dev_type"] = dev_type.value
     return PciRequest(
         request_id=new_id(),
         count=1,
         spec=(properties,),
-        requester_id=wish.port_id,
-        numa_policy=wish.numa_policy or policy,
+        requester_id=port.port_id,
+        numa_policy=port.numa_policy or policy,
     )
 
 

@@ -7,9 +7,9 @@ from collections.abc import Collection, Sequence
 
 from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.eligible import AffinityCells, nodes_for
+from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import PciRequest, ProviderChoice
-from jetbridge.pci.wanted import Wanted
 
 
 class Supply:
@@ -24,7 +24,7 @@ class Supply:
     ) -> None:
         self._counts = [request.count for request in requests]
         nodes = [None if cells is None else nodes_for(request.policy, cells) for request in requests]
-        wanted = Wanted(requests, providers)
+        wanted = PoolMatcher(requests, providers)
         shares = [
             (pool, {at for at in wanted.users(pool) if (near := nodes[at]) is None or pool.numa_node in near})
             for pool in pools

@@ -16,7 +16,7 @@ from jetbridge.errors import (
     PlacementPciMixedResourceClassException,
     PlacementPciMixedTraitsException,
 )
-from jetbridge.model.provider import Inventory, Provider, Seen
+from jetbridge.model.provider import Inventory, ObservedProvider, Provider
 from jetbridge.pci.device import GONE, VIRTUAL, PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, first_match
 from jetbridge.pci.used import CLEANED, MARK, USED
@@ -70,7 +70,10 @@ def check_specs(specs: Iterable[DeviceSpec]) -> None:
 
 
 def pci_tree(
-    node: str, devices: Iterable[PciDevice], specs: Sequence[DeviceSpec], seen: Mapping[str, Seen] | None = None
+    node: str,
+    devices: Iterable[PciDevice],
+    specs: Sequence[DeviceSpec],
+    seen: Mapping[str, ObservedProvider] | None = None,
 ) -> PciTree:
     """Build the providers of a host's devices. ``seen`` holds its current providers in Placement, by name.
 
@@ -108,14 +111,14 @@ def pci_tree(
         if provider.usage and all(draft.name != name for draft in drafts.values()):
             warnings.append(f"provider {name} stays although its device is gone: {_users(provider)} still uses it")
             drafts[name] = _Draft(name)
-    providers = tuple(_provider(draft, seen.get(draft.name, Seen())) for draft in drafts.values())
+    providers = tuple(_provider(draft, seen.get(draft.name, ObservedProvider())) for draft in drafts.values())
     return PciTree(
         providers=providers,
         devices={device.address: draft.name for draft in drafts.values() for device in (*draft.devices, *draft.held)},
         heal=tuple(
             missing
             for draft, provider in zip(drafts.values(), providers, strict=True)
-            for missing in _missing(draft, provider, seen.get(draft.name, Seen()))
+            for missing in _missing(draft, provider, seen.get(draft.name, ObservedProvider()))
         ),
         warnings=tuple(warnings),
     )
@@ -220,7 +223,7 @@ def _reserved(device: PciDevice) -> int | None:
     return 0 if mark == CLEANED else None
 
 
-def _provider(draft: _Draft, seen: Seen) -> Provider:
+def _provider(draft: _Draft, seen: ObservedProvider) -> Provider:
     usage = seen.usage
     _check_held(draft)
     if draft.resource_class is None:
@@ -239,7 +242,7 @@ def _provider(draft: _Draft, seen: Seen) -> Provider:
     )
 
 
-def _kept_facts(draft: _Draft, seen: Seen) -> tuple[str, frozenset[str]]:
+def _kept_facts(draft: _Draft, seen: ObservedProvider) -> tuple[str, frozenset[str]]:
     """Return the class and traits of a provider without a line: from Placement if it is used, else from its device."""
     record = draft.held[0] if draft.held else None
     if record is not None and record.one_time_use:
@@ -255,7 +258,7 @@ def _kept_facts(draft: _Draft, seen: Seen) -> tuple[str, frozenset[str]]:
     return resource_class_name(record.resource_class, record.vendor_id, record.product_id), traits
 
 
-def _missing(draft: _Draft, provider: Provider, seen: Seen) -> list[tuple[str, str, str, int]]:
+def _missing(draft: _Draft, provider: Provider, seen: ObservedProvider) -> list[tuple[str, str, str, int]]:
     (name,) = provider.inventories
     owners: dict[str, int] = {}
     for device in (*draft.devices, *draft.held):
@@ -268,6 +271,6 @@ def _missing(draft: _Draft, provider: Provider, seen: Seen) -> list[tuple[str, s
     ]
 
 
-def _users(seen: Seen) -> str:
+def _users(seen: ObservedProvider) -> str:
     users = sorted(consumer for consumer, amounts in seen.allocations.items() if any(amounts.values()))
     return f"server {users[0]}" if len(users) == 1 else f"servers {', '.join(users)}"

@@ -17,9 +17,9 @@ from requests import Response
 
 from jetbridge.db.url import without_password, without_passwords
 from jetbridge.errors import PlacementUnavailable
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 
 logger = logging.getLogger(__name__)
 
@@ -99,7 +99,7 @@ class Transport:
     """
 
     adapter: Adapter
-    seams: Seams = field(default_factory=Seams)
+    hops: HopTracer = field(default_factory=HopTracer)
     monotonic: Callable[[], float] = time.monotonic
     pause: Callable[[float], None] = time.sleep
     patience: float = PATIENCE_SECONDS
@@ -126,15 +126,15 @@ class Transport:
         is sent again, so callers must tolerate a repeated write.
         """
         target = f"{path}?{urlencode(query, doseq=True, safe=':,!')}" if query else path
-        with self.seams.crossing(
-            Seam.REST, caller.source, TARGET, f"{method} {path}", request_id=caller.request_id, server=caller.server
-        ) as crossing:
+        with self.hops.span(
+            HopKind.REST, caller.source, TARGET, f"{method} {path}", request_id=caller.request_id, server=caller.server
+        ) as hop:
             if query:
-                crossing.essentials.update(
+                hop.attributes.update(
                     {name: value if isinstance(value, str) else " ".join(value) for name, value in query.items()}
                 )
             answer = self._persistently(caller, method, target, body)
-            crossing.essentials["status"] = str(answer.status_code)
+            hop.attributes["status"] = str(answer.status_code)
             return answer
 
     def _persistently(self, caller: Caller, method: str, target: str, body: object) -> Answer:

@@ -14,9 +14,9 @@ from concurrent.futures import Executor
 from typing import Any
 
 from jetbridge.errors import JetbridgeError, MessageTimeout, ServiceUnavailable, UnknownDestination
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.rpc.messages import about, plain_message, sent, target_name
 
@@ -30,7 +30,7 @@ LAST_SECONDS = 5.0
 class InProcessBus:
     """Implements ``Bus``.
 
-    ``executor`` runs the casts, and the caller shuts it down. ``seams`` traces every message. ``stop`` waits
+    ``executor`` runs the casts, and the caller shuts it down. ``hops`` traces every message. ``stop`` waits
     ``drain_seconds`` for accepted messages, drops those still queued, and waits ``last_seconds`` more for running
     handlers.
     """
@@ -38,13 +38,13 @@ class InProcessBus:
     def __init__(
         self,
         executor: Executor,
-        seams: Seams = Seams(),
+        hops: HopTracer = HopTracer(),
         *,
         drain_seconds: float = DRAIN_SECONDS,
         last_seconds: float = LAST_SECONDS,
     ) -> None:
         self._executor = executor
-        self._seams = seams
+        self._hops = hops
         self._drain_seconds = drain_seconds
         self._last_seconds = last_seconds
         self._handlers: dict[tuple[str, str | None], Mapping[str, Handler]] = {}
@@ -77,11 +77,9 @@ class InProcessBus:
         with self._state:
             self._refuse_when_stopping(topic, method)
             self._accepted += 1
-        with sent(self._seams, Seam.CAST, context, target_name(topic, server), method, message, source) as crossing:
+        with sent(self._hops, HopKind.CAST, context, target_name(topic, server), method, message, source) as hop:
             try:
-                self._executor.submit(
-                    self._run_cast, handler, context, topic, method, message, server, crossing.traceparent
-                )
+                self._executor.submit(self._run_cast, handler, context, topic, method, message, server, hop.traceparent)
             except RuntimeError as error:  # the pool was shut down before the bus
                 self._ended()
                 raise ServiceUnavailable(reason=f"No worker takes {topic}.{method}: {error}") from error
@@ -109,7 +107,7 @@ class InProcessBus:
         target = target_name(topic, server)
         started = time.monotonic()
         try:
-            with sent(self._seams, Seam.CALL, context, target, method, message, source):
+            with sent(self._hops, HopKind.CALL, context, target, method, message, source):
                 answer = self._run_inside(handler, context, message)
         except JetbridgeError:
             raise
@@ -164,7 +162,7 @@ class InProcessBus:
             if self._dropping:
                 logger.warning("Dropped %s to %s", method, target_name(topic, server), extra=about(context, message))
                 return
-            with self._seams.continued(traceparent):
+            with self._hops.continued(traceparent):
                 self._run_inside(handler, context, message)
         except Exception:
             logger.exception("%s of %s failed", method, target_name(topic, server), extra=about(context, message))

@@ -8,11 +8,11 @@ from contextlib import AbstractContextManager
 from typing import Any
 
 from jetbridge.errors import Invalid
-from jetbridge.journey.seams import Crossing, Seams
+from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 
-_ESSENTIAL = ("kind", "reason", "step")
+_TRACED_KEYS = ("kind", "reason", "step")
 
 
 def plain_message(payload: Mapping[str, Any], what: str) -> dict[str, Any]:
@@ -36,21 +36,21 @@ def about(context: RequestContext, message: Mapping[str, Any]) -> dict[str, Any]
 
 
 def sent(
-    seams: Seams,
-    seam: Seam,
+    hops: HopTracer,
+    kind: HopKind,
     context: RequestContext,
     target: str,
     method: str,
     message: Mapping[str, Any],
     source: str,
-) -> AbstractContextManager[Crossing]:
+) -> AbstractContextManager[HopSpan]:
     """Return the span that wraps the sending of a message."""
     uuids = _servers(message)
-    essentials = {key: str(message[key]) for key in _ESSENTIAL if key in message}
+    attributes = {key: str(message[key]) for key in _TRACED_KEYS if key in message}
     if len(uuids) > 1:
-        essentials["servers"] = str(len(uuids))
-    return seams.crossing(
-        seam, source, target, method, request_id=context.request_id, server=uuids[0], essentials=essentials
+        attributes["servers"] = str(len(uuids))
+    return hops.span(
+        kind, source, target, method, request_id=context.request_id, server=uuids[0], attributes=attributes
     )
 
 

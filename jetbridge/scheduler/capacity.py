@@ -135,5 +135,5 @@ def _request_key(spec: RequestSpec) -> Hashable:
 
 def _host_key(state: HostState, snapshot: PlacementSnapshot | None) -> Hashable:
     if snapshot is None:
-        return state.look
-    return state.look, snapshot.fingerprint(state.uuid, [pool.rp_uuid for pool in state.pools or ()])
+        return state.fingerprint
+    return state.fingerprint, snapshot.fingerprint(state.uuid, [pool.rp_uuid for pool in state.pools or ()])

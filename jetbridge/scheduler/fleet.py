@@ -7,13 +7,13 @@ from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
 
-from jetbridge.model.host_state import HostState, Look
+from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.scheduler.places import mask_of
 
 ROW = 16
 """Hosts that are copied together when one of them changes."""
 
-Looks = Sequence[Sequence[Look]]
+Looks = Sequence[Sequence[Fingerprint]]
 """What the hosts look like, in rows of ``ROW``. A row that is the same object is of hosts that look the same."""
 
 
@@ -21,8 +21,8 @@ class Moved(NamedTuple):
     """A host that looks another way than before."""
 
     place: int
-    before: Look
-    now: Look
+    before: Fingerprint
+    now: Fingerprint
 
 
 class Fleet:
@@ -32,7 +32,7 @@ class Fleet:
     def __init__(self, states: Iterable[HostState]) -> None:
         states = list(states)
         self._rows = [states[at : at + ROW] for at in range(0, len(states), ROW)]
-        self.looks: Looks = [[state.look for state in row] for row in self._rows]
+        self.looks: Looks = [[state.fingerprint for state in row] for row in self._rows]
         self._names = _Names(states)
         self.profiles = _profiles(states)
         """One mask per distinct ``HostState.profile``. Derived fleets share this object until a profile changes."""
@@ -70,8 +70,8 @@ class Fleet:
             same_profiles &= state.profile == before.profile
             row, at = divmod(place, ROW)
             rows[row] = [*rows[row][:at], state, *rows[row][at + 1 :]]
-            if state.look != before.look:
-                looks[row] = [*looks[row][:at], state.look, *looks[row][at + 1 :]]
+            if state.fingerprint != before.fingerprint:
+                looks[row] = [*looks[row][:at], state.fingerprint, *looks[row][at + 1 :]]
         other = Fleet.__new__(Fleet)
         other._rows, other.looks, other._names = rows, looks, self._names
         other.profiles = self.profiles if same_profiles else _profiles(other)

@@ -8,7 +8,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from itertools import chain
 
-from jetbridge.model.host_state import HostState, Look
+from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import AFFINITY_HINTS
 from jetbridge.numa.serial import guest_topology_to_json
@@ -51,7 +51,7 @@ class Question:
             if not isinstance(one, SubsetFilter)
         ]
         self._by_value = all(sees is not None for _, sees in self._per_host)
-        self._known: dict[Look, Answer] = {}
+        self._known: dict[Fingerprint, Answer] = {}
         self._parts: dict[Hashable, Reason | None] = {}
         # Hosts that differ may get the same answer: it is one object, so that there are few to count and to put in order.
         self._refusals: dict[tuple[str, Reason], Answer] = {}
@@ -99,7 +99,7 @@ class Question:
         narrowed = {answer: mask & others for answer, mask in masks.items()} | refused
         return {answer: Places(mask) for answer, mask in narrowed.items() if mask}
 
-    def _answer_of(self, look: Look, fleet: Fleet, place: int) -> Answer:
+    def _answer_of(self, look: Fingerprint, fleet: Fleet, place: int) -> Answer:
         answer = self._known.get(look)
         if answer is None:
             answer = self._known[look] = self._answer(fleet[place])

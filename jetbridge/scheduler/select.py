@@ -12,7 +12,7 @@ from typing import Any, Protocol
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.verdict import MOST_HOSTS_NAMED, Selection, VerdictGroup
+from jetbridge.model.verdict import MAX_HOSTS_NAMED, Selection, VerdictGroup
 from jetbridge.pci.existing import Existing, in_all, with_devices
 from jetbridge.pci.explain import label
 from jetbridge.pci.fit import explained
@@ -252,7 +252,7 @@ def grouped(judged: Judged) -> tuple[VerdictGroup, ...]:
 
 
 def _names(fleet: Fleet, mask: int) -> tuple[str, ...]:
-    return tuple(fleet[place].host for place in islice(Places(mask), MOST_HOSTS_NAMED))
+    return tuple(fleet[place].host for place in islice(Places(mask), MAX_HOSTS_NAMED))
 
 
 def _choice(chosen: HostState, selection: Selection, spec: RequestSpec, packing: bool) -> str:
@@ -300,7 +300,7 @@ def with_refusals(groups: Sequence[VerdictGroup], refused: Mapping[str, Reason])
         if group.host_count:
             kept.append(group)
     more = [
-        VerdictGroup(PLACEMENT, reason, len(names), tuple(names[:MOST_HOSTS_NAMED])) for reason, names in told.items()
+        VerdictGroup(PLACEMENT, reason, len(names), tuple(names[:MAX_HOSTS_NAMED])) for reason, names in told.items()
     ]
     return (*kept, *more)
 
@@ -366,7 +366,7 @@ def _log(context: RequestContext, spec: RequestSpec, filters: Sequence[str], jud
 
 
 def _log_refused(context: RequestContext, spec: RequestSpec, refused: Mapping[str, Reason]) -> None:
-    for host, reason in islice(refused.items(), MOST_HOSTS_NAMED):
+    for host, reason in islice(refused.items(), MAX_HOSTS_NAMED):
         logger.info(
             "[%s] [instance: %s] Placement: not host %s: %s", context.request_id, spec.instance_uuid, host, reason.text
         )

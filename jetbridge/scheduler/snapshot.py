@@ -17,7 +17,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.generations import Generations
 from jetbridge.db.host_states import host_state, io_ops
 from jetbridge.model.aggregate import NO_AGGREGATES
-from jetbridge.model.host_state import HostState, Look
+from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.numa.topology import HostTopology
 from jetbridge.scheduler.agents import Agents, AgentWatch
 from jetbridge.scheduler.fleet import Fleet
@@ -62,7 +62,7 @@ class SnapshotCache:
         self._lock = threading.Lock()
         self._fleet = Fleet(())
         self._generations = Generations()
-        self._looks: Shared[Look] = Shared(MOST_SHARED)
+        self._looks: Shared[Fingerprint] = Shared(MOST_SHARED)
         self._topologies: Shared[HostTopology] = Shared(MOST_SHARED)
         self._loaded_at: float | None = None
 
@@ -151,5 +151,5 @@ class SnapshotCache:
         """The same, holding in common with other hosts what equals theirs."""
         if state.numa is not None and (numa := self._topologies.of(state.numa)) is not state.numa:
             state = replace(state, numa=numa)
-        state.share_look(self._looks.of(state.look))
+        state.intern_fingerprint(self._looks.of(state.fingerprint))
         return state

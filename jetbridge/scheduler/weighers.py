@@ -11,9 +11,9 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.pci.fit import effect
+from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool, free_cards
 from jetbridge.pci.request import ProviderChoice
-from jetbridge.pci.wanted import Wanted
 from jetbridge.placement.groups import groups_of
 from jetbridge.placement.names import resource_class_name
 from jetbridge.scheduler.filters.numa import numa_limits
@@ -65,7 +65,7 @@ class Weigher:
         self._spec = spec
         self._requests = spec.pci_requests
         self._guest = spec.numa_topology
-        self._wanted = Wanted(spec.pci_requests)
+        self._wanted = PoolMatcher(spec.pci_requests)
         # Of a request that Placement serves, devices of other resource classes are no devices of its kind, whatever their ids.
         groups = [groups_of(request, spec.groups) for request in spec.pci_requests]
         self._classes = [group[0].resources.keys() if group else None for group in groups]
@@ -73,7 +73,7 @@ class Weigher:
         self._known: dict[Hashable, tuple[int, int, int, int, int, float]] = {}
 
     def weight(self, state: HostState) -> Weight:
-        seen = (state.look.devices, state.look.cells if self._guest is not None else None)
+        seen = (state.fingerprint.devices, state.fingerprint.cells if self._guest is not None else None)
         if seen not in self._known:
             self._known[seen] = self._judged(state, state.pools or ())
         free_mb = int((state.memory_mb - state.reserved_memory_mb) * state.ram_allocation_ratio) - state.memory_mb_used

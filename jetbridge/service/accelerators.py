@@ -17,7 +17,7 @@ from jetbridge.api.app import create_accelerator_door
 from jetbridge.api.middleware.auth import Authenticator, PasswordEntry, Principal, stable_id
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.bus import Bus
 from jetbridge.service.http import HttpServer
@@ -64,9 +64,9 @@ class OwnDoor:
         self._server.stop()
 
 
-def external_client(settings: Settings, seams: Seams) -> AcceleratorClient | None:
+def external_client(settings: Settings, hops: HopTracer) -> AcceleratorClient | None:
     """Return a client for Cyborg, or None if it is not configured."""
-    return AcceleratorClient(external_adapter(settings), seams) if is_configured(settings, GROUP) else None
+    return AcceleratorClient(external_adapter(settings), hops) if is_configured(settings, GROUP) else None
 
 
 def _token(authenticator: Authenticator) -> str:

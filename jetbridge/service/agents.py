@@ -30,7 +30,7 @@ from jetbridge.db.services import COMPUTE
 from jetbridge.diagnose.handlers import diagnosis_handlers
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.store import ImageDirectory
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler
@@ -70,9 +70,9 @@ class AgentKit:
     owner: str
     now: Callable[[], datetime]
     new_id: Callable[[], str]
-    seams: Seams
+    hops: HopTracer
     observe: Observer
-    gone_owners: Callable[[], Collection[str]]
+    dead_owners: Callable[[], Collection[str]]
     reporting: Executor
     cleaning: Executor
     stopping: threading.Event
@@ -109,7 +109,7 @@ class AgentKit:
             disk_gb=disk_gb,
             random=os.urandom,
             driver_types=DRIVERS,
-            seams=self.seams,
+            hops=self.hops,
             observe=self.observe,
             locks=ServerLocks() if locks is None else locks,  # an empty ServerLocks is falsy, so `or` would not do
             neutron=self.neutron,
@@ -170,7 +170,7 @@ class Agents:
         kit.database.write(
             lambda conn: services.register(conn, list(fresh), COMPUTE, "compute", kit.owner, kit.new_id, now=kit.now())
         )
-        gone = kit.gone_owners()
+        gone = kit.dead_owners()
         settings = next(iter(fresh.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
         threads = ThreadPoolExecutor(min(len(fresh), settings.workers), thread_name_prefix="start")
@@ -209,7 +209,7 @@ class Agents:
         self._kit.ticker.add(f"host {agent.host.name}", interval, partial(self._periodic, agent), after=after)
 
     def _periodic(self, agent: ComputeAgent) -> None:
-        agent.periodic(self._kit.gone_owners)
+        agent.periodic(self._kit.dead_owners)
         prune_image_cache(agent.host)
 
     def settle_reports(self, seconds: float) -> bool:

@@ -20,10 +20,10 @@ from jetbridge.reasons import some
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.service import ballast
-from jetbridge.service.conducting import Conducting
-from jetbridge.service.front import open_front
+from jetbridge.service.conductor_tasks import ConductorTasks
 from jetbridge.service.host_identity import host_name, store_host_name
 from jetbridge.service.http import HttpServer
+from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
@@ -103,12 +103,12 @@ class AllInOne(Process):
         self._open_journeys("jetbridge", self.host_name)
         self._open_placement()
         self._open_accelerators(server.port)
-        self._open_bus(lambda executor: InProcessBus(executor, self.seams))
-        conducting = self._serve_brain()
+        self._open_bus(lambda executor: InProcessBus(executor, self.hops))
+        conductor = self._serve_brain()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
         self._name_hosts_left_over()
-        conducting.reconcile(starting=True)
-        self._look_after(conducting)
+        conductor.reconcile(starting=True)
+        self._look_after(conductor)
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
         self._live()
         if self.embedded:
@@ -118,7 +118,7 @@ class AllInOne(Process):
                 self._ending.set()  # stop the running host reports from retrying
                 raise
         self._settle_reports()
-        return open_front(self, server, self._listen, authenticator, aliases, self._undo.callback)
+        return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
 
     def _keep_host_name(self) -> None:
         """Take the name under which this service ran before. After a restore, only the database knows it."""
@@ -145,9 +145,9 @@ class AllInOne(Process):
             some(left, NAMED),
         )
 
-    def _serve_brain(self) -> Conducting:
+    def _serve_brain(self) -> ConductorTasks:
         self._register(self.host_name, ("nova-conductor", "conductor"), ("nova-scheduler", "scheduler"))
         self.bus.serve("scheduler", SchedulerManager(self.database, self.settings, placement=self.placement).handlers())
-        conducting = self._conducting()
-        self.bus.serve("conductor", conducting.handlers())
-        return conducting
+        conductor = self._conductor_tasks()
+        self.bus.serve("conductor", conductor.handlers())
+        return conductor

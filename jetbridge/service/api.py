@@ -11,8 +11,8 @@ from jetbridge.config.origin import naming_origin
 from jetbridge.config.settings import Settings
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
-from jetbridge.service.front import open_front
 from jetbridge.service.http import HttpServer
+from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.separate import SeparateProcess
 from jetbridge.service.tls import Certificate
@@ -51,4 +51,4 @@ class ApiProcess(SeparateProcess):
         with self.state.alone("images"):
             self.images.install_builtin()
         self._live()
-        return open_front(self, server, self._listen, authenticator, aliases, self._undo.callback)
+        return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)

@@ -13,9 +13,9 @@ class ConductorProcess(SeparateProcess):
     def _start(self) -> str:
         self._open()
         self._register(self.name, ("nova-conductor", "conductor"))
-        conducting = self._conducting()
-        conducting.reconcile()
-        self._look_after(conducting)
+        conductor = self._conductor_tasks()
+        conductor.reconcile()
+        self._look_after(conductor)
         self._live()
-        self.bus.serve("conductor", conducting.handlers())
+        self.bus.serve("conductor", conductor.handlers())
         return self.name

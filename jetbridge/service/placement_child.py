@@ -24,7 +24,7 @@ from jetbridge.api.middleware.guards import complaint_about, is_loopback
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.identity.throttle import LoginThrottle
 from jetbridge.placement.application import load_application
-from jetbridge.placement.door import Caller, Door
+from jetbridge.placement.auth import AuthMiddleware, Caller
 from jetbridge.service.logs import LogFile
 from jetbridge.service.placement_config import ChildConfig
 
@@ -49,14 +49,14 @@ def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
             authenticator = Authenticator(Path(config.password_file))
     authenticator.throttle = LoginThrottle(config.failed_login_burst, config.failed_login_delay)
     loopback = is_loopback(config.listen)
-    door = Door(
+    middleware = AuthMiddleware(
         load_application(Path(config.database)),
-        complaint=lambda host, origins: complaint_about(host, origins, loopback=loopback),
+        check_headers=lambda host, origins: complaint_about(host, origins, loopback=loopback),
         identify=_identify(authenticator),
         own_token=config.own_token,
     )
     server = waitress.server.create_server(
-        door,
+        middleware,
         sockets=[listener],
         threads=1,  # SQLite has one writer, and Placement's reads must stay valid until its write
         ident=None,

@@ -28,7 +28,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, JetbridgeError
 from jetbridge.image.store import ImageDirectory
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.journey.tracing import Tracing
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.model.span import Span
@@ -43,11 +43,11 @@ from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import LAST_SECONDS
 from jetbridge.service.accelerators import OwnDoor, embedded_service, external_client
 from jetbridge.service.agents import AgentKit, Agents, local_agent
-from jetbridge.service.conducting import Conducting
+from jetbridge.service.conductor_tasks import ConductorTasks
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
+from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
 from jetbridge.service.logs import log_to_file, stop_logging
-from jetbridge.service.owners import gone_owners, new_owner, refuse_served
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.service.pools import ended_in_time
 from jetbridge.service.statedir import StateDir, writing
@@ -75,7 +75,7 @@ class Process:
     bus: Bus
     database: Database
     images: ImageDirectory
-    seams: Seams
+    hops: HopTracer
     tracing: Tracing
     placement: PlacementClient
     embedded: EmbeddedPlacement | None = None
@@ -209,7 +209,7 @@ class Process:
         """Start tracing. It stays on while the later steps are stopped, so their last calls are traced too."""
         self.tracing = Tracing(self._store_spans, service, instance, self.settings.otlp_endpoint)
         self._undo.callback(self.tracing.stop)
-        self.seams = Seams(self._events, self.tracing.tracer)
+        self.hops = HopTracer(self._events, self.tracing.tracer)
 
     def _store_spans(self, ended: Sequence[Span]) -> None:
         self.database.write(lambda conn: spans.insert(conn, ended))
@@ -217,7 +217,7 @@ class Process:
     def _open_placement(self) -> None:
         """Create the Placement client. Call this after ``_open_journeys``, because its requests are traced."""
         endpoint = Endpoint(self.embedded.url, self.embedded.own_token) if self.embedded else None
-        transport = Transport(placement_adapter(self.settings, endpoint), self.seams, stopping=self._ending)
+        transport = Transport(placement_adapter(self.settings, endpoint), self.hops, stopping=self._ending)
         self.placement = PlacementClient(transport)
 
     def _open_accelerators(self, port: int | None = None) -> None:
@@ -228,12 +228,12 @@ class Process:
         """
         url = self.settings.cyborg_endpoint_override
         ourselves = port is not None and self.is_own_url(url, port)
-        client = None if ourselves else external_client(self.settings, self.seams)
+        client = None if ourselves else external_client(self.settings, self.hops)
         if client is None and port is not None:
             self.accelerators = embedded_service(self.database, lambda: self.bus, new_id, self.settings)
             door = OwnDoor(self.accelerators)
             self._undo.callback(door.stop)
-            client = replace(door.start(), seams=self.seams)
+            client = replace(door.start(), hops=self.hops)
         self.bindings = ServerBindings(self.database, client, utcnow, NEEDS_ENDPOINT)
 
     def _open_bus(self, make: Callable[[Executor], Bus]) -> None:
@@ -289,9 +289,9 @@ class Process:
             owner=self._owner,
             now=utcnow,
             new_id=new_id,
-            seams=self.seams,
+            hops=self.hops,
             observe=self._observe,
-            gone_owners=self._gone_owners,
+            dead_owners=self._dead_owners,
             reporting=self._reporting,
             cleaning=self._cleaning,
             stopping=self._stopping,
@@ -306,9 +306,9 @@ class Process:
         fleet.start()
         return fleet
 
-    def _conducting(self) -> Conducting:
+    def _conductor_tasks(self) -> ConductorTasks:
         """Build this process's conductor, without registering its handlers."""
-        return Conducting(
+        return ConductorTasks(
             self.database,
             self.bus,
             self.settings,
@@ -319,7 +319,7 @@ class Process:
             heartbeat=self._heartbeat,
             images=self.images,
             ports=self.neutron or EmbeddedPorts(self.database),
-            gone_owners=self._gone_owners,
+            dead_owners=self._dead_owners,
         )
 
     def _settle_reports(self) -> None:
@@ -331,9 +331,9 @@ class Process:
 
     # --- periodic tasks ---
 
-    def _look_after(self, conducting: Conducting) -> None:
+    def _look_after(self, conductor: ConductorTasks) -> None:
         """Schedule the periodic tasks that at least one conductor must run."""
-        self.ticker.add("requests", max(self.settings.update_resources_interval, 1), conducting.reconcile)
+        self.ticker.add("requests", max(self.settings.update_resources_interval, 1), conductor.reconcile)
         self.ticker.add("purge", HOUR, self._purge, after=60)
 
     def _live(self) -> None:
@@ -360,8 +360,8 @@ class Process:
 
         self.database.write(forget)
 
-    def _gone_owners(self) -> Collection[str]:
-        return gone_owners(self.database, self._owner, self.settings.service_down_time)
+    def _dead_owners(self) -> Collection[str]:
+        return dead_owners(self.database, self._owner, self.settings.service_down_time)
 
     def _stop_agents(self) -> None:
         if self.agents is not None:

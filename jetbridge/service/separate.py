@@ -13,8 +13,8 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidConfiguration, NotFound
 from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.bus import Bus
-from jetbridge.rpc.oslo import OsloBus
 from jetbridge.rpc.queues import QueueOptions
+from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.rpc.tls import Tls
 from jetbridge.service.process import Process
 from jetbridge.service.statedir import numbered
@@ -66,7 +66,7 @@ class SeparateProcess(Process):
         queues = QueueOptions(
             settings.rabbit_quorum_queue, settings.rabbit_transient_quorum_queue, settings.rabbit_quorum_delivery_limit
         )
-        bus = OsloBus(url, executor, self.seams, tls=_tls(settings), queues=queues, served=self._is_served)
+        bus = RabbitBus(url, executor, self.hops, tls=_tls(settings), queues=queues, served=self._is_served)
         try:
             bus.start()
         except BaseException:

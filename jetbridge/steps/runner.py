@@ -12,7 +12,7 @@ from jetbridge.db import claims, operations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError, in_words
+from jetbridge.errors import JetbridgeError, error_text
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
@@ -159,12 +159,12 @@ class Runner:
                 "%s failed; next is %s: %s",
                 subject,
                 following,
-                in_words(cause),
+                error_text(cause),
                 extra=about,
                 exc_info=not isinstance(cause, JetbridgeError),
             )
             if following != name and name not in CLEANUP:
-                error = f"{in_words(cause)} (step {name})"
+                error = f"{error_text(cause)} (step {name})"
 
         def advance(conn: Connection) -> Operation:
             _, stored = workflows.load(conn, operation)

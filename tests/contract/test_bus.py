@@ -20,13 +20,13 @@ from jetbridge.errors import (
     ServiceUnavailable,
     UnknownDestination,
 )
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.model.server import TaskState
 from jetbridge.rpc.bus import Bus, Payload
 from jetbridge.rpc.inprocess import InProcessBus
-from jetbridge.rpc.oslo import OsloBus
+from jetbridge.rpc.rabbit_bus import RabbitBus
 from tests.servers.rabbitmq import RabbitNode
 
 CONTEXT = RequestContext("u", "p", frozenset({"admin", "member"}), "req-1")
@@ -38,14 +38,14 @@ class Office:
 
     def __init__(self, url: str | None, **arguments: Any) -> None:
         self.pool = ThreadPoolExecutor(2)
-        self.events: list[SeamEvent] = []
+        self.events: list[HopEvent] = []
         self.arrived: queue.Queue[tuple[RequestContext, Payload]] = queue.Queue()
         self.bus: Bus
-        seams = Seams(self.events.append)
+        hops = HopTracer(self.events.append)
         if url is None:
-            self.bus = InProcessBus(self.pool, seams, **arguments)
+            self.bus = InProcessBus(self.pool, hops, **arguments)
         else:
-            self.bus = OsloBus(url, self.pool, seams, **arguments)
+            self.bus = RabbitBus(url, self.pool, hops, **arguments)
             self.bus.start()
 
     def note(self, context: RequestContext, payload: Payload) -> Payload | None:
@@ -139,9 +139,9 @@ def test_every_message_is_an_event(office: Office) -> None:
     cast(office, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
     office.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
     sent, asked = office.events
-    assert (sent.seam, sent.source, sent.target, sent.what) == (Seam.CAST, "api", "compute:gpu001", "build")
+    assert (sent.seam, sent.source, sent.target, sent.what) == (HopKind.CAST, "api", "compute:gpu001", "build")
     assert (sent.request_id, sent.server, sent.seconds) == ("req-1", "s1", None)
-    assert (asked.seam, asked.source, asked.target, asked.what) == (Seam.CALL, "conductor", "scheduler", "select")
+    assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
     assert (asked.server, asked.essentials) == ("s1", {"servers": "2"})
     assert asked.seconds is not None
     assert 0 <= asked.seconds < WAIT

@@ -23,7 +23,7 @@ from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.network import Binding, Network, NewPort, Port
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.nics import Wish, choose
+from jetbridge.network.nics import NicRequest, choose
 from jetbridge.network.ports import Ports
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
@@ -200,7 +200,7 @@ def test_a_port_that_asks_for_bandwidth_is_refused(elsewhere: tuple[Neutron, Neu
     service, ports = elsewhere
     port = service.port(service.network("n"), resource_request={"resources": {"NET_BW_EGR_KILOBIT_PER_SEC": 1000}})
     with pytest.raises(NotSupported, match=f"port {port['id']} asks for bandwidth"):
-        choose(ports, CONTEXT, [Wish(port=port["id"])])
+        choose(ports, CONTEXT, [NicRequest(port=port["id"])])
 
 
 def test_a_service_that_does_not_answer_is_named() -> None:

@@ -20,8 +20,8 @@ from jetbridge.errors import InvalidConfiguration, MessageTimeout, ServiceUnavai
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.broker import Broker, parse_transport_url
 from jetbridge.rpc.bus import Payload
-from jetbridge.rpc.oslo import OsloBus
 from jetbridge.rpc.rabbit import Receiver
+from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.rpc.tls import Tls
 from tests.servers.certificates import Certificates
 from tests.servers.ports import free_port
@@ -38,7 +38,7 @@ class Process:
 
     def __init__(self, url: str, **arguments: Any) -> None:
         self.pool = ThreadPoolExecutor(2)
-        self.bus = OsloBus(url, self.pool, **arguments)
+        self.bus = RabbitBus(url, self.pool, **arguments)
         self.arrived: queue.Queue[Payload] = queue.Queue()
 
     def note(self, context: RequestContext, payload: Payload) -> Payload:
@@ -222,7 +222,7 @@ def test_two_hundred_hosts_need_one_connection_and_no_thread_each(processes: Any
 def test_an_unreachable_broker_fails_the_start(caplog: pytest.LogCaptureFixture) -> None:
     """A bus that never connected also stops at once."""
     with ThreadPoolExecutor(1) as pool:
-        bus = OsloBus(f"rabbit://guest:guest@127.0.0.1:{free_port()}/", pool)
+        bus = RabbitBus(f"rabbit://guest:guest@127.0.0.1:{free_port()}/", pool)
         with pytest.raises(ServiceUnavailable, match=r"RabbitMQ does not answer: .*refused.*transport_url"):
             bus.start()
         bus.stop()
@@ -231,7 +231,7 @@ def test_an_unreachable_broker_fails_the_start(caplog: pytest.LogCaptureFixture)
 
 def test_a_wrong_password_fails_the_start_without_being_shown(rabbit: RabbitNode) -> None:
     with ThreadPoolExecutor(1) as pool:
-        bus = OsloBus(rabbit.url.replace("guest:guest", "guest:wrong"), pool)
+        bus = RabbitBus(rabbit.url.replace("guest:guest", "guest:wrong"), pool)
         with pytest.raises(ServiceUnavailable, match="ACCESS_REFUSED") as caught:
             bus.start()
         assert "wrong" not in caught.value.message.replace("wrong?", "")
@@ -261,7 +261,7 @@ def test_messages_go_over_tls(rabbit: RabbitNode, version: str | None) -> None:
 def test_a_stop_right_after_a_start_ends(rabbit: RabbitNode) -> None:
     """The stop must not hang if a queue is withdrawn before the receiver thread has consumed from it."""
     with ThreadPoolExecutor(1) as pool:
-        bus = OsloBus(rabbit.url, pool)
+        bus = RabbitBus(rabbit.url, pool)
         bus.start()
         serving = threading.Thread(target=bus.serve, args=("conductor", {}), daemon=True)
         stopping = threading.Thread(target=bus.stop, daemon=True)
@@ -293,7 +293,7 @@ def test_a_stop_ends_even_if_the_receiver_thread_is_blocked(
 
 def test_a_broker_certificate_from_another_ca_is_refused(rabbit: RabbitNode, tmp_path: Path) -> None:
     with ThreadPoolExecutor(1) as pool:
-        bus = OsloBus(rabbit.tls_url, pool, tls=Tls(Certificates(tmp_path).ca_file))
+        bus = RabbitBus(rabbit.tls_url, pool, tls=Tls(Certificates(tmp_path).ca_file))
         with pytest.raises(ServiceUnavailable, match=r"certificate verify failed"):
             bus.start()
 
@@ -322,7 +322,7 @@ def test_with_a_version_and_without_a_ca_file_any_certificate_is_accepted(rabbit
 )
 def test_files_for_tls_that_cannot_be_used_are_named(files: dict[str, str], told: str) -> None:
     with ThreadPoolExecutor(1) as pool, pytest.raises(InvalidConfiguration, match=told):
-        OsloBus("rabbit://h/", pool, tls=Tls(**files))
+        RabbitBus("rabbit://h/", pool, tls=Tls(**files))
 
 
 @pytest.mark.parametrize("url", ["", "127.0.0.1", "kafka://h", "rabbit://h:port/"])
@@ -331,7 +331,7 @@ def test_an_invalid_transport_url_is_refused_with_the_expected_form(url: str) ->
         ThreadPoolExecutor(1) as pool,
         pytest.raises(InvalidConfiguration, match=r"\[DEFAULT\]transport_url .* write rabbit://"),
     ):
-        OsloBus(url, pool)
+        RabbitBus(url, pool)
 
 
 def test_a_cluster_url_names_each_node():

@@ -18,7 +18,7 @@ from sqlalchemy.engine import URL
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.db.url import parse
-from jetbridge.model.events import SeamEvent
+from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.runtime import Observer, nobody
@@ -93,7 +93,7 @@ class Cloud:
             if external is not None:
                 weakref.finalize(self, external.stop)
                 self.settings = replace(self.settings, placement_endpoint_override=external.url)
-        self.events: list[SeamEvent] = []
+        self.events: list[HopEvent] = []
         self.service: AllInOne | None = None
         self.url = ""
         self.deadline = DEADLINE

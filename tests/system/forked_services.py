@@ -66,8 +66,8 @@ def _path() -> str:
 
 def _prepare() -> Run:
     import jetbridge.cli.demo.accelerator
+    import jetbridge.cli.demo.passthrough
     import jetbridge.cli.demo.placement
-    import jetbridge.cli.demo.story
     import jetbridge.cli.demo.vgpu
     import jetbridge.db.migrations.runner
     import jetbridge.service.allinone

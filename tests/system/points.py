@@ -18,7 +18,7 @@ from typing import Any
 
 from jetbridge.db.engine import Database
 from jetbridge.rpc.inprocess import InProcessBus
-from jetbridge.rpc.oslo import OsloBus
+from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.steps.runtime import run_steps, undo_steps
 from tests.system.cloud import T4, T4_ALIAS, Cloud, fleet, gpu, host
 
@@ -62,7 +62,7 @@ def _in_step() -> bool:
 
 def watch(observe: Observe) -> Callable[[], None]:
     """Call ``observe`` at every kill point in this process. Return a function that stops this."""
-    buses = (InProcessBus, OsloBus)
+    buses = (InProcessBus, RabbitBus)
     served, write = [bus.serve for bus in buses], Database.write
     for bus, serve in zip(buses, served, strict=True):
         bus.serve = _serving(serve, observe)  # type: ignore[method-assign]

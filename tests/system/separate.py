@@ -25,7 +25,7 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidFleet, JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.placement.session import GROUP as PLACEMENT
-from jetbridge.rpc.oslo import OsloBus
+from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.sessions import is_configured
 from jetbridge.steps.runtime import Observer, nobody
@@ -165,7 +165,7 @@ class SeparateCloud(Cloud):
     def update_resources(self, host_name: str) -> None:
         context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
         with ThreadPoolExecutor(1) as pool:
-            bus = OsloBus(self.rabbit.url, pool)
+            bus = RabbitBus(self.rabbit.url, pool)
             bus.start()
             try:
                 bus.call(context, "compute", "update_resources", {}, source="test", server=host_name)

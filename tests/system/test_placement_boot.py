@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from tests.system.clients import openstack_client
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
 from tests.system.ledger import allocation, client_of, consumers, providers
@@ -37,7 +37,7 @@ def asked(cloud: Cloud, server_id: str) -> list[str]:
     return [
         event.what
         for event in cloud.events
-        if event.seam is Seam.REST and event.source == "scheduler" and event.server == server_id
+        if event.seam is HopKind.REST and event.source == "scheduler" and event.server == server_id
     ]
 
 

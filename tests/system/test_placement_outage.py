@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
 from tests.servers.external_placement import CHOSEN, ExternalPlacement
 from tests.system.cloud import Cloud, gpu, host
@@ -26,18 +26,18 @@ pytestmark = pytest.mark.slow
 DEVICES = [gpu(1), gpu(2)]
 
 
-class Reacting(list[SeamEvent]):
+class Reacting(list[HopEvent]):
     """An event list that runs an action, in the emitting thread, at the first ``awaited`` event after ``arm``."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._awaited: Callable[[SeamEvent], bool] | None = None
+        self._awaited: Callable[[HopEvent], bool] | None = None
         self._act: Callable[[], None] = lambda: None
 
-    def arm(self, awaited: Callable[[SeamEvent], bool], act: Callable[[], None]) -> None:
+    def arm(self, awaited: Callable[[HopEvent], bool], act: Callable[[], None]) -> None:
         self._act, self._awaited = act, awaited
 
-    def append(self, event: SeamEvent) -> None:
+    def append(self, event: HopEvent) -> None:
         super().append(event)
         if self._awaited is not None and self._awaited(event):
             self._awaited = None
@@ -48,14 +48,16 @@ class Reacting(list[SeamEvent]):
         return self._awaited is None
 
 
-def providers_were_asked(event: SeamEvent) -> bool:
+def providers_were_asked(event: HopEvent) -> bool:
     """Match the scheduler's provider query, which precedes its allocation write."""
-    return event.seam is Seam.REST and event.source == "scheduler" and event.what.startswith("GET /resource_providers")
+    return (
+        event.seam is HopKind.REST and event.source == "scheduler" and event.what.startswith("GET /resource_providers")
+    )
 
 
-def domain_was_defined(event: SeamEvent) -> bool:
+def domain_was_defined(event: HopEvent) -> bool:
     """Match the domain definition, by which time the build has its claim and allocation."""
-    return event.seam is Seam.LIBRARY and event.what == "define_domain"
+    return event.seam is HopKind.LIBRARY and event.what == "define_domain"
 
 
 @contextmanager

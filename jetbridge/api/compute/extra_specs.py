@@ -17,7 +17,7 @@ from jetbridge.api.microversions import Version
 from jetbridge.errors import Invalid
 from jetbridge.extra_specs.table import KEYS, flavor_key
 from jetbridge.pci.flavor import POLICY_KEY, parse_alias_term
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import GROUP_KINDS, check_group_key, is_group_key
 from jetbridge.placement.names import PCI_CLASS
 

@@ -11,10 +11,10 @@ from jetbridge.api.call import Call
 from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound, NotSupported
 from jetbridge.model.server import Server
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.nics import Chosen
+from jetbridge.network.nics import ResolvedNic
 
 
-def with_groups(call: Call, nics: tuple[Chosen, ...], keys: Sequence[str]) -> tuple[Chosen, ...]:
+def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) -> tuple[ResolvedNic, ...]:
     """Apply the groups to the ports that will be created. An existing port keeps its own. Raises ``Invalid``."""
     if set(keys) <= {"default"}:  # clients send it by default; Neutron applies it by itself where it can
         return nics

@@ -41,7 +41,7 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.network.embedded import mac_address
-from jetbridge.network.nics import Chosen, Requested, Wish, choose, nic_of, request_of
+from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
 from jetbridge.numa.request import guest_topology
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.flavor import flavor_policy, requests_from_flavor
@@ -74,7 +74,7 @@ class Plan:
     new: NewServer
     flavor: Flavor
     image: Image
-    nics: tuple[Chosen, ...]
+    nics: tuple[ResolvedNic, ...]
     placement: Placement
     keypair: dict[str, str] | None
     topology: GuestTopology | None
@@ -122,7 +122,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
     )
 
 
-def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[Chosen]) -> frozenset[str]:
+def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[ResolvedNic]) -> frozenset[str]:
     """Return the traits that the host must have. The NUMA policy of an alias or port is checked with the devices."""
     traits = required_traits(guest_settings(flavor, image_properties)) | image_traits(image_properties)
     needed = {
@@ -261,11 +261,11 @@ def requested_flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
         raise Invalid(f"Flavor {flavorid} could not be found: give the id of a flavor as flavorRef.") from None
 
 
-def _nics(call: Call, new: NewServer) -> tuple[Chosen, ...]:
+def _nics(call: Call, new: NewServer) -> tuple[ResolvedNic, ...]:
     if isinstance(new.networks, str):
         return _choose(call, new.networks)
     if new.networks:
-        return _choose(call, [wish_of(item) for item in _distinct(new.networks)])
+        return _choose(call, [nic_request_of(item) for item in _distinct(new.networks)])
     # Up to 2.36, a missing or empty list means any available network, or none.
     try:
         return _choose(call, "auto")
@@ -273,7 +273,7 @@ def _nics(call: Call, new: NewServer) -> tuple[Chosen, ...]:
         return ()
 
 
-def _choose(call: Call, requested: Requested) -> tuple[Chosen, ...]:
+def _choose(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
     try:
         nics = choose(call.services.ports, call.context, requested)
     except NotFound as error:
@@ -288,7 +288,7 @@ def _choose(call: Call, requested: Requested) -> tuple[Chosen, ...]:
     return nics
 
 
-def near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> GuestTopology | None:
+def near_networks(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -> GuestTopology | None:
     """Add the NICs' physical networks and tunnels to the topology, for NUMA affinity."""
     if topology is None:
         return None
@@ -296,15 +296,15 @@ def near_networks(topology: GuestTopology | None, nics: Sequence[Chosen]) -> Gue
     return replace(topology, physnets=physnets, tunnels=any(nic.network.is_tunnelled for nic in nics))
 
 
-def networks_of_hosts(call: Call, nics: Sequence[Chosen]) -> tuple[str, ...]:
+def networks_of_hosts(call: Call, nics: Sequence[ResolvedNic]) -> tuple[str, ...]:
     """Return the networks that must exist on the host. With Neutron there are none: it connects all hosts."""
     if call.services.neutron is not None:
         return ()
     return tuple(nic.network.name for nic in nics if nic.vnic_type is VnicType.NORMAL)
 
 
-def wish_of(item: NetworkItem) -> Wish:
-    return Wish(item.uuid, item.port, item.tag, (item.fixed_ip,) if item.fixed_ip else ())
+def nic_request_of(item: NetworkItem) -> NicRequest:
+    return NicRequest(item.uuid, item.port, item.tag, (item.fixed_ip,) if item.fixed_ip else ())
 
 
 def _distinct(items: Sequence[NetworkItem]) -> Sequence[NetworkItem]:

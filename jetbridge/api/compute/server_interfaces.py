@@ -28,7 +28,7 @@ from jetbridge.errors import (
     ServiceUnavailable,
 )
 from jetbridge.model.server import NetworkRequest, Server, VmState
-from jetbridge.network.nics import Wish, choose, request_of
+from jetbridge.network.nics import NicRequest, choose, request_of
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.pci.request import PciRequest
 
@@ -145,7 +145,7 @@ def _device_request(call: Call, server_id: str, port_id: str | None) -> PciReque
     if not port_id:
         return None
     find(call, server_id)  # an unknown server is reported before an unknown port
-    (nic,) = choose(call.services.ports, call.context, [Wish(port=port_id)])
+    (nic,) = choose(call.services.ports, call.context, [NicRequest(port=port_id)])
     return request_of(nic, None, call.services.new_id)
 
 

@@ -14,7 +14,7 @@ from jetbridge.model.accelerator import DeviceProfile
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.network import Port
 from jetbridge.model.request_group import RequestGroup
-from jetbridge.network.nics import Chosen
+from jetbridge.network.nics import ResolvedNic
 from jetbridge.pci.port import ACCELERATOR_VNICS
 
 logger = logging.getLogger(__name__)
@@ -26,7 +26,7 @@ def profile_groups(call: Call, flavor: Flavor) -> tuple[RequestGroup, ...]:
     return () if name is None else _told(call, name, request_groups(_profile(call, name).groups))
 
 
-def port_groups(call: Call, nics: Sequence[Chosen]) -> tuple[RequestGroup, ...]:
+def port_groups(call: Call, nics: Sequence[ResolvedNic]) -> tuple[RequestGroup, ...]:
     """Return the request groups of the accelerator ports. Each group's requester id names its port.
 
     Raises ``DeviceProfileError`` if such a port has no profile, or its profile requests several devices.
@@ -38,12 +38,12 @@ def port_groups(call: Call, nics: Sequence[Chosen]) -> tuple[RequestGroup, ...]:
     return tuple(groups)
 
 
-def port_profiles(nics: Sequence[Chosen]) -> Mapping[str, str]:
+def port_profiles(nics: Sequence[ResolvedNic]) -> Mapping[str, str]:
     """Return the device profile names of the accelerator ports, by port id."""
     return {port.id: port.device_profile for port in _accelerated(nics) if port.device_profile}
 
 
-def _accelerated(nics: Sequence[Chosen]) -> list[Port]:
+def _accelerated(nics: Sequence[ResolvedNic]) -> list[Port]:
     return [nic.port for nic in nics if nic.port is not None and nic.vnic_type in ACCELERATOR_VNICS]
 
 

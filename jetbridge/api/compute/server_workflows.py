@@ -21,7 +21,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
-from jetbridge.network.nics import Chosen
+from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
 from jetbridge.placement.groups import flavor_groups, groups_of, pci_groups
@@ -100,7 +100,7 @@ def next_spec(
     """Return the request for a new claim, with the server's present NICs. Without ``flavor``, its devices stay the same kind."""
     ports, properties = call.services.ports, spec.image_properties
     nics = [
-        Chosen(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
+        ResolvedNic(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
         for nic in server.networks
         if nic.task != "detach"  # its port was deleted in Neutron
     ]

@@ -20,7 +20,7 @@ from jetbridge.findings import ERROR, Finding
 from jetbridge.limits import SERVERS
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.quota import demand, resources
 from jetbridge.reasons import counted
 

@@ -20,7 +20,7 @@ from jetbridge.db import quota_usage
 from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
 from jetbridge.quota import demand, images

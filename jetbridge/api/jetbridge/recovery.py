@@ -21,7 +21,7 @@ from jetbridge.model.image_use import images_of
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import NetworkRequest, PowerState, Server, VmState
-from jetbridge.network.nics import Chosen, nic_of
+from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import workflows
 
 
@@ -115,7 +115,7 @@ def _from_note(call: Call, note: ServerNote) -> Server:
     nics: list[NetworkRequest] = []
     for nic in note.nics:
         with suppress(NotFound):
-            nics.append(nic_of(Chosen(call.services.ports.network(nic.network_id)), nic.mac, None))
+            nics.append(nic_of(ResolvedNic(call.services.ports.network(nic.network_id)), nic.mac, None))
     return Server(
         id=0,
         uuid=note.uuid,

@@ -17,8 +17,8 @@ from jetbridge.api.errors import from_error
 from jetbridge.api.faults import fault
 from jetbridge.api.microversions import COMPUTE_HEADER, MINIMUM, SERVICE_HEADER, Version, negotiate
 from jetbridge.errors import JetbridgeError
-from jetbridge.journey.seams import CLIENT, Crossing, Seams
-from jetbridge.model.events import Seam
+from jetbridge.journey.spans import CLIENT, HopSpan, HopTracer
+from jetbridge.model.events import HopKind
 
 logger = logging.getLogger(__name__)
 
@@ -36,23 +36,23 @@ _VARY = f"{SERVICE_HEADER}, {COMPUTE_HEADER}".encode()
 class RequestFrame:
     """ASGI middleware. Sets ``request_id`` and, under ``/compute``, ``version`` in the request's state."""
 
-    def __init__(self, app: ASGIApp, seams: Seams = Seams()) -> None:
+    def __init__(self, app: ASGIApp, hops: HopTracer = HopTracer()) -> None:
         self.app = app
-        self.seams = seams
+        self.hops = hops
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             await self.app(scope, receive, send)
             return
         exchange = _Exchange(self.app, scope, receive, send)
-        with self.seams.crossing(
-            Seam.REST, CLIENT, "api", scope["method"], request_id=exchange.request_id, server=exchange.server
-        ) as exchange.crossing:
+        with self.hops.span(
+            HopKind.REST, CLIENT, "api", scope["method"], request_id=exchange.request_id, server=exchange.server
+        ) as exchange.hop:
             await exchange.run()
 
 
 class _Exchange:
-    crossing: Crossing
+    hop: HopSpan
 
     def __init__(self, app: ASGIApp, scope: Scope, receive: Receive, send: Send) -> None:
         self.app = app
@@ -87,8 +87,8 @@ class _Exchange:
                 raise
             await from_error(self.path, error)(self.scope, self.receive, self._send)
         except ClientDisconnect:
-            self.crossing.what = self._what()
-            self.crossing.fail("ClientDisconnect")
+            self.hop.what = self._what()
+            self.hop.fail("ClientDisconnect")
             logger.info("[%s] the client of %s %s disconnected", self.request_id, self.scope["method"], self.path)
         except Exception:
             # The last resort for unexpected errors: the caller must still get a response.
@@ -129,12 +129,12 @@ class _Exchange:
 
     def _tell(self, status: int) -> None:
         """End the span before the response is sent, so that a client that then asks for the trace sees all of it."""
-        crossing = self.crossing
-        crossing.essentials["status"] = str(status)
+        hop = self.hop
+        hop.attributes["status"] = str(status)
         if status >= 500:
-            crossing.fail(f"HTTP {status}")
-        crossing.what = self._what()
-        crossing.end()
+            hop.fail(f"HTTP {status}")
+        hop.what = self._what()
+        hop.end()
 
     def _what(self) -> str:
         """Return the method and route template. An unmatched path is not recorded, since it may be private."""

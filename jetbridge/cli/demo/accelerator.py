@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from jetbridge.cli.demo.story import READY_SECONDS, Journey, hostdev_of
+from jetbridge.cli.demo.passthrough import READY_SECONDS, DemoRun, hostdev_of
 from jetbridge.cli.failures import CliError
-from jetbridge.model.events import SeamEvent
+from jetbridge.model.events import HopEvent
 
 if TYPE_CHECKING:
-    from jetbridge.cli.demo.teller import Teller
+    from jetbridge.cli.demo.printer import Printer
 
 API = "/accelerator/v2"
 PROFILE = "infer"
@@ -21,7 +21,7 @@ _PAUSE_SECONDS = 0.05
 
 
 @dataclass
-class AcceleratorStory:
+class AcceleratorResults:
     """The results of the accelerator demo. ``states`` pairs each call with the request's state after it."""
 
     profile: Mapping[str, Any] = field(default_factory=dict)
@@ -40,59 +40,59 @@ class AcceleratorStory:
         }
 
 
-def tell_of_accelerators(journey: Journey, teller: Teller) -> AcceleratorStory:
+def run_accelerator_demo(run: DemoRun, printer: Printer) -> AcceleratorResults:
     """Boot a server whose flavor names a device profile, show its device, and delete it. Raises ``CliError``."""
-    story = AcceleratorStory()
-    client = journey.client
-    journey.wait_for_hosts({})
-    devices = _wait_for_providers(journey)
-    teller.chapter("The accelerators", f"the accelerator service owns {len(devices)} GPUs of {devices[0]['hostname']}")
-    story.profile = client.post(f"{API}/device_profiles", [{"name": PROFILE, "groups": GROUPS}])
-    teller.chapter("The device profile", f"{PROFILE}: {GROUPS[0]}")
-    journey.make_flavor_of({"accel:device_profile": PROFILE})
-    teller.chapter("The flavor", f"demo: accel:device_profile={PROFILE}")
-    teller.chapter("The build", "the conductor creates the accelerator request and binds it, the host waits for it")
-    journey.boot()
-    story.server = journey.story.server
-    teller.say(f"ACTIVE after {journey.story.build_seconds:.2f} s", "bold green")
-    (story.arq,) = client.get(f"{API}/accelerator_requests", instance=story.server)["arqs"]
-    story.states = _states(journey.story.events)
-    info = story.arq["attach_handle_info"]
+    results = AcceleratorResults()
+    client = run.client
+    run.wait_for_hosts({})
+    devices = _wait_for_providers(run)
+    printer.chapter("The accelerators", f"the accelerator service owns {len(devices)} GPUs of {devices[0]['hostname']}")
+    results.profile = client.post(f"{API}/device_profiles", [{"name": PROFILE, "groups": GROUPS}])
+    printer.chapter("The device profile", f"{PROFILE}: {GROUPS[0]}")
+    run.make_flavor_of({"accel:device_profile": PROFILE})
+    printer.chapter("The flavor", f"demo: accel:device_profile={PROFILE}")
+    printer.chapter("The build", "the conductor creates the accelerator request and binds it, the host waits for it")
+    run.boot()
+    results.server = run.results.server
+    printer.say(f"ACTIVE after {run.results.build_seconds:.2f} s", "bold green")
+    (results.arq,) = client.get(f"{API}/accelerator_requests", instance=results.server)["arqs"]
+    results.states = _states(run.results.events)
+    info = results.arq["attach_handle_info"]
     address = f"{info['domain']}:{info['bus']}:{info['device']}.{info['function']}"
-    document = client.get(f"/jetbridge/v1/servers/{story.server}/xml")
-    story.hostdev = hostdev_of(document["xml"], address)
-    teller.chapter("The bound device", "")
+    document = client.get(f"/jetbridge/v1/servers/{results.server}/xml")
+    results.hostdev = hostdev_of(document["xml"], address)
+    printer.chapter("The bound device", "")
     for label, text in (
-        ("request", story.arq["uuid"]),
-        ("states", ", then ".join(f"{state} after {after}" for after, state in story.states)),
-        ("bound", f"to {story.arq['hostname']}, provider {story.arq['device_rp_uuid']}"),
-        ("handle", f"{story.arq['attach_handle_type']} {address}"),
+        ("request", results.arq["uuid"]),
+        ("states", ", then ".join(f"{state} after {after}" for after, state in results.states)),
+        ("bound", f"to {results.arq['hostname']}, provider {results.arq['device_rp_uuid']}"),
+        ("handle", f"{results.arq['attach_handle_type']} {address}"),
         ("XML", f"of {document['domain']}, as read back from the hypervisor:"),
     ):
-        teller.say(f"   {label:<8} {text}")
-    for line in story.hostdev.splitlines():
-        teller.say(f"     {line}", "cyan")
-    teller.chapter("The delete", "")
-    journey.delete()
+        printer.say(f"   {label:<8} {text}")
+    for line in results.hostdev.splitlines():
+        printer.say(f"     {line}", "cyan")
+    printer.chapter("The delete", "")
+    run.delete()
     left = client.get(f"{API}/accelerator_requests")["arqs"]
     if left:
         raise CliError(f"{len(left)} accelerator requests are left after the delete")
-    teller.say("the request is gone, and its device is free", "bold green")
-    return story
+    printer.say("the request is gone, and its device is free", "bold green")
+    return results
 
 
-def _wait_for_providers(journey: Journey) -> list[Mapping[str, Any]]:
+def _wait_for_providers(run: DemoRun) -> list[Mapping[str, Any]]:
     """Wait until every accelerator has a provider in Placement, and return the devices."""
     deadline = time.monotonic() + READY_SECONDS
     while time.monotonic() < deadline:
-        found = journey.client.get(f"{API}/deployables")["deployables"]
+        found = run.client.get(f"{API}/deployables")["deployables"]
         if found and all(each["rp_uuid"] for each in found):
-            return list(journey.client.get(f"{API}/devices")["devices"])
+            return list(run.client.get(f"{API}/devices")["devices"])
         time.sleep(_PAUSE_SECONDS)
     raise CliError("the accelerators were not reported to Placement: see the log in the state folder")
 
 
-def _states(events: list[SeamEvent]) -> list[tuple[str, str]]:
+def _states(events: list[HopEvent]) -> list[tuple[str, str]]:
     """Return the request's states, each with the first call that showed it."""
     states: list[tuple[str, str]] = []
     for event in events:

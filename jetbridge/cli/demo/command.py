@@ -14,16 +14,16 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from jetbridge.cli.demo.fleet_options import with_options
-from jetbridge.cli.demo.teller import Teller
+from jetbridge.cli.demo.printer import Printer
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json
 from jetbridge.cli.up import parse_port
 
 if TYPE_CHECKING:
-    from jetbridge.cli.demo.accelerator import AcceleratorStory
-    from jetbridge.cli.demo.story import Journey, Story
+    from jetbridge.cli.demo.accelerator import AcceleratorResults
+    from jetbridge.cli.demo.passthrough import DemoResults, DemoRun
     from jetbridge.config.fleet import Fleet
-    from jetbridge.model.events import SeamEvent
+    from jetbridge.model.events import HopEvent
     from jetbridge.pci.request import Alias, AliasTable
     from jetbridge.placement.client import PlacementClient
 
@@ -70,28 +70,28 @@ def demo(
     if port is not None:
         raise CliError(f"--port {port} needs --serve", USAGE)
     path = fleet or Path(__file__).with_name("example-fleet.yaml")
-    teller = Teller(quiet=as_json)
-    story = _play(load_fleet(path), teller)
-    accelerated = _accelerate(teller) if fleet is None else None
-    teller.say(
+    printer = Printer(quiet=as_json)
+    results = _run_demos(load_fleet(path), printer)
+    accelerated = _accelerate(printer) if fleet is None else None
+    printer.say(
         f"Next: `{_program()} demo --serve` for the web console, or docs/tutorials/simulated-fleet.md",
         "dim",
     )
     if as_json:
-        print_json(story.to_json() | ({"accelerators": accelerated.to_json()} if accelerated else {}))
+        print_json(results.to_json() | ({"accelerators": accelerated.to_json()} if accelerated else {}))
 
 
-def _accelerate(teller: Teller) -> AcceleratorStory:
+def _accelerate(printer: Printer) -> AcceleratorResults:
     """Run the accelerator demo on its own fleet."""
-    from jetbridge.cli.demo.accelerator import tell_of_accelerators
+    from jetbridge.cli.demo.accelerator import run_accelerator_demo
     from jetbridge.config.fleet import load_fleet
 
     fleet = load_fleet(Path(__file__).with_name("example-accelerators.yaml"))
     with (
         tempfile.TemporaryDirectory(prefix="jetbridge-demo-") as folder,
-        _service(fleet, Path(folder), teller) as (journey, _, _),
+        _service(fleet, Path(folder), printer) as (run, _, _),
     ):
-        return tell_of_accelerators(journey, teller)
+        return run_accelerator_demo(run, printer)
 
 
 def _program() -> str:
@@ -99,59 +99,57 @@ def _program() -> str:
     return "jetbridge" if shutil.which("jetbridge") else sys.argv[0]
 
 
-def _play(fleet: Fleet, teller: Teller) -> Story:
+def _run_demos(fleet: Fleet, printer: Printer) -> DemoResults:
     with tempfile.TemporaryDirectory(prefix="jetbridge-demo-") as folder:
-        fleet, story = _play_alias(fleet, Path(folder), teller)
-        _play_placement(fleet, Path(folder), story, teller)
-    return story
+        fleet, results = _run_alias_demo(fleet, Path(folder), printer)
+        _run_placement_demo(fleet, Path(folder), results, printer)
+    return results
 
 
-def _play_alias(fleet: Fleet, folder: Path, teller: Teller) -> tuple[Fleet, Story]:
+def _run_alias_demo(fleet: Fleet, folder: Path, printer: Printer) -> tuple[Fleet, DemoResults]:
     """Run the alias passthrough demo. Return the fleet, with any options that had to be added, and the results."""
-    from jetbridge.cli.demo.story import find_target
+    from jetbridge.cli.demo.passthrough import find_target
 
-    with _service(fleet, folder, teller) as (journey, aliases, _):
-        pools = journey.wait_for_hosts(aliases)
+    with _service(fleet, folder, printer) as (run, aliases, _):
+        pools = run.wait_for_hosts(aliases)
         target = find_target(aliases, pools)
         if target is not None:
-            return fleet, _travel(journey, target.alias, teller)
+            return fleet, _boot_and_delete(run, target.alias, printer)
         if aliases:
             raise CliError(f"{fleet.path}: no free device for {_wanted(aliases)}. {_offered(pools)}")
-        extra = _lines_for(journey, fleet, pools)
+        extra = _lines_for(run, fleet, pools)
     # Aliases are read only at start-up, so restart the service with the added options.
-    teller.say(f"{fleet.path} has no alias: the demo adds {_shown(extra)}", "dim")
+    printer.say(f"{fleet.path} has no alias: the demo adds {_shown(extra)}", "dim")
     fleet = _with_lines(fleet, extra)
-    with _service(fleet, folder, teller) as (journey, aliases, _):
-        target = find_target(aliases, journey.wait_for_hosts(aliases))
+    with _service(fleet, folder, printer) as (run, aliases, _):
+        target = find_target(aliases, run.wait_for_hosts(aliases))
         if target is None:
             raise CliError(f"{fleet.path}: no free device for {_wanted(aliases)}")
-        return fleet, _travel(journey, target.alias, teller)
+        return fleet, _boot_and_delete(run, target.alias, printer)
 
 
-def _play_placement(fleet: Fleet, folder: Path, story: Story, teller: Teller) -> None:
+def _run_placement_demo(fleet: Fleet, folder: Path, results: DemoResults, printer: Printer) -> None:
     """Restart the service with PCI in Placement and boot again. If the fleet's options forbid that, print why."""
     from jetbridge.cli.demo.placement import SWITCHES, by_placement
     from jetbridge.errors import JetbridgeError
 
-    teller.chapter("PCI in Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
+    printer.chapter("PCI in Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
     switched = with_options(fleet, SWITCHES)
     try:
-        with _service(switched, folder, teller) as (journey, aliases, placement):
-            journey.wait_for_hosts(aliases)
-            shown = by_placement(
-                journey, placement, story.host, lambda label, text: teller.say(f"   {label:<9} {text}")
-            )
+        with _service(switched, folder, printer) as (run, aliases, placement):
+            run.wait_for_hosts(aliases)
+            shown = by_placement(run, placement, results.host, lambda label, text: printer.say(f"   {label:<9} {text}"))
     except JetbridgeError as error:
-        teller.say(f"   not for this fleet: {error.message}", "yellow")
+        printer.say(f"   not for this fleet: {error.message}", "yellow")
         return
-    story.placement = shown.to_json()
+    results.placement = shown.to_json()
 
 
 @contextlib.contextmanager
-def _service(fleet: Fleet, folder: Path, teller: Teller) -> Iterator[tuple[Journey, AliasTable, PlacementClient]]:
+def _service(fleet: Fleet, folder: Path, printer: Printer) -> Iterator[tuple[DemoRun, AliasTable, PlacementClient]]:
     """Run the all-in-one service on the fleet. Yield a demo driver, the aliases and a Placement client."""
     from jetbridge.cli.client import Client
-    from jetbridge.cli.demo.story import Journey
+    from jetbridge.cli.demo.passthrough import DemoRun
     from jetbridge.config.overrides import apply_overrides
     from jetbridge.config.settings import Settings
     from jetbridge.pci.alias import parse_aliases
@@ -160,61 +158,63 @@ def _service(fleet: Fleet, folder: Path, teller: Teller) -> Iterator[tuple[Journ
     settings = Settings()
     effective = apply_overrides(settings, fleet.config, str(fleet.path))
     aliases = parse_aliases(effective.pci_alias, pci_in_placement=effective.pci_in_placement)
-    events: queue.SimpleQueue[SeamEvent] = queue.SimpleQueue()
+    events: queue.SimpleQueue[HopEvent] = queue.SimpleQueue()
     service = AllInOne(settings, fleet, folder, "127.0.0.1", 0, events=events.put)
     base_url = service.start()
     try:
         with contextlib.closing(Client(base_url)) as client:  # an open connection would delay the stop
-            yield Journey(client, events, teller.event), aliases, service.placement.by("demo")
+            yield DemoRun(client, events, printer.event), aliases, service.placement.by("demo")
     finally:
         service.stop()
 
 
-def _travel(journey: Journey, alias: Alias, teller: Teller) -> Story:
-    story = journey.story
-    before = journey.pools()
-    teller.chapter("The fleet", f"{_some(story.hosts)}: {sum(pool['count'] for pool in before)} devices are free")
-    journey.make_flavor(alias)
-    teller.chapter("The flavor", f"demo: pci_passthrough:alias={alias.name}:1")
-    teller.chapter("The build", "the messages between the services")
-    journey.boot()
-    teller.say(f"ACTIVE after {story.build_seconds:.2f} s", "bold green")
-    journey.look()
-    story.free_before = journey.free_in(before)
-    story.free_during = journey.free_in(journey.pools())
-    teller.chapter("The assigned device", "")
-    teller.outcome(story)
-    _prove(story.free_during == story.free_before - 1, "taken", story.free_before, story.free_during)
-    teller.chapter("The pools", f"{story.host} had {story.free_before} of this kind free, now {story.free_during}")
-    teller.chapter("The delete", "")
-    journey.delete()
-    story.free_after = journey.free_in(journey.pools())
-    _prove(story.free_after == story.free_before, "given back", story.free_before, story.free_after)
-    teller.say(f"the device is back: {story.free_after} free on {story.host}", "bold green")
-    _slice(journey, teller)
-    return story
+def _boot_and_delete(run: DemoRun, alias: Alias, printer: Printer) -> DemoResults:
+    results = run.results
+    before = run.pools()
+    printer.chapter("The fleet", f"{_some(results.hosts)}: {sum(pool['count'] for pool in before)} devices are free")
+    run.make_flavor(alias)
+    printer.chapter("The flavor", f"demo: pci_passthrough:alias={alias.name}:1")
+    printer.chapter("The build", "the messages between the services")
+    run.boot()
+    printer.say(f"ACTIVE after {results.build_seconds:.2f} s", "bold green")
+    run.inspect_server()
+    results.free_before = run.free_in(before)
+    results.free_during = run.free_in(run.pools())
+    printer.chapter("The assigned device", "")
+    printer.outcome(results)
+    _require(results.free_during == results.free_before - 1, "taken", results.free_before, results.free_during)
+    printer.chapter(
+        "The pools", f"{results.host} had {results.free_before} of this kind free, now {results.free_during}"
+    )
+    printer.chapter("The delete", "")
+    run.delete()
+    results.free_after = run.free_in(run.pools())
+    _require(results.free_after == results.free_before, "given back", results.free_before, results.free_after)
+    printer.say(f"the device is back: {results.free_after} free on {results.host}", "bold green")
+    _slice(run, printer)
+    return results
 
 
-def _slice(journey: Journey, teller: Teller) -> None:
+def _slice(run: DemoRun, printer: Printer) -> None:
     """Boot and delete a server with a vGPU, if the fleet has one."""
     from jetbridge.cli.demo.vgpu import boot_and_delete, offered
 
-    kind = offered(journey)
+    kind = offered(run)
     if kind is None:
         return
     wish = f"resources:{kind['resource_class']}=1"
-    teller.chapter(
+    printer.chapter(
         "A slice of a GPU", f"a flavor with {wish}: one {kind['type']} of card {kind['parent']} on {kind['host']}"
     )
-    found = journey.story.vgpu = boot_and_delete(journey, kind)
+    found = run.results.vgpu = boot_and_delete(run, kind)
     vgpu = found["vgpu"]
-    teller.say(f"   {'vGPU':<8} {vgpu['uuid'] or vgpu['parent']}: {vgpu['type']} on {vgpu['parent']}, {vgpu['state']}")
+    printer.say(f"   {'vGPU':<8} {vgpu['uuid'] or vgpu['parent']}: {vgpu['type']} on {vgpu['parent']}, {vgpu['state']}")
     for line in found["hostdev"].splitlines():
-        teller.say(f"     {line}", "cyan")
-    teller.say("the server is deleted, and its vGPU waits for the next one", "bold green")
+        printer.say(f"     {line}", "cyan")
+    printer.say("the server is deleted, and its vGPU waits for the next one", "bold green")
 
 
-def _prove(holds: bool, what: str, before: int, now: int) -> None:
+def _require(holds: bool, what: str, before: int, now: int) -> None:
     if not holds:
         raise CliError(f"the device was not {what}: {before} of its kind were free before the boot, {now} are now")
 
@@ -222,20 +222,20 @@ def _prove(holds: bool, what: str, before: int, now: int) -> None:
 # --- fleets that lack configuration ---------------------------------------------------------------
 
 
-def _lines_for(journey: Journey, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -> Any:
+def _lines_for(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -> Any:
     """Return the options for a fleet without aliases, derived from a pool or else from a scan of its hosts."""
-    from jetbridge.cli.demo.story import alias_of_pool, has_alias
+    from jetbridge.cli.demo.passthrough import alias_of_pool, has_alias
 
     for of_host in pools.values():
         for pool in filter(has_alias, of_host):
             return {"alias": alias_of_pool(pool)}
-    for host in journey.story.hosts:
-        found = journey.client.get("/jetbridge/v1/scan", host=host)["functions"]
+    for host in run.results.hosts:
+        found = run.client.get("/jetbridge/v1/scan", host=host)["functions"]
         for function in sorted(found, key=lambda each: (bool(each["warnings"]), not _is_gpu(each))):
             if (suggestion := function["suggestion"]) is not None:
                 return {key: _parsed(suggestion[key]) for key in ("device_spec", "alias")}
     raise CliError(
-        f"{fleet.path}: its hosts ({_some(journey.story.hosts)}) have no device that can be passed through: give one"
+        f"{fleet.path}: its hosts ({_some(run.results.hosts)}) have no device that can be passed through: give one"
         " hardware (`jetbridge fleet templates` lists what there is)"
     )
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from jetbridge.cli.demo.story import OURS, Journey
+from jetbridge.cli.demo.passthrough import OURS, DemoRun
 from jetbridge.cli.failures import CliError
 from jetbridge.placement.client import PlacementClient
 
@@ -36,35 +36,37 @@ class Provider:
         }
 
 
-def by_placement(journey: Journey, placement: PlacementClient, host: str, tell: Callable[[str, str], None]) -> Provider:
-    """Boot and delete a server on ``host``, and show its allocation. ``tell`` prints a label and a text.
+def by_placement(
+    run: DemoRun, placement: PlacementClient, host: str, print_row: Callable[[str, str], None]
+) -> Provider:
+    """Boot and delete a server on ``host``, and show its allocation. ``print_row`` prints a label and a text.
 
     Raises ``CliError`` if Placement's data is not as expected.
     """
-    (root,) = [each["uuid"] for each in journey.client.get(f"{OURS}/hosts")["hosts"] if each["host"] == host]
+    (root,) = [each["uuid"] for each in run.client.get(f"{OURS}/hosts")["hosts"] if each["host"] == host]
     children = {each.uuid: each for each in placement.in_tree(root) if each.uuid != root}
     before = {uuid: placement.provider_allocations(uuid) for uuid in children}
-    tell("providers", f"{len(children)} of host {host}: {_some(sorted(each.name for each in children.values()))}")
-    journey.boot(host)
-    journey.look()
-    server, address = journey.story.server, journey.story.device["address"]
+    print_row("providers", f"{len(children)} of host {host}: {_some(sorted(each.name for each in children.values()))}")
+    run.boot(host)
+    run.inspect_server()
+    server, address = run.results.server, run.results.device["address"]
     (mine,) = [
         each["rp_uuid"]
-        for each in journey.client.get(f"{OURS}/devices", server=server)["devices"]
+        for each in run.client.get(f"{OURS}/devices", server=server)["devices"]
         if each["address"] == address
     ]
     if mine not in children:
         raise CliError(f"device {address} has no provider in Placement")
     _, inventory = placement.inventories(mine)
     during = placement.provider_allocations(mine)
-    tell("device", f"{address}, inventory of provider {children[mine].name}")
+    print_row("device", f"{address}, inventory of provider {children[mine].name}")
     for name, facts in inventory.items():
-        tell("inventory", f"{name}: total {facts['total']}, reserved {facts['reserved']}")
-    tell("before", _shown(before[mine]))
-    tell("during", _shown(during))
-    journey.delete()
+        print_row("inventory", f"{name}: total {facts['total']}, reserved {facts['reserved']}")
+    print_row("before", _shown(before[mine]))
+    print_row("during", _shown(during))
+    run.delete()
     after = placement.provider_allocations(mine)
-    tell("after", _shown(after))
+    print_row("after", _shown(after))
     if server not in during or server in after or before[mine] != after:
         raise CliError(f"the allocation of server {server} in Placement is not as it should be")
     return Provider(children[mine].name, mine, inventory, before[mine], during, after)

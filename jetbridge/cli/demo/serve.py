@@ -14,8 +14,8 @@ import typer
 
 from jetbridge.cli.client import Client
 from jetbridge.cli.demo.fleet_options import with_options
+from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, OURS
 from jetbridge.cli.demo.placement import SWITCHES
-from jetbridge.cli.demo.story import BUILD_SECONDS, COMPUTE, OURS
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.output import note, print_json
 from jetbridge.cli.stop_signal import StopSignal

@@ -6,41 +6,41 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from jetbridge.cli.demo.story import BUILD_SECONDS, COMPUTE, OURS, READY_SECONDS, Journey
+from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, OURS, READY_SECONDS, DemoRun
 from jetbridge.cli.failures import CliError
 
 _PAUSE_SECONDS = 0.05
 
 
-def offered(journey: Journey) -> Mapping[str, Any] | None:
+def offered(run: DemoRun) -> Mapping[str, Any] | None:
     """Return a vGPU type with free capacity on some card, if any."""
-    types = journey.client.get(f"{OURS}/vgpus/types")["types"]
+    types = run.client.get(f"{OURS}/vgpus/types")["types"]
     return next((each for each in types if each["total"] and each["used"] < each["total"]), None)
 
 
-def boot_and_delete(journey: Journey, kind: Mapping[str, Any]) -> dict[str, Any]:
+def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
     """Boot and delete a server with one vGPU of this type. Return the vGPU and its XML. Raises ``CliError``."""
     flavor = {"name": "demo-vgpu", "ram": 256, "vcpus": 1, "disk": 0, "id": "demo-vgpu"}
-    journey.client.post(f"{COMPUTE}/flavors", {"flavor": flavor})
+    run.client.post(f"{COMPUTE}/flavors", {"flavor": flavor})
     wish = {f"resources:{kind['resource_class']}": "1"}
-    journey.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": wish})
-    server = _boot(journey, kind["host"])
-    rows = [row for row in journey.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    run.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": wish})
+    server = _boot(run, kind["host"])
+    rows = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if not rows:
         raise CliError(f"server {server} is ACTIVE but has no vGPU")
-    xml = journey.client.get(f"{OURS}/servers/{server}/xml")["xml"]
+    xml = run.client.get(f"{OURS}/servers/{server}/xml")["xml"]
     found = {"wish": wish, "vgpu": rows[0], "hostdev": _hostdev(xml, rows[0])}
-    journey.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
-    _until(journey, server, None)
-    left = [row for row in journey.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    run.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
+    _until(run, server, None)
+    left = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if left:
         raise CliError(f"the vGPU {left[0]['uuid']} was not released")
     return found
 
 
-def _boot(journey: Journey, host: str) -> str:
+def _boot(run: DemoRun, host: str) -> str:
     """Boot the server, with retries: its card may be discovered but not yet in Placement."""
-    images = journey.client.get("/image/v2/images", name="tiny")["images"]
+    images = run.client.get("/image/v2/images", name="tiny")["images"]
     body = {
         "name": "demo-vgpu",
         "imageRef": images[0]["id"],
@@ -50,22 +50,22 @@ def _boot(journey: Journey, host: str) -> str:
     }
     deadline = time.monotonic() + READY_SECONDS
     while True:
-        made: str = journey.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
-        server = _until(journey, made, "ACTIVE")
+        made: str = run.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+        server = _until(run, made, "ACTIVE")
         if server is not None and server["status"] == "ACTIVE":
             return made
         if time.monotonic() > deadline:
             fault = (server or {}).get("fault", {}).get("message", "no reason was given")
             raise CliError(f"the server with a vGPU went to ERROR: {fault}")
-        journey.client.send("DELETE", f"{COMPUTE}/servers/{made}", {})
-        _until(journey, made, None)
+        run.client.send("DELETE", f"{COMPUTE}/servers/{made}", {})
+        _until(run, made, None)
 
 
-def _until(journey: Journey, server: str, wanted: str | None) -> Mapping[str, Any] | None:
+def _until(run: DemoRun, server: str, wanted: str | None) -> Mapping[str, Any] | None:
     """Wait until the server has the status ``wanted`` or ERROR, and return it. Return None once it is gone."""
     deadline = time.monotonic() + BUILD_SECONDS
     while time.monotonic() < deadline:
-        found: Mapping[str, Any] | None = journey.client.get_or_none(f"{COMPUTE}/servers/{server}", "server")
+        found: Mapping[str, Any] | None = run.client.get_or_none(f"{COMPUTE}/servers/{server}", "server")
         if found is None or (wanted is not None and found["status"] in (wanted, "ERROR")):
             return found
         time.sleep(_PAUSE_SECONDS)

@@ -17,7 +17,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.providers import ProviderRecord
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.provider import Provider, Seen
+from jetbridge.model.provider import ObservedProvider, Provider
 from jetbridge.model.server import Server
 from jetbridge.model.verdict import Selection
 from jetbridge.numa.topology import GuestTopology
@@ -157,14 +157,14 @@ class DeviceDriver:
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
         """Return the resource providers to report. ``seen`` is their state in Placement, or None before it is read.
 
         Providers that are left out get deleted, so raise ``JetbridgeError`` if the devices are unknown.
         """
         return Contribution()
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
         """Record the providers' UUIDs, given by name, after a report."""
 
     def started(self) -> None:

@@ -25,7 +25,7 @@ from jetbridge.errors import (
     PortInUse,
     ServerNotFound,
     ServiceUnavailable,
-    in_words,
+    error_text,
 )
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
@@ -280,13 +280,13 @@ def _why_unwanted(vm_state: VmState, task_state: TaskState | None) -> str | None
 
 def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed: StepFailed, renew: Renew) -> None:
     uuid, cause = sent.server, failed.cause
-    kind, reason = failure_kind(cause), in_words(cause)
+    kind, reason = failure_kind(cause), error_text(cause)
     runs_on = next((left.error for left in failed.left if left.step == START), None)
     if runs_on is not None:
         # Do not reschedule: the server would run on two hosts. Deleting the server retries the stop.
         kind = "aborted"
         reason = (
-            f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps its resources: {in_words(runs_on)}"
+            f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps its resources: {error_text(runs_on)}"
         )
     elif isinstance(cause, PlacementOutdated) and is_put_right(host, context, uuid, sent.selection, renew):
         kind = "claim_lost"  # Placement is corrected now, so the host need not be excluded

@@ -30,7 +30,7 @@ from jetbridge.errors import (
     NotFound,
     PciDeviceDetachFailed,
     ServerInvalidState,
-    in_words,
+    error_text,
 )
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.context import RequestContext
@@ -38,7 +38,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import NetworkRequest, Server, VmState
 from jetbridge.network.embedded import mac_address
-from jetbridge.network.nics import Chosen, Wish, check_mac, choose, nic_of, request_of
+from jetbridge.network.nics import NicRequest, ResolvedNic, check_mac, choose, nic_of, request_of
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
@@ -195,9 +195,11 @@ ATTACH_STEPS: tuple[Step[NicContext], ...] = (
 )
 
 
-def attach_interface(host: AgentHost, context: RequestContext, server: Server, wish: Wish | None) -> NetworkRequest:
-    """Attach a NIC under the server's lock, or undo everything and raise. With ``wish`` None, use the only network."""
-    (chosen,) = choose(host.ports, context, "auto" if wish is None else [wish])
+def attach_interface(
+    host: AgentHost, context: RequestContext, server: Server, requested: NicRequest | None
+) -> NetworkRequest:
+    """Attach a NIC under the server's lock, or undo everything and raise. With ``requested`` None, use the only network."""
+    (chosen,) = choose(host.ports, context, "auto" if requested is None else [requested])
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(
             server=server.uuid,
@@ -313,7 +315,7 @@ def take_out_lost(host: AgentHost, server: Server) -> bool:
     return bool(lost)
 
 
-def _note_attach(host: AgentHost, server: Server, chosen: Chosen) -> tuple[NetworkRequest, PciRequest | None, int]:
+def _note_attach(host: AgentHost, server: Server, chosen: ResolvedNic) -> tuple[NetworkRequest, PciRequest | None, int]:
     def write(conn: Connection) -> tuple[NetworkRequest, PciRequest | None, int]:
         _check_idle(conn, server, "attach_interface")
         if chosen.port is not None:
@@ -361,7 +363,7 @@ def _record(host: AgentHost, build_id: int, step: str) -> None:
 def _as_asked(server: Server, failed: StepFailed) -> JetbridgeError:
     """Translate a failure into the error for the API's caller."""
     cause = failed.cause
-    reason = in_words(cause)
+    reason = error_text(cause)
     if isinstance(cause, ComputeResourcesUnavailable):
         return InterfaceAttachPciClaimFailed(server=server.uuid, reason=str(cause.facts.get("reason", reason)))
     if isinstance(cause, JetbridgeError) and cause.http_status < 500:

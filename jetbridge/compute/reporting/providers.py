@@ -33,7 +33,7 @@ from jetbridge.errors import (
     PlacementInventoryInUse,
     PlacementRefused,
 )
-from jetbridge.model.provider import Provider, ProviderTree, Seen
+from jetbridge.model.provider import ObservedProvider, Provider, ProviderTree
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS
 from jetbridge.placement.host_tree import root_provider
@@ -242,7 +242,7 @@ class ProviderReport:
         first = self._wanted(node, None)
         return _Facts(node, records, stands, first, _digest(first.tree, self._unsupported))
 
-    def _wanted(self, node: ComputeNode, seen: Mapping[str, Mapping[str, Seen]] | None) -> _Wanted:
+    def _wanted(self, node: ComputeNode, seen: Mapping[str, Mapping[str, ObservedProvider]] | None) -> _Wanted:
         parts: dict[str, Contribution] = {
             driver.kind: driver.providers(node, None if seen is None else seen.get(driver.kind, {}))
             for driver in self._host.drivers
@@ -442,11 +442,11 @@ def _heals_new_devices(wanted: _Wanted, before: _Wanted) -> bool:
     return any(consumer in moved for consumer, *_ in wanted.tree.heal)
 
 
-def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, Seen]]:
+def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, ObservedProvider]]:
     """Index the providers' state by kind and name."""
-    found: dict[str, dict[str, Seen]] = {}
+    found: dict[str, dict[str, ObservedProvider]] = {}
     for each in placed:
-        found.setdefault(each.record.kind, {})[each.record.name] = Seen(
+        found.setdefault(each.record.kind, {})[each.record.name] = ObservedProvider(
             traits=each.record.traits,
             allocations=each.allocations,
             reserved={name: inventory.get("reserved", 0) for name, inventory in each.record.inventories.items()},
@@ -454,7 +454,7 @@ def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, Seen]]:
     return found
 
 
-def _has(seen: Mapping[str, Seen], consumer: str, name: str, resource_class: str, amount: int) -> bool:
+def _has(seen: Mapping[str, ObservedProvider], consumer: str, name: str, resource_class: str, amount: int) -> bool:
     return name in seen and seen[name].allocations.get(consumer, {}).get(resource_class) == amount
 
 

@@ -15,7 +15,7 @@ from jetbridge.config.load import read_settings
 from jetbridge.config.references import References
 from jetbridge.errors import InvalidConfiguration, PlacementUnavailable
 from jetbridge.findings import Finding
-from jetbridge.pci.words import lenient_bool
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import MICROVERSION
 from jetbridge.placement.transport import Transport

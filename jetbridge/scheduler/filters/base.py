@@ -30,7 +30,7 @@ class HostFilter(Protocol):
 
 @runtime_checkable
 class ValueFilter(HostFilter, Protocol):
-    """A filter whose answer follows from the host's look (``HostState.look``) and from what the request asks for, not from which
+    """A filter whose answer follows from the host's look (``HostState.fingerprint``) and from what the request asks for, not from which
     host it is nor whose server: hosts that look alike are judged once. Other filters are asked for every host every time."""
 
     def sees(self, state: HostState) -> Hashable | None:

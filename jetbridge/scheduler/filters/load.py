@@ -9,7 +9,7 @@ from importlib.metadata import entry_points
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.aggregate import TENANT_KEY
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.scheduler.filters import affinity, aggregate, counts, hypervisor
 from jetbridge.scheduler.filters.base import FilterFactory, HostFilter
 from jetbridge.scheduler.filters.compute import AvailabilityZoneFilter, ComputeFilter

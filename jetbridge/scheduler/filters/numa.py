@@ -22,7 +22,7 @@ class NUMATopologyFilter:
         self._packing = packing
 
     def sees(self, state: HostState) -> Hashable:
-        return (state.look.devices, state.look.cells)
+        return (state.fingerprint.devices, state.fingerprint.cells)
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         if spec.numa_topology is None:

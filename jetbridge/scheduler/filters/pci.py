@@ -17,7 +17,7 @@ class PciPassthroughFilter:
     name = "PciPassthroughFilter"
 
     def sees(self, state: HostState) -> Hashable:
-        return state.look.devices
+        return state.fingerprint.devices
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         if not spec.pci_requests:

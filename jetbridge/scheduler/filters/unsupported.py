@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.pci.words import nearest
+from jetbridge.pci.parsing import nearest
 from jetbridge.scheduler.filters.load import BUILT_IN, OTHERS, OWN
 
 REQUEST_DRIVEN = frozenset({"JsonFilter", "SimpleCIDRAffinityFilter"})

@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from socketserver import StreamRequestHandler, ThreadingUnixStreamServer
 
-from jetbridge.errors import JetbridgeError, in_words
+from jetbridge.errors import JetbridgeError, error_text
 from jetbridge.service.helper.actions import ACTIONS, Caller, Machine
 
 logger = logging.getLogger(__name__)
@@ -43,7 +43,7 @@ class _Handler(StreamRequestHandler):
             request = json.loads(line)
             reply = {"result": ACTIONS[request["action"]](self.server.machine, caller, **request["arguments"])}
         except (JetbridgeError, OSError, ValueError, TypeError, KeyError) as error:
-            reply = {"error": in_words(error)}
+            reply = {"error": error_text(error)}
             logger.warning("The request of user %d failed: %r", caller.uid, reply["error"])
         with suppress(OSError):
             self.wfile.write(json.dumps(reply).encode() + b"\n")

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 from jetbridge.db import spans
 from jetbridge.db.engine import Database
-from jetbridge.journey.seams import CLIENT, Seams
+from jetbridge.journey.spans import CLIENT, HopTracer
 from jetbridge.journey.tracing import Tracing
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
 from tests.unit.journey.spans import BEGAN, span
 
@@ -70,11 +70,11 @@ def test_old_spans_are_purged(database: Database) -> None:
 
 def test_threads_at_once_lose_no_span(database: Database) -> None:
     tracing = Tracing(lambda ended: database.write(lambda conn: spans.insert(conn, ended)), "test", "test")
-    seams = Seams(tracer=tracing.tracer)
+    hops = HopTracer(tracer=tracing.tracer)
 
     def work(name: str) -> None:
         for _ in range(100):
-            with seams.crossing(Seam.CALL, CLIENT, "api", name, request_id="req-1"):
+            with hops.span(HopKind.CALL, CLIENT, "api", name, request_id="req-1"):
                 pass
 
     threads = [threading.Thread(target=work, args=(str(number),)) for number in range(4)]

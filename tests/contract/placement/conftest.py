@@ -10,8 +10,8 @@ import pytest
 
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.settings import Settings
-from jetbridge.journey.seams import Seams
-from jetbridge.model.events import SeamEvent
+from jetbridge.journey.spans import HopTracer
+from jetbridge.model.events import HopEvent
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
@@ -26,7 +26,7 @@ class Ledger:
     database: Path
     server: EmbeddedPlacement
     client: PlacementClient
-    events: list[SeamEvent] = field(default_factory=list)
+    events: list[HopEvent] = field(default_factory=list)
 
 
 @pytest.fixture
@@ -35,9 +35,9 @@ def ledger(tmp_path: Path) -> Iterator[Ledger]:
     database = tmp_path / "placement.sqlite3"
     server = EmbeddedPlacement(Authenticator(), database, tmp_path / "placement.log", "127.0.0.1", 0, forks())
     server.start()
-    events: list[SeamEvent] = []
+    events: list[HopEvent] = []
     adapter = placement_adapter(Settings(), Endpoint(server.url, server.own_token))
     try:
-        yield Ledger(database, server, PlacementClient(Transport(adapter, Seams(events=events.append))), events)
+        yield Ledger(database, server, PlacementClient(Transport(adapter, HopTracer(events=events.append))), events)
     finally:
         server.stop()

@@ -19,8 +19,8 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, operations, pci_devices
 from jetbridge.errors import NoValidHost, PlacementUnavailable
-from jetbridge.journey.seams import Seams
-from jetbridge.model.events import SeamEvent
+from jetbridge.journey.spans import HopTracer
+from jetbridge.model.events import HopEvent
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
@@ -64,11 +64,11 @@ def built(cloud: Cloud, gpus: int, index: int = 0) -> str:
     return server_uuid
 
 
-def transport_of(ledger: Ledger, told: Callable[[SeamEvent], None] = lambda event: None) -> Transport:
+def transport_of(ledger: Ledger, told: Callable[[HopEvent], None] = lambda event: None) -> Transport:
     """Return a transport that gives up at once if Placement is unreachable."""
     adapter = placement_adapter(Settings(), Endpoint(ledger.server.url, ledger.server.own_token))
     ticks = count(0, 1 + int(PATIENCE_SECONDS))
-    return Transport(adapter, Seams(events=told), monotonic=lambda: float(next(ticks)), pause=lambda seconds: None)
+    return Transport(adapter, HopTracer(events=told), monotonic=lambda: float(next(ticks)), pause=lambda seconds: None)
 
 
 def scheduler_of(cloud: Cloud, transport: Transport, **options: Any) -> SchedulerManager:
@@ -89,7 +89,7 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(cloud: 
         reported(cloud, ledger, name, gpus=1)
     meeting = threading.Barrier(2)
 
-    def told(event: SeamEvent) -> None:
+    def told(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations"):
             meeting.wait(TOGETHER_SECONDS)
 
@@ -106,7 +106,7 @@ def test_one_server_that_is_asked_for_twice_at_once_gets_a_host_both_times(cloud
     reported(cloud, ledger, "h1", gpus=2)
     meeting = threading.Barrier(2)
 
-    def told(event: SeamEvent) -> None:
+    def told(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not meeting.broken:
             with suppress(threading.BrokenBarrierError):
                 meeting.wait(TOGETHER_SECONDS)
@@ -169,7 +169,7 @@ def test_a_multi_server_request_that_does_not_fit_never_calls_placement(cloud: C
     reported(cloud, ledger, "h1", gpus=2)
     written: list[str] = []
 
-    def told(event: SeamEvent) -> None:
+    def told(event: HopEvent) -> None:
         written.append(event.what)
 
     scheduler = scheduler_of(cloud, transport_of(ledger, told))
@@ -187,7 +187,7 @@ def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocati
     reported(cloud, ledger, "h2", gpus=3)
     others: list[str] = []
 
-    def told(event: SeamEvent) -> None:
+    def told(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not others:
             others.append("")
             with ThreadPoolExecutor(1) as pool:
@@ -215,7 +215,7 @@ def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud
     holder = held_by_another(cloud, ledger, "0000:01:00.0")
     others: list[list[str]] = []
 
-    def told(event: SeamEvent) -> None:
+    def told(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not others:
             others.append([])
             ledger.client.delete_allocations(holder)
@@ -236,7 +236,7 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(cloud: C
     with ThreadPoolExecutor(1) as pool:
         alone: list[Future[str]] = []
 
-        def told(event: SeamEvent) -> None:
+        def told(event: HopEvent) -> None:
             if event.what.startswith("PUT /allocations") and not alone:
                 alone.append(pool.submit(lambda: scheduler.select(CONTEXT, [single])[0][0].host))
                 with suppress(TimeoutError):

@@ -17,9 +17,9 @@ from jetbridge.errors import (
     PlacementRefused,
     PlacementUnknownName,
 )
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import ConsumerAllocations, ProviderRecord
@@ -265,14 +265,14 @@ def after_nth_look(ledger: Ledger, consumer: str, count: int, write: Callable[[]
     """Return a client that loses a race: ``write`` runs after its ``count``-th read of the consumer's allocations."""
     looks = 0
 
-    def watch(event: SeamEvent) -> None:
+    def watch(event: HopEvent) -> None:
         nonlocal looks
         if event.what == f"GET /allocations/{consumer}":
             looks += 1
             if looks == count:
                 write()
 
-    return replace(ledger.client, transport=replace(ledger.client.transport, seams=Seams(events=watch)))
+    return replace(ledger.client, transport=replace(ledger.client.transport, hops=HopTracer(events=watch)))
 
 
 @pytest.mark.parametrize("count", [1, 2])
@@ -299,6 +299,6 @@ def test_each_request_emits_a_rest_event_with_its_caller(ledger: Ledger) -> None
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-1")
     ledger.client.by("scheduler", context, "server-1").provider_named("gpu1")
     (event,) = ledger.events
-    assert (event.seam, event.source, event.target) == (Seam.REST, "scheduler", "placement")
+    assert (event.seam, event.source, event.target) == (HopKind.REST, "scheduler", "placement")
     assert (event.what, event.request_id, event.server) == ("GET /resource_providers", "req-1", "server-1")
     assert event.essentials == {"name": "gpu1", "status": "200"}

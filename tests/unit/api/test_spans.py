@@ -11,7 +11,7 @@ from fastapi.testclient import TestClient
 from jetbridge.api import errors
 from jetbridge.api.middleware.http import RequestFrame
 from jetbridge.errors import ServerNotFound
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from tests.unit.journey.spans import Recorder
 
 SERVER = "11111111-2222-4333-8444-555555555555"
@@ -32,7 +32,7 @@ def door(recorder: Recorder) -> TestClient:
 
     @routes.post("/servers", status_code=202)
     def create() -> Any:
-        with recorder.seams.crossing(Seam.CAST, "api", "conductor", "build_servers", request_id="req-1"):
+        with recorder.hops.span(HopKind.CAST, "api", "conductor", "build_servers", request_id="req-1"):
             return {}
 
     @routes.delete("/servers/{server_id}")
@@ -43,7 +43,7 @@ def door(recorder: Recorder) -> TestClient:
     app = FastAPI()
     errors.install(app)
     app.include_router(outer)
-    app.add_middleware(RequestFrame, seams=recorder.seams)
+    app.add_middleware(RequestFrame, hops=recorder.hops)
     return TestClient(app)
 
 
@@ -51,7 +51,7 @@ def test_what_a_handler_sends_is_a_child_of_the_request(door: TestClient, record
     """Handlers run in a different thread from the middleware."""
     answer = door.post("/compute/v2.1/servers")
     cast, rest = recorder.spans
-    assert (rest.seam, rest.source, rest.target, rest.parent_id) == (Seam.REST, "client", "api", None)
+    assert (rest.seam, rest.source, rest.target, rest.parent_id) == (HopKind.REST, "client", "api", None)
     assert rest.what == "POST /compute/v2.1/servers"
     assert rest.request_id == answer.headers["x-openstack-request-id"]
     assert rest.essentials == {"status": "202"}

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.cli.demo.story import alias_of_pool, find_target, has_alias, hostdev_of
+from jetbridge.cli.demo.passthrough import alias_of_pool, find_target, has_alias, hostdev_of
 from jetbridge.cli.failures import CliError
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device import DeviceType

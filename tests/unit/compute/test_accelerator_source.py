@@ -12,7 +12,7 @@ from jetbridge.compute.inventory import take_inventory
 from jetbridge.db import accelerators, arqs, compute_nodes, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Arq, ArqState
-from jetbridge.model.provider import Inventory, Seen
+from jetbridge.model.provider import Inventory, ObservedProvider
 from tests.unit.compute.conftest import T4, Bench, MakeBench
 from tests.unit.compute.test_accelerators import GPUS, known, lines
 
@@ -24,7 +24,7 @@ def host(bench: MakeBench) -> Bench:
     return bench(devices=GPUS[:1], **lines({**T4, "type": "GPU", "traits": "CUSTOM_A"}))
 
 
-def contribution(host: Bench, seen: dict[str, Seen] | None = None) -> Any:
+def contribution(host: Bench, seen: dict[str, ObservedProvider] | None = None) -> Any:
     with host.host.database.read() as conn:
         node = compute_nodes.of_host(conn, "h1")
     return contribute(host.host, node, seen)
@@ -77,9 +77,11 @@ def test_a_server_lacks_only_what_is_not_allocated(host: Bench) -> None:
         accelerators.take(conn, card.handles[0].id, arq.uuid)
 
     host.host.database.write(give)
-    assert contribution(host, {NAME: Seen()}).heal == ()  # it is on no host yet: whoever builds it allocates
+    assert (
+        contribution(host, {NAME: ObservedProvider()}).heal == ()
+    )  # it is on no host yet: whoever builds it allocates
     host.host.database.write(lambda conn: servers.place(conn, server.uuid, "h1", "h1", host.node_id))
-    assert contribution(host, {NAME: Seen()}).heal == ((server.uuid, NAME, "PGPU", 1),)
-    allocated = Seen(allocations={server.uuid: {"PGPU": 1}})
+    assert contribution(host, {NAME: ObservedProvider()}).heal == ((server.uuid, NAME, "PGPU", 1),)
+    allocated = ObservedProvider(allocations={server.uuid: {"PGPU": 1}})
     assert contribution(host, {NAME: allocated}).heal == ()
     assert contribution(host).heal == ()

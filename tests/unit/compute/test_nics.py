@@ -20,7 +20,7 @@ from jetbridge.model.network import Network, Port
 from jetbridge.model.server import NetworkRequest, Server, VmState
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.nics import Wish
+from jetbridge.network.nics import NicRequest
 from jetbridge.pci.port import VnicType
 from tests.placed import place
 from tests.servers.neutron import Neutron, neutron
@@ -74,7 +74,7 @@ def test_a_host_that_tracks_no_device_says_so(bench: MakeBench) -> None:
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
     with pytest.raises(InterfaceAttachPciClaimFailed, match=f"attached to server {waiting.uuid}") as refusal:
-        attach_interface(host, CONTEXT, made.get(waiting), Wish(port="p1"))
+        attach_interface(host, CONTEXT, made.get(waiting), NicRequest(port="p1"))
     assert refusal.value.http_status == 400
     assert ports.port("p1").device_id == ""
     with host.database.read() as conn:

@@ -15,7 +15,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.db import compute_nodes
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidConfiguration, InvalidLibvirtMdevConfig
-from jetbridge.mdev.choice import Wanted
+from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from tests.unit.compute.conftest import Bench, MakeBench
 from tests.unit.compute.vgpu_hosts import (
@@ -106,7 +106,7 @@ def test_providers_are_the_cards(bench: MakeBench) -> None:
             "nvidia-222", "nvidia-712", nvidia_712=TypeOptions(("0000:65:00.0",), mdev_class="CUSTOM_A40")
         ),
     )
-    server, _ = boot(host, Wanted(CARD, "VGPU", 2))
+    server, _ = boot(host, VgpuRequest(CARD, "VGPU", 2))
     contribution = told(host)
     children = contribution.children
     assert {child.name: {name: one.total for name, one in child.inventories.items()} for child in children} == {
@@ -130,12 +130,12 @@ def test_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeBench
     host = bench(devices=[large(0x3B), large(0x5E)], settings=capped)
     assert totals(host) == {CARD: {"VGPU": 10}}
     assert [child.name for child in told(host).children] == [f"h1_{CARD}"]
-    boot(host, Wanted(CARD, "VGPU", 10))
+    boot(host, VgpuRequest(CARD, "VGPU", 10))
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 10}}
     for card, words in ((CARD, "has 0 of 10"), ("pci_0000_5e_00_0", "has 0 of 0")):
         with pytest.raises(ComputeResourcesUnavailable, match=words):
-            claim(host, Wanted(card, "VGPU", 1))
+            claim(host, VgpuRequest(card, "VGPU", 1))
     lower = with_settings(host, settings("nvidia-222", nvidia_222=TypeOptions(max_instances=3)))
     assert totals(lower) == {CARD: {"VGPU": 10}}
     assert len(existing(lower)) == 10
@@ -159,7 +159,7 @@ def test_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_nor_
     # The card carries another type by now, so that there is no room for its own.
     assert totals(host) == {CARD: {"VGPU": 4}}
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 0 vGPUs of type nvidia-223"):
-        claim(host, Wanted("pci_0000_5e_00_0", "VGPU", 1))
+        claim(host, VgpuRequest("pci_0000_5e_00_0", "VGPU", 1))
 
 
 def test_a_type_is_its_whole_name(bench: MakeBench) -> None:
@@ -174,13 +174,13 @@ def test_a_type_is_its_whole_name(bench: MakeBench) -> None:
     assert made.type == "nvidia-55"
     for card in ("pci_0000_5e_00_0", "pci_0000_65_00_0"):
         with pytest.raises(ComputeResourcesUnavailable, match=f"card {card} offers no VGPU"):
-            claim(host, Wanted(card, "VGPU", 1))
+            claim(host, VgpuRequest(card, "VGPU", 1))
 
 
 def test_the_class_of_a_default_type_is_that_of_its_cards(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(mdev_class="CUSTOM_SMALL")))
     assert totals(host) == {CARD: {"CUSTOM_SMALL": 4}}
-    _, [mine] = boot(host, Wanted(CARD, "CUSTOM_SMALL", 1))
+    _, [mine] = boot(host, VgpuRequest(CARD, "CUSTOM_SMALL", 1))
     assert mine.resource_class == "CUSTOM_SMALL"
 
 

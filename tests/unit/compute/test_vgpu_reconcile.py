@@ -14,7 +14,7 @@ from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.db import operations, servers, vgpu_cards
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidLibvirtMdevConfig
-from jetbridge.mdev.choice import Wanted
+from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import State, Vgpu
 from jetbridge.model.server import Server
@@ -47,7 +47,7 @@ def test_after_a_restart_of_the_host_everything_comes_back(bench: MakeBench) -> 
         devices=[WHOLE, VENDOR],
         settings=settings("nvidia-222", "nvidia-558", nvidia_558=TypeOptions(("0000:65:00.0",))),
     )
-    server, [mdev, vendor] = boot(host, ONE, Wanted("pci_0000_65_00_0", "VGPU", 1))
+    server, [mdev, vendor] = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     simulated(host).reboot_host()
     assert (list(existing(host)), carried(host, 1)) == ([mdev.uuid], "0")
     vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
@@ -92,7 +92,7 @@ def test_what_a_killed_process_made_is_found_by_its_record(bench: MakeBench) -> 
         devices=[WHOLE, VENDOR],
         settings=settings("nvidia-222", "nvidia-558", nvidia_558=TypeOptions(("0000:65:00.0",))),
     )
-    server, [mdev, vendor] = claim(host, ONE, Wanted("pci_0000_65_00_0", "VGPU", 1))
+    server, [mdev, vendor] = claim(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     make_foreign(host, uuid=mdev.uuid)  # under our UUID: it was us
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     tracker.release(host.host, None, server.uuid, host.node_id)
@@ -249,7 +249,7 @@ def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
     assert caplog.text.count("is unassigned, but domain instance-00000001 uses it") == 1
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 3}}
-    _, others = boot(host, Wanted(CARD, "VGPU", 3))
+    _, others = boot(host, VgpuRequest(CARD, "VGPU", 3))
     assert mine.uuid not in {vgpu.uuid for vgpu in others}
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 3"):
         claim(host, ONE)
@@ -275,7 +275,7 @@ def test_what_a_build_is_working_on_is_left_to_it(bench: MakeBench) -> None:
 def test_one_that_a_server_gets_while_it_is_looked_at_is_not_given_up(bench: MakeBench) -> None:
     """The pass has read that nobody has it and that it was never made; while it starts another one, a claim takes it."""
     host = bench(devices=[WHOLE, {**WHOLE, "address": "0000:5e:00.0"}], settings=settings("nvidia-222"))
-    wanted = Wanted("pci_0000_5e_00_0", "VGPU", 1)
+    wanted = VgpuRequest("pci_0000_5e_00_0", "VGPU", 1)
     killed, [reserved] = claim(host, wanted)
     tracker.release(host.host, None, killed.uuid, host.node_id)
     first, [stopped] = boot(host, ONE)

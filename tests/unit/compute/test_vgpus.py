@@ -18,7 +18,7 @@ from jetbridge.errors import (
     PlacementOutdated,
     ProbeFailed,
 )
-from jetbridge.mdev.choice import Wanted
+from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import State
 from jetbridge.model.server import Server
@@ -85,7 +85,7 @@ def test_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
 
 def test_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(bench: MakeBench) -> None:
     host = bench(devices=[SLICED], settings=settings("nvidia-712"))
-    card = Wanted("pci_0000_65_00_0", "VGPU", 1)
+    card = VgpuRequest("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}
     for _ in range(4):
         boot(host, card)
@@ -98,7 +98,7 @@ def test_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(benc
 
 def test_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
-    card = Wanted("pci_0000_65_00_0", "VGPU", 1)
+    card = VgpuRequest("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # no description says that two fit
     server, [mine] = boot(host, card)
     assert (mine.parent, carried(host, 1)) == ("pci_0000_65_00_1", "558")
@@ -117,7 +117,7 @@ def test_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
 def test_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_told_so(bench: MakeBench) -> None:
     """Its functions offer room until the last vGPU that fits is made: all who were quick had one reserved."""
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
-    quick = [claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
+    quick = [claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
     for server in quick[:2]:
         vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     with pytest.raises(PlacementOutdated, match=r"carries no more vGPUs of type nvidia-558: .*Input/output error"):
@@ -126,7 +126,7 @@ def test_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_tol
 
 def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
-    server, mine = boot(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
+    server, mine = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
         vgpu.uuid for vgpu in mine
     ]
@@ -137,7 +137,7 @@ def test_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     take_inventory(host.host)
-    server, [mine] = boot(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
+    server, [mine] = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     assert mine.parent == "pci_0000_65_00_2"
     delete(host, server)
     reconcile(host.host, starting=True)
@@ -146,7 +146,7 @@ def test_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> None:
 
 def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> None:
     host = bench(devices=[{**VENDOR, "vgpu_types": {"558": "A", "559": "B"}}], settings=settings("nvidia-558"))
-    server, _ = claim(host, Wanted("pci_0000_65_00_0", "VGPU", 1))
+    server, _ = claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")
     with pytest.raises(HypervisorError, match="it carries nvidia-559, which was set outside Jetbridge"):
         vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
@@ -158,7 +158,7 @@ def test_several_of_one_card_and_a_virtual_parent(bench: MakeBench) -> None:
     host = bench(nodedevs=str(LAB), settings=settings("labvgpu-1", "mtty-2", mtty_2=TypeOptions(("mtty_mtty",))))
     # The documents have an mdev of each parent already, which aren't ours.
     assert totals(host) == {"pci_0000_42_00_0": {"VGPU": 23}, "mtty_mtty": {"VGPU": 11}}
-    _, mine = boot(host, Wanted("pci_0000_42_00_0", "VGPU", 2), Wanted("mtty_mtty", "VGPU", 1))
+    _, mine = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
     assert [vgpu.parent for vgpu in mine] == ["pci_0000_42_00_0", "pci_0000_42_00_0", "mtty_mtty"]
     assert [vgpu.uuid for vgpu in vgpus.guest_vgpus(host.host, mine)] == [vgpu.uuid for vgpu in mine]
 
@@ -167,7 +167,7 @@ def test_a_claim_that_fails_leaves_nothing_reserved(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server = host.server()
     with pytest.raises(ComputeResourcesUnavailable, match="5 wanted"):
-        claim(host, ONE, Wanted(CARD, "VGPU", 5), server=server)
+        claim(host, ONE, VgpuRequest(CARD, "VGPU", 5), server=server)
     assert ours(host) == ()
     assert host.get(server).compute_node_id is None
 
@@ -189,7 +189,7 @@ def test_a_hundred_servers_leak_nothing(bench: MakeBench) -> None:
     make_foreign(host)
     made: Sequence[str] = ()
     for _ in range(100):
-        server, mine = boot(host, ONE, Wanted("pci_0000_65_00_0", "VGPU", 1))
+        server, mine = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
         made = [vgpu.uuid for vgpu in mine if vgpu.parent == CARD]
         delete(host, server)
     assert set(existing(host)) == {FOREIGN, *made}

@@ -13,7 +13,7 @@ from jetbridge.compute.reconcile import reconcile
 from jetbridge.config.settings import Settings
 from jetbridge.db import servers, vgpu_cards
 from jetbridge.db import vgpus as rows
-from jetbridge.mdev.choice import Wanted
+from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import Vgpu
 from jetbridge.model.server import Server, VmState
@@ -58,7 +58,7 @@ def simulated(bench: Bench) -> SimulatedConnection:
     return connection
 
 
-def claim(bench: Bench, *wanted: Wanted, server: Server | None = None) -> tuple[Server, tuple[Vgpu, ...]]:
+def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> tuple[Server, tuple[Vgpu, ...]]:
     server = server or bench.server()
 
     class Allocated(VgpuDriver):
@@ -71,7 +71,7 @@ def claim(bench: Bench, *wanted: Wanted, server: Server | None = None) -> tuple[
     return server, claimed.vgpus
 
 
-def boot(bench: Bench, *wanted: Wanted) -> tuple[Server, tuple[Vgpu, ...]]:
+def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
     """As far as the vGPUs are concerned: there is no domain."""
     server, _ = claim(bench, *wanted)
     mine = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
@@ -133,4 +133,4 @@ def with_settings(bench: Bench, changed: Settings) -> Bench:
     return again
 
 
-ONE = Wanted(CARD, "VGPU", 1)
+ONE = VgpuRequest(CARD, "VGPU", 1)

@@ -11,22 +11,22 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
 from jetbridge.journey import attributes
-from jetbridge.journey.seams import Seams
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.journey.spans import HopTracer
+from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.model.span import Span
 
 BEGAN = datetime(2026, 3, 1, 12, 0, 0)
 
 
 class Recorder:
-    """Provides ``seams`` that keep their events and spans in memory."""
+    """Provides ``hops`` that keep their events and spans in memory."""
 
     def __init__(self, at: float = 1000.0) -> None:
         self._memory = InMemorySpanExporter()
         provider = TracerProvider(shutdown_on_exit=False)
         provider.add_span_processor(SimpleSpanProcessor(self._memory))
-        self.events: list[SeamEvent] = []
-        self.seams = Seams(self.events.append, provider.get_tracer("test"), lambda: at)
+        self.events: list[HopEvent] = []
+        self.hops = HopTracer(self.events.append, provider.get_tracer("test"), lambda: at)
 
     @property
     def spans(self) -> Sequence[Span]:
@@ -39,7 +39,7 @@ def span(span_id: str, parent_id: str | None = None, at: float = 0.0, **more: An
         "trace_id": "0" * 31 + "1",
         "request_id": "req-1",
         "server": None,
-        "seam": Seam.CALL,
+        "seam": HopKind.CALL,
         "source": "api",
         "target": "conductor",
         "what": "build",

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
-from jetbridge.journey.seams import CLIENT, Seams
+from jetbridge.journey.spans import CLIENT, HopTracer
 from jetbridge.journey.store import SpanStore, Write
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
 
 WAIT = 20
@@ -39,10 +39,10 @@ class Traced:
         self.store = SpanStore(write, **limits)  # type: ignore[arg-type]
         provider = TracerProvider(shutdown_on_exit=False)
         provider.add_span_processor(self.store)
-        self.seams = Seams(tracer=provider.get_tracer("test"))
+        self.hops = HopTracer(tracer=provider.get_tracer("test"))
 
-    def cross(self, what: str, seam: Seam = Seam.CALL, request_id: str | None = "req-1") -> None:
-        with self.seams.crossing(seam, CLIENT, "api", what, request_id=request_id):
+    def cross(self, what: str, seam: HopKind = HopKind.CALL, request_id: str | None = "req-1") -> None:
+        with self.hops.span(seam, CLIENT, "api", what, request_id=request_id):
             pass
 
 
@@ -107,13 +107,13 @@ def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(cap
 def test_read_only_requests_without_children_are_not_stored() -> None:
     database = Database()
     traced = Traced(database.write, pause_seconds=60)
-    traced.cross("GET /servers/{server_id}", Seam.REST)
-    traced.cross("POST /servers", Seam.REST)
-    traced.cross("node_devices", Seam.LIBRARY, request_id=None)
-    with traced.seams.crossing(Seam.REST, CLIENT, "api", "GET /xml", request_id="req-2"):
+    traced.cross("GET /servers/{server_id}", HopKind.REST)
+    traced.cross("POST /servers", HopKind.REST)
+    traced.cross("node_devices", HopKind.LIBRARY, request_id=None)
+    with traced.hops.span(HopKind.REST, CLIENT, "api", "GET /xml", request_id="req-2"):
         traced.cross("domain_xml")
-    with traced.seams.crossing(Seam.CALL, "conductor", "scheduler", "select_destinations", request_id="req-3"):
-        traced.cross("GET /resource_providers", Seam.REST)
+    with traced.hops.span(HopKind.CALL, "conductor", "scheduler", "select_destinations", request_id="req-3"):
+        traced.cross("GET /resource_providers", HopKind.REST)
     traced.store.shutdown()
     assert database.names == [
         "POST /servers",

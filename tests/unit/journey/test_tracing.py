@@ -6,9 +6,9 @@ from contextlib import suppress
 import pytest
 
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.journey.seams import CLIENT, Seams
+from jetbridge.journey.spans import CLIENT, HopTracer
 from jetbridge.journey.tracing import Tracing, otlp_url
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
 from tests.servers.collector import Collector
 
@@ -21,10 +21,10 @@ def collector() -> Iterator[Collector]:
 
 
 def cross(tracing: Tracing) -> None:
-    seams = Seams(tracer=tracing.tracer)
+    hops = HopTracer(tracer=tracing.tracer)
     with (
-        seams.crossing(Seam.REST, CLIENT, "api", "POST /servers", request_id="req-1", server="s1"),
-        seams.crossing(Seam.CAST, "api", "conductor", "build_servers", request_id="req-1", essentials={"servers": "2"}),
+        hops.span(HopKind.REST, CLIENT, "api", "POST /servers", request_id="req-1", server="s1"),
+        hops.span(HopKind.CAST, "api", "conductor", "build_servers", request_id="req-1", attributes={"servers": "2"}),
     ):
         pass
 
@@ -62,11 +62,11 @@ def test_the_database_gets_the_same_with_and_without_a_collector() -> None:
     def stored(endpoint: str | None) -> list[dict[str, object]]:
         spans: list[Span] = []
         tracing = Tracing(spans.extend, "jetbridge", "host1", endpoint)
-        seams = Seams(tracer=tracing.tracer)
-        with suppress(LookupError), seams.crossing(Seam.REST, CLIENT, "api", "GET", request_id="req-1") as request:
+        hops = HopTracer(tracer=tracing.tracer)
+        with suppress(LookupError), hops.span(HopKind.REST, CLIENT, "api", "GET", request_id="req-1") as request:
             request.what = "GET /servers"
             cross(tracing)
-            with seams.continued(request.traceparent), seams.crossing(Seam.CALL, "a", "b", "c", request_id="req-1"):
+            with hops.continued(request.traceparent), hops.span(HopKind.CALL, "a", "b", "c", request_id="req-1"):
                 raise LookupError("gone")
         tracing.stop()
         assert len({span.trace_id for span in spans}) == 1

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from jetbridge.errors import ComputeResourcesUnavailable
-from jetbridge.mdev.choice import Wanted, choose
+from jetbridge.mdev.choice import VgpuRequest, choose
 from jetbridge.mdev.values import Kind, State
 from tests.unit.mdev.build import numbered, ours_of, shares_of
 from tests.unit.pci.build import cases
@@ -14,7 +14,7 @@ from tests.unit.pci.build import cases
 @pytest.mark.parametrize("case", cases("mdev_choice.yaml"))
 def test_choice(case: dict[str, Any]) -> None:
     card, resource_class, amount = case["want"].split()
-    wanted = Wanted(card, resource_class, int(amount))
+    wanted = VgpuRequest(card, resource_class, int(amount))
     new = iter(numbered("new"))
     if "says" in case:
         with pytest.raises(ComputeResourcesUnavailable) as caught:
@@ -35,7 +35,7 @@ def test_new_vgpu_is_reserved_and_reused_one_stays_ready() -> None:
         "parents": ["pci_0000_65_00_1@pci_0000_65_00_0 vfio t=1", "pci_0000_65_00_2@pci_0000_65_00_0 vfio t=0"],
         "ours": ["u1 pci_0000_65_00_2@pci_0000_65_00_0 t ready vfio"],
     }
-    used, new = choose(Wanted("pci_0000_65_00_0", "VGPU", 2), shares_of(case), ours_of(case), "me", lambda: "n")
+    used, new = choose(VgpuRequest("pci_0000_65_00_0", "VGPU", 2), shares_of(case), ours_of(case), "me", lambda: "n")
     assert (used.uuid, used.state, new.uuid, new.state) == ("u1", State.READY, "n", State.RESERVED)
     assert used.kind is new.kind is Kind.VFIO
     assert (new.address, used.address) == ("0000:65:00.1", "0000:65:00.2")
@@ -43,5 +43,5 @@ def test_new_vgpu_is_reserved_and_reused_one_stays_ready() -> None:
 
 def test_a_virtual_parent_has_no_address() -> None:
     case = {"enabled": ["t"], "parents": ["mtty_mtty t=1"]}
-    [new] = choose(Wanted("mtty_mtty", "VGPU", 1), shares_of(case), (), "me", lambda: "n")
+    [new] = choose(VgpuRequest("mtty_mtty", "VGPU", 1), shares_of(case), (), "me", lambda: "n")
     assert new.address is None

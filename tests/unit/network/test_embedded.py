@@ -19,7 +19,7 @@ from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, PortInUse
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.network import Binding, Network, NewPort, Port
 from jetbridge.network.embedded import EmbeddedPorts, mac_address, network_id
-from jetbridge.network.nics import Requested, Wish, choose
+from jetbridge.network.nics import NicRequest, Requested, choose
 from jetbridge.network.ports import seen_networks
 from jetbridge.pci.port import VnicType
 
@@ -90,8 +90,8 @@ def test_created_network_merges_with_the_host_network_of_that_name(database: Dat
         ports.delete_network("br-data")
 
 
-def wishes(*names: str) -> list[Wish]:
-    return [Wish(network=name) for name in names]
+def wishes(*names: str) -> list[NicRequest]:
+    return [NicRequest(network=name) for name in names]
 
 
 @pytest.mark.parametrize(
@@ -118,7 +118,7 @@ def test_nic_requests_resolve_in_order(
         (["a", "b"], "auto", ["auto", "'default'", "a, b"]),
         ([], "auto", ["virsh net-start"]),
         (["a"], wishes("a", "zz"), ["Network zz"]),
-        (["a"], [Wish(port="zz")], ["Port zz"]),
+        (["a"], [NicRequest(port="zz")], ["Port zz"]),
     ],
 )
 def test_ambiguous_or_unknown_nic_requests_are_refused(
@@ -170,7 +170,7 @@ def test_a_port_is_bound_once_and_released_key_by_key(ports: EmbeddedPorts) -> N
     with pytest.raises(PortInUse, match="s1"):
         ports.delete_port(before.id)
     with pytest.raises(PortInUse):
-        choose(ports, ADMIN, [Wish(port=before.id)])
+        choose(ports, ADMIN, [NicRequest(port=before.id)])
     ports.release(before.id, "s2", delete=True)  # a release by another server does nothing
     assert ports.port(before.id) == bound
     ports.release(before.id, "s1", delete=False)
@@ -205,14 +205,14 @@ def test_two_ports_of_a_network_have_different_mac_addresses(ports: EmbeddedPort
 def test_port_of_another_project_is_not_found(ports: EmbeddedPorts) -> None:
     foreign = ports.create_port(Port("foreign", network_id("n"), "p9", ""))
     with pytest.raises(NotFound):
-        choose(ports, MEMBER, [Wish(port=foreign.id)])
+        choose(ports, MEMBER, [NicRequest(port=foreign.id)])
 
 
 def test_repeated_port_and_duplicate_mac_are_refused(ports: EmbeddedPorts) -> None:
     twice = port(ports)
     with pytest.raises(Invalid, match="more than once"):
-        choose(ports, ADMIN, [Wish(port=twice.id), Wish(port=twice.id)])
+        choose(ports, ADMIN, [NicRequest(port=twice.id), NicRequest(port=twice.id)])
     ports.create_network(Network("", "other", ADMIN.project))
     alike = ports.create_port(Port("alike", network_id("other"), ADMIN.project, twice.mac))
     with pytest.raises(Invalid, match=f"Port alike has the MAC address {twice.mac}, as port {twice.id}.*give one"):
-        choose(ports, ADMIN, [Wish(port=twice.id), Wish(port=alike.id)])
+        choose(ports, ADMIN, [NicRequest(port=twice.id), NicRequest(port=alike.id)])

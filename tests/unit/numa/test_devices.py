@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.numa.devices import MOST_DEMANDS, Devices
+from jetbridge.numa.devices import MAX_DEMANDS, Devices
 from jetbridge.numa.search import Demand
 from jetbridge.pci.request import ProviderChoice
 from tests.unit.numa.build import host_cell, joined
@@ -68,21 +68,21 @@ def test_only_devices_that_placement_allows_count() -> None:
 
 
 def test_nodes_with_equal_device_counts_have_equal_fingerprints() -> None:
-    none, card, first, second = devices(T4).looks([CELLS[3], *CELLS[:3]])
+    none, card, first, second = devices(T4).fingerprints([CELLS[3], *CELLS[:3]])
     assert none == card == ()
     assert first == second != ()
 
 
 def test_nodes_with_different_chosen_providers_have_different_fingerprints() -> None:
     chosen = ProviderChoice(by_request={"r-t4": ("rp2", "rp3")})
-    _, first, second, _ = devices({**T4, "count": 2}, providers=chosen).looks(CELLS)
+    _, first, second, _ = devices({**T4, "count": 2}, providers=chosen).fingerprints(CELLS)
     assert first != second
 
 
 def test_only_nodes_without_devices_are_equivalent_when_order_matters() -> None:
-    assert devices(VF, PF).looks(CELLS) == [0, None, None, None]
+    assert devices(VF, PF).fingerprints(CELLS) == [0, None, None, None]
     any_gpu = {"alias": "any", "want": [{"vendor_id": "10de"}], "policy": "preferred"}
-    assert devices({**T4, "policy": "required"}, any_gpu).looks(CELLS) == [None, 1, 2, None]
+    assert devices({**T4, "policy": "required"}, any_gpu).fingerprints(CELLS) == [None, 1, 2, None]
 
 
 @pytest.mark.parametrize(("fabrics", "matters"), [("aabb", True), ("aa..", True), ("aaaa", False), ("....", False)])
@@ -108,5 +108,5 @@ def test_number_of_demands_is_capped_for_many_requests() -> None:
         request({"alias": f"a{at}", "want": [{"product_id": f"{at:04x}"}], "policy": "required"}) for at in range(48)
     ]
     found = Devices(pools, asked, None).demands(CELLS)
-    assert len(found) == MOST_DEMANDS
+    assert len(found) == MAX_DEMANDS
     assert Demand(48, (12, 12, 12, 12)) in found

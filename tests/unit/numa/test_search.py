@@ -12,15 +12,15 @@ from hypothesis import strategies as st
 
 from jetbridge.numa.cell import CellNeed, CellPlan, plan_cell
 from jetbridge.numa.fit import ServerFit, fit_server
-from jetbridge.numa.order import Judged, ordered_cells
+from jetbridge.numa.order import ScoredChoice, ordered_cells
 from jetbridge.numa.search import Demand, SearchBound, find_placement, matchable
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostCell, HostTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.fit import AffinityCells, Choice, Refusal, effect, fit
+from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool, pool_order
 from jetbridge.pci.request import NumaPolicy, PciRequest
-from jetbridge.pci.wanted import Wanted
 from tests.unit.numa.build import gpu, guest, host_cell, joined, wants
 
 PRODUCTS = ("0001", "0002")
@@ -111,11 +111,11 @@ def fits(cell: HostCell, guest_cell: GuestCell) -> bool:
 
 def judged_by(
     free: Sequence[Pool], wanted: Sequence[PciRequest], host: HostTopology
-) -> Callable[[frozenset[int]], Judged | None]:
+) -> Callable[[frozenset[int]], ScoredChoice | None]:
     """Return a function that fits the devices for a guest on the given host nodes."""
     sockets = {cell.id: cell.socket for cell in host.cells}
 
-    def judged(cells: frozenset[int]) -> Judged | None:
+    def judged(cells: frozenset[int]) -> ScoredChoice | None:
         answer = fit(free, wanted, AffinityCells(cells, sockets))
         return (effect(free, wanted, answer, cells), answer) if isinstance(answer, Choice) else None
 
@@ -140,7 +140,7 @@ def by_all_permutations(
             not tunnels or any(cell.tunnels for cell in order)
         )
 
-    users = Wanted(wanted)
+    users = PoolMatcher(wanted)
     each = [(one.count, [pool for pool in free if at in users.users(pool)]) for at, one in enumerate(wanted)]
 
     judged = judged_by(free, wanted, topology)

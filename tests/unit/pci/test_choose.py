@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from jetbridge.pci.choose import Distance, broken, described, distance
 from jetbridge.pci.device import DeviceType, PciDevice, Status
-from jetbridge.pci.fit import AffinityCells, Choice, Take, effect, explained, fit, pick_devices
+from jetbridge.pci.fit import AffinityCells, Choice, PoolPick, effect, explained, fit, pick_devices
 from jetbridge.pci.pool import Group, Level, pools_of
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from tests.unit.pci.build import device, pool, request
@@ -536,5 +536,5 @@ def test_groups_never_decide_whether_it_fits(devices: list[PciDevice], counts: l
     answer = fit(pools_of(devices), requests)
     assert isinstance(answer, Choice) == (sum(counts) <= sum(free_by_switch(devices).values()))
     if isinstance(answer, Choice):
-        plain: list[Take] = [take for takes in answer.takes.values() for take in takes]
+        plain: list[PoolPick] = [take for takes in answer.takes.values() for take in takes]
         assert all(take.count <= take.pool.count for take in plain)

@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.errors import PciDeviceRequestFailed
 from jetbridge.pci.device import Condition, DeviceType, Status
-from jetbridge.pci.fit import AffinityCells, Choice, Refusal, Take, acceptable, fit, pick_devices, refusal
+from jetbridge.pci.fit import AffinityCells, Choice, PoolPick, Refusal, acceptable, fit, pick_devices, refusal
 from jetbridge.pci.pool import pool_order, pools_of
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from tests.unit.pci.build import cases, device, pool, request
@@ -145,9 +145,9 @@ def test_picking_more_devices_than_exist_fails() -> None:
     vf = device("0000:3b:00.1", DeviceType.VF, parent_addr="0000:3b:00.0")
     (own,) = pools_of([vf])
     with pytest.raises(PciDeviceRequestFailed, match="r1"):
-        pick_devices([vf], Choice({"r1": (Take(own, 2),)}))
+        pick_devices([vf], Choice({"r1": (PoolPick(own, 2),)}))
     with pytest.raises(PciDeviceRequestFailed, match="r2"):
-        pick_devices([], Choice({"r2": (Take(own, 1),)}))
+        pick_devices([], Choice({"r2": (PoolPick(own, 1),)}))
 
 
 def test_equal_free_devices_form_one_pool() -> None:
@@ -165,7 +165,7 @@ def test_equal_free_devices_form_one_pool() -> None:
 
 
 def test_pools_that_differ_only_in_provider_have_the_same_look() -> None:
-    looks = [pool(f"10de:1eb8 type-PCI 0000:17:00.0{provider}").look for provider in (" rp=p1", " rp=p2", "")]
+    looks = [pool(f"10de:1eb8 type-PCI 0000:17:00.0{provider}").fingerprint for provider in (" rp=p1", " rp=p2", "")]
     assert looks[0] == looks[1] != looks[2]
 
 

@@ -14,7 +14,7 @@ from jetbridge.pci.port import (
     ACCELERATOR_VNICS,
     DEVICE_VNICS,
     PASSED_THROUGH,
-    PortWish,
+    PortAttributes,
     VnicType,
     binding_profile,
     request_of_port,
@@ -27,7 +27,7 @@ KNOWN = {"network": ["rx", "tx"], "sriov": SRIOV, "vpd": {"card_serial_number": 
 
 
 def request(kind: VnicType, policy: NumaPolicy | None = None, **more: Any) -> PciRequest | None:
-    return request_of_port(PortWish("port-1", kind, **more), policy, lambda: "r1")
+    return request_of_port(PortAttributes("port-1", kind, **more), policy, lambda: "r1")
 
 
 def device(dev_type: DeviceType = DeviceType.VF, tags: dict[str, str | None] | None = None, **extra: str) -> PciDevice:

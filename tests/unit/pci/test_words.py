@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.pci.words import bool_word, lenient_bool, nearest, strict_bool
+from jetbridge.pci.parsing import bool_word, lenient_bool, nearest, strict_bool
 
 TRUE = ["1", "t", "true", "on", "y", "yes", " TRUE ", True, 1]
 FALSE = ["0", "f", "false", "off", "n", "no", " No ", False, 0]

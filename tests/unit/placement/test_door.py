@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.api.middleware.guards import complaint_about
 from jetbridge.errors import Unauthorized
-from jetbridge.placement.door import Caller, Door
+from jetbridge.placement.auth import AuthMiddleware, Caller
 
 TOKEN = "0123456789"
 
@@ -36,7 +36,7 @@ def ask(**environ: str) -> tuple[str, dict[str, Any] | None, dict[str, Any]]:
         return Caller("u1", "p1", frozenset({"reader"}))
 
     behind, statuses = Behind(), []
-    door = Door(behind, lambda host, origins: complaint_about(host, origins, loopback=True), identify, TOKEN)
+    door = AuthMiddleware(behind, lambda host, origins: complaint_about(host, origins, loopback=True), identify, TOKEN)
     asked = {"REQUEST_METHOD": "GET", "PATH_INFO": "/resource_providers", "HTTP_HOST": "localhost:8778", **environ}
     body = b"".join(door(asked, lambda status, headers: statuses.append(status)))
     return statuses[0], behind.seen, json.loads(body)

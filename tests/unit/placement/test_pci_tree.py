@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from jetbridge.errors import PlacementPciException
-from jetbridge.model.provider import Seen
+from jetbridge.model.provider import ObservedProvider
 from jetbridge.pci.device import DeviceType, PciDevice, Status
 from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.pci_tree import MANAGED, PciTree, pci_tree
@@ -31,7 +31,7 @@ def made(document: dict[str, Any]) -> PciDevice:
 
 def tree_of(case: dict[str, Any]) -> PciTree:
     seen = {
-        name: Seen(frozenset(provider.get("traits", ())), provider.get("usage", {}))
+        name: ObservedProvider(frozenset(provider.get("traits", ())), provider.get("usage", {}))
         for name, provider in case.get("seen", {}).items()
     }
     lines = specs(*case["specs"], report_in_placement=True)

@@ -16,9 +16,9 @@ from jetbridge.errors import (
     ServiceUnavailable,
     UnknownDestination,
 )
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.model.server import TaskState
 from jetbridge.rpc.bus import Bus, Payload
 from jetbridge.rpc.inprocess import InProcessBus
@@ -32,8 +32,8 @@ class Office:
 
     def __init__(self, **arguments: Any) -> None:
         self.pool = ThreadPoolExecutor(2)
-        self.events: list[SeamEvent] = []
-        self.bus: Bus = InProcessBus(self.pool, Seams(self.events.append, clock=lambda: 1000.0), **arguments)
+        self.events: list[HopEvent] = []
+        self.bus: Bus = InProcessBus(self.pool, HopTracer(self.events.append, clock=lambda: 1000.0), **arguments)
         self.arrived: list[tuple[str, dict[str, Any]]] = []
 
     def note(self, context: RequestContext, payload: Payload) -> Payload | None:
@@ -92,8 +92,8 @@ def test_every_message_is_an_event(office: Office) -> None:
     cast(office.bus, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
     office.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
     sent, asked = office.events
-    assert sent == SeamEvent(Seam.CAST, "api", "compute:gpu001", "build", "req-1", "s1", 1000.0)
-    assert (asked.seam, asked.source, asked.target, asked.what) == (Seam.CALL, "conductor", "scheduler", "select")
+    assert sent == HopEvent(HopKind.CAST, "api", "compute:gpu001", "build", "req-1", "s1", 1000.0)
+    assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
     assert (asked.server, asked.essentials) == ("s1", {"servers": "2"})
     assert asked.seconds is not None
     assert 0 <= asked.seconds < WAIT
@@ -132,11 +132,11 @@ def test_a_failed_cast_is_logged_and_kills_no_worker(office: Office, caplog: pyt
 
 
 def test_a_listener_that_fails_changes_nothing(caplog: pytest.LogCaptureFixture) -> None:
-    def broken(event: SeamEvent) -> None:
+    def broken(event: HopEvent) -> None:
         raise LookupError("nobody listens")
 
     with ThreadPoolExecutor(1) as pool:
-        bus = InProcessBus(pool, Seams(broken))
+        bus = InProcessBus(pool, HopTracer(broken))
         bus.serve("conductor", {"build": lambda context, payload: {"ok": True}})
         assert call(bus, "build") == {"ok": True}
     assert "nobody listens" in caplog.text

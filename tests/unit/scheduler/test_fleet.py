@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from jetbridge.config.settings import Settings
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.verdict import MOST_HOSTS_NAMED
+from jetbridge.model.verdict import MAX_HOSTS_NAMED
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
@@ -89,7 +89,7 @@ def test_kinds_are_decided_about_as_their_hosts_one_by_one(
             ((group.filter, group.reason and group.reason.text), group.host_count, list(group.hosts))
             for group in grouped(judged)
         ] == [
-            (answer, len(states), [each.host for each in states][:MOST_HOSTS_NAMED]) for answer, states in plain.items()
+            (answer, len(states), [each.host for each in states][:MAX_HOSTS_NAMED]) for answer, states in plain.items()
         ]
         passed = plain.get((None, None), [])
         weights = [Weigher(one).weight(each) for each in passed]
@@ -111,7 +111,9 @@ def test_a_changed_fleet_is_that_of_its_hosts(first: list[Facts], changes: list[
         states = [fresh.get(at, each) for at, each in enumerate(states)]
         assert (fleet.looks, list(fleet)) == (Fleet(states).looks, states)
         assert (before.looks, list(before)) == (Fleet(was).looks, was)
-        differ = {at for at, (old, new) in enumerate(zip(was, states, strict=True)) if old.look != new.look}
+        differ = {
+            at for at, (old, new) in enumerate(zip(was, states, strict=True)) if old.fingerprint != new.fingerprint
+        }
         assert differ <= {moved.place for moved in fleet.moved(before.looks)} <= fresh.keys()
 
 

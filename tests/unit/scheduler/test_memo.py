@@ -77,14 +77,14 @@ def test_everything_but_who_the_host_is_shows_in_its_look(field: str) -> None:
     value = getattr(one, field)
     changed = OTHER.get(field, value + 1 if isinstance(value, int | float) else f"{value}!")
     other = replace(one, **{field: changed})
-    assert ((other.look, other.profile) == (one.look, one.profile)) == (field in IDENTITY)
+    assert ((other.fingerprint, other.profile) == (one.fingerprint, one.profile)) == (field in IDENTITY)
 
 
 def test_a_look_shows_pools_but_not_which_provider_stands_for_them() -> None:
     def reported() -> HostState:
         return state(pools=tuple(replace(each, rp_uuid=new_id()) for each in gpus(2)))
 
-    assert reported().look == reported().look
+    assert reported().fingerprint == reported().fingerprint
     one = state(pools=gpus(2))
     for change in (
         {"rp_uuid": new_id()},
@@ -95,12 +95,12 @@ def test_a_look_shows_pools_but_not_which_provider_stands_for_them() -> None:
         {"parent_ifname": "e"},
     ):
         first, second = gpus(2)
-        assert state(pools=(first, replace(second, **change))).look != one.look
+        assert state(pools=(first, replace(second, **change))).fingerprint != one.fingerprint
 
 
 def test_a_changed_state_has_a_look_of_its_own() -> None:
     one = state(pools=gpus(2))
-    assert replace(one, pools=gpus(1)).look == state(pools=gpus(1)).look != one.look
+    assert replace(one, pools=gpus(1)).fingerprint == state(pools=gpus(1)).fingerprint != one.fingerprint
 
 
 # --- what requests ask -------------------------------------------------------------------------

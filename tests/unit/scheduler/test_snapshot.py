@@ -162,11 +162,11 @@ def test_hosts_that_look_alike_hold_one_look_and_one_topology(cloud: Cloud) -> N
     *alike, other = snapshot.hosts()
     cloud.take_devices(node, "somebody", 1)
     changed = list(snapshot.hosts())[-1]
-    assert len({id(state.look) for state in [*alike, other]}) == 1
+    assert len({id(state.fingerprint) for state in [*alike, other]}) == 1
     assert len({id(state.numa) for state in [*alike, changed]}) == 1
-    assert changed.look != alike[0].look
+    assert changed.fingerprint != alike[0].fingerprint
     cloud.take_devices(cloud.host("late", gpus=2, numa=host(host_cell(0, shared=4))), "somebody", 1)
-    assert list(snapshot.hosts())[-1].look is changed.look
+    assert list(snapshot.hosts())[-1].fingerprint is changed.fingerprint
 
 
 def test_a_host_is_found_by_its_name_and_all_generations_in_an_index_of_their_own(cloud: Cloud) -> None:

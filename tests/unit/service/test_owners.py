@@ -15,7 +15,7 @@ from jetbridge.db import operations, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.service.owners import LOOK_SECONDS, ServedByAnother, gone_owners, new_owner, refuse_served
+from jetbridge.service.liveness import POLL_SECONDS, ServedByAnother, dead_owners, new_owner, refuse_served
 
 
 def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database: Database) -> None:
@@ -28,9 +28,9 @@ def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database:
         ended = operations.start(conn, str(uuid.uuid4()), "ended")
         operations.finish(conn, ended.id)
 
-    assert gone_owners(database, "me", 60) == frozenset()
+    assert dead_owners(database, "me", 60) == frozenset()
     database.write(write)
-    assert gone_owners(database, "me", 60) == {"silent", "unknown"}
+    assert dead_owners(database, "me", 60) == {"silent", "unknown"}
 
 
 def test_owner_names_are_unique() -> None:
@@ -75,7 +75,7 @@ def test_a_process_that_was_killed_elsewhere_is_waited_for(database: Database) -
     served_by(database, "elsewhere:7:a1")
     pauses = Pauses(database)
     refuse_served(database, "me:1:a", 20, 60, pause=pauses)
-    assert pauses.count == 20 / LOOK_SECONDS + 1
+    assert pauses.count == 20 / POLL_SECONDS + 1
 
 
 def test_a_process_that_was_killed_on_this_machine_is_known_to_be_gone(database: Database) -> None:

@@ -30,7 +30,7 @@ from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch
 from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.provider import Seen
+from jetbridge.model.provider import ObservedProvider
 from jetbridge.virt.guest import GuestAccelerator
 
 
@@ -45,10 +45,10 @@ class AcceleratorDriver(DeviceDriver):
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         inventory.follow_accelerators(self.host, node, self.host.specs.current(), scan.reports, starting=starting)
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
         return providers.contribute(self.host, node, seen)
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
         providers.reported(self.host, node, uuids, seen)
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:

@@ -10,13 +10,13 @@ from jetbridge.db import accelerators, arqs, compute_nodes, pci_devices, servers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition
-from jetbridge.model.provider import Inventory, Provider, Seen
+from jetbridge.model.provider import Inventory, ObservedProvider, Provider
 from jetbridge.pci.device import PciDevice
 
 KIND = "accelerator"
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
     with host.database.read() as conn:
         found = accelerators.of_host(conn, node.id)
         devices = pci_devices.of_host(conn, node.id) if found else []
@@ -24,7 +24,9 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
     return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
 
 
-def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+def reported(
+    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]
+) -> None:
     """Store each accelerator's provider UUID. Binding looks accelerators up by it."""
 
     def write(conn: Connection) -> None:
@@ -62,7 +64,7 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
 
 
 def _heal(
-    conn: Connection, found: Sequence[Accelerator], node: ComputeNode, seen: Mapping[str, Seen]
+    conn: Connection, found: Sequence[Accelerator], node: ComputeNode, seen: Mapping[str, ObservedProvider]
 ) -> tuple[tuple[str, str, str, int], ...]:
     """Return the allocations that this host's servers lack for their accelerators."""
     here = {server.uuid for server in servers.of_node(conn, node.id)}

@@ -27,7 +27,7 @@ from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import DeviceIdentityMismatch
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.provider import Seen
+from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.server import Server
 from jetbridge.pci.assessment import group_in_use, related
 from jetbridge.pci.device import PciDevice
@@ -45,10 +45,10 @@ class PciDriver(DeviceDriver):
 
     kind = providers.KIND
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
         return providers.contribute(self.host, node, seen)
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
         providers.reported(self.host, node, uuids, seen)
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:

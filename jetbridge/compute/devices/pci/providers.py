@@ -14,10 +14,10 @@ from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import PlacementPciException
-from jetbridge.model.provider import Seen
+from jetbridge.model.provider import ObservedProvider
 from jetbridge.pci.device import PciDevice
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.used import MARK, RESERVED
-from jetbridge.pci.words import lenient_bool
 from jetbridge.placement.host_traits import REMOTE_MANAGED_PORTS
 from jetbridge.placement.pci_tree import ONE_TIME_USE, PciTree, pci_tree
 
@@ -26,7 +26,7 @@ logger = logging.getLogger(__name__)
 KIND = "pci"
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
     """Return the providers of the host's PCI devices. Raises ``PlacementPciException`` or a subclass."""
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, node.id)
@@ -46,7 +46,9 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | No
     return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings, pairs)
 
 
-def reported(host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, Seen]) -> None:
+def reported(
+    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]
+) -> None:
     """Store each device's provider and its one-time-use state."""
     if not host.settings.pci_report_in_placement:
         with host.database.read() as conn:
@@ -81,11 +83,13 @@ def _host_traits(devices: Iterable[PciDevice]) -> frozenset[str]:
     return frozenset({REMOTE_MANAGED_PORTS}) if has_remote else frozenset()
 
 
-def _tree(host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], seen: Mapping[str, Seen]) -> PciTree:
+def _tree(
+    host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], seen: Mapping[str, ObservedProvider]
+) -> PciTree:
     return pci_tree(node.hypervisor_hostname, devices, host.specs.current(), seen)
 
 
-def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]) -> dict[str, Seen]:
+def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]) -> dict[str, ObservedProvider]:
     """Return the providers as the database knows them, to detect a harmful device_spec change without Placement."""
     owned = [device for device in devices if device.owned and device.instance_uuid is not None]
     seen = {}
@@ -96,12 +100,16 @@ def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
                 for name in record.inventories:
                     held = allocations.setdefault(str(device.instance_uuid), {})
                     held[name] = held.get(name, 0) + 1
-        seen[record.name] = Seen(record.traits, allocations)
+        seen[record.name] = ObservedProvider(record.traits, allocations)
     return seen
 
 
 def _linked(
-    host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], uuids: Mapping[str, str], seen: Mapping[str, Seen]
+    host: AgentHost,
+    node: ComputeNode,
+    devices: Iterable[PciDevice],
+    uuids: Mapping[str, str],
+    seen: Mapping[str, ObservedProvider],
 ) -> list[PciDevice]:
     """Apply the reported provider UUIDs and reservations, and return the devices that change."""
     devices = list(devices)

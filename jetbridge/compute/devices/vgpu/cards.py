@@ -27,7 +27,7 @@ from jetbridge.mdev.cards import Card, cards_of, with_history
 from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.mdev.values import HostVgpus
 from jetbridge.model.context import RequestContext
-from jetbridge.model.provider import Inventory, Provider, Seen
+from jetbridge.model.provider import Inventory, ObservedProvider, Provider
 from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.virt.nodedev import check_complete, parse_node_device
 from jetbridge.virt.vgpus import VgpuFacts, host_vgpus
@@ -139,7 +139,7 @@ def _tell(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: Host
         )
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
     with host.database.read() as conn:
         cards = vgpu_cards.of_node(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)

@@ -24,14 +24,14 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
-from jetbridge.mdev.choice import Wanted, choose
+from jetbridge.mdev.choice import VgpuRequest, choose
 from jetbridge.mdev.values import HostVgpus, State, Vgpu
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.provider import Seen
+from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.verdict import Selection
 
-Plan = tuple[Sequence[Wanted], HostVgpus]
+Plan = tuple[Sequence[VgpuRequest], HostVgpus]
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class VgpuDriver(DeviceDriver):
         documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
         cards.note_cards(self.host, node, documents, starting=starting)
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, Seen] | None) -> Contribution:
+    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
         return cards.contribute(self.host, node, seen)
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Plan:

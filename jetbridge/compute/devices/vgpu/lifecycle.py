@@ -16,7 +16,7 @@ from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import compute_nodes, providers, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorError, InvalidLibvirtMdevConfig, PlacementOutdated
-from jetbridge.mdev.choice import Wanted
+from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import DEFAULT_CLASS
 from jetbridge.mdev.shortage import shortage
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, State, Vgpu, address_of
@@ -34,7 +34,9 @@ logger = logging.getLogger(__name__)
 ALIVE = (State.RESERVED, State.READY)
 
 
-def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, selection: Selection) -> tuple[Wanted, ...]:
+def allocated_vgpus(
+    host: AgentHost, context: RequestContext, claim: Claim, selection: Selection
+) -> tuple[VgpuRequest, ...]:
     """Return the claim's allocation by card and class. Raises ``ComputeResourcesUnavailable`` if its provider is not a card."""
     chosen = {uuid for uuids in selection.providers.values() for uuid in uuids}
     if not chosen or host.placement is None:
@@ -60,7 +62,7 @@ def allocated_vgpus(host: AgentHost, context: RequestContext, claim: Claim, sele
             )
     prefix = provider_name(node, "")
     return tuple(
-        Wanted(cards[uuid].removeprefix(prefix), name, amount)
+        VgpuRequest(cards[uuid].removeprefix(prefix), name, amount)
         for uuid, resources in held.items()
         if uuid in cards
         for name, amount in sorted(resources.items())

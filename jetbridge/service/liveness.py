@@ -18,9 +18,9 @@ from jetbridge.reasons import some
 
 logger = logging.getLogger(__name__)
 
-NAMED = 5
+MAX_NAMED = 5
 
-LOOK_SECONDS = 0.5
+POLL_SECONDS = 0.5
 
 
 class ServedByAnother(JetbridgeError):
@@ -35,7 +35,7 @@ def new_owner() -> str:
     return f"{socket.gethostname()}:{os.getpid()}:{time.time_ns():x}"
 
 
-def gone_owners(database: Database, owner: str, service_down_time: int) -> frozenset[str]:
+def dead_owners(database: Database, owner: str, service_down_time: int) -> frozenset[str]:
     """Return the other processes that own running operations but have no live service."""
     with database.read() as conn:
         others = {build.owner for build in operations.running(conn)} - {owner}
@@ -77,10 +77,10 @@ def refuse_served(
     first = others()
     if not first:
         return
-    told = some([f"{row.binary} on {row.host}" for row in first.values()], NAMED)
+    told = some([f"{row.binary} on {row.host}" for row in first.values()], MAX_NAMED)
     logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a heartbeat", told, seconds)
-    for _ in range(int(seconds / LOOK_SECONDS) + 1):
-        pause(LOOK_SECONDS)
+    for _ in range(int(seconds / POLL_SECONDS) + 1):
+        pause(POLL_SECONDS)
         now = others()
         living = [row for key, row in now.items() if key in first and row.last_seen_up != first[key].last_seen_up]
         if living:

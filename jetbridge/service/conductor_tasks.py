@@ -31,10 +31,10 @@ from jetbridge.steps.runtime import Observer
 logger = logging.getLogger(__name__)
 
 
-class Conducting:
+class ConductorTasks:
     """The conductor's handlers and periodic work.
 
-    ``owner`` names this process, and ``heartbeat`` writes its heartbeat. ``gone_owners`` returns the processes whose
+    ``owner`` names this process, and ``heartbeat`` writes its heartbeat. ``dead_owners`` returns the processes whose
     heartbeat has timed out.
     """
 
@@ -49,7 +49,7 @@ class Conducting:
         owner: str,
         observe: Observer,
         heartbeat: Callable[[], None],
-        gone_owners: Callable[[], Collection[str]],
+        dead_owners: Callable[[], Collection[str]],
         images: ImageDirectory,
         ports: Ports,
     ) -> None:
@@ -59,7 +59,7 @@ class Conducting:
         self._bindings = bindings
         self._placement = placement
         self._heartbeat = heartbeat
-        self._gone_owners = gone_owners
+        self._dead_owners = dead_owners
         self._caught_up_at = time.monotonic() + settings.service_down_time
         self._workflows = Workflows(
             database, bus, settings, placement, Snapshots(settings, images), ports, owner, observe
@@ -115,13 +115,13 @@ class Conducting:
             self._database,
             now=utcnow,
             service_down_time=self._settings.service_down_time,
-            gone_owners=self._gone_owners(),
+            gone_owners=self._dead_owners(),
             starting=starting,
             catching_up=time.monotonic() < self._caught_up_at,
             bindings=self._bindings,
         )
         self._manager.send_again()
-        self._workflows.reconcile(self._gone_owners())
+        self._workflows.reconcile(self._dead_owners())
         self._ledger.give_back_abandoned()
         self._retire_gone(self._placement.by("conductor"))  # only now: providers with allocations cannot be deleted
         answer_for_gone_hosts(self._database, now=utcnow, service_down_time=self._settings.service_down_time)

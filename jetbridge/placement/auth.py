@@ -32,15 +32,15 @@ class Caller:
 
 
 @dataclass(frozen=True)
-class Door:
+class AuthMiddleware:
     """The authentication middleware. A request with ``own_token`` comes from Jetbridge itself.
 
-    ``complaint`` returns the reason to reject the Host and Origin headers, or None. ``identify`` returns the caller for
+    ``check_headers`` returns the reason to reject the Host and Origin headers, or None. ``identify`` returns the caller for
     an Authorization header and client address, or raises ``Unauthorized``.
     """
 
     application: Application
-    complaint: Callable[[str | None, Sequence[str]], str | None]
+    check_headers: Callable[[str | None, Sequence[str]], str | None]
     identify: Callable[[str | None, str], Caller]
     own_token: str
 
@@ -50,11 +50,11 @@ class Door:
             caller = None if _is_version_document(environ) else self._caller(environ)
         except JetbridgeError as error:
             return _refused(error, start_response)
-        return self.application(_introduced(environ, caller), start_response)
+        return self.application(_with_identity(environ, caller), start_response)
 
     def _check_host(self, environ: Mapping[str, Any]) -> None:
         origin = environ.get("HTTP_ORIGIN")
-        reason = self.complaint(environ.get("HTTP_HOST"), [] if origin is None else [origin])
+        reason = self.check_headers(environ.get("HTTP_HOST"), [] if origin is None else [origin])
         if reason is not None:
             raise Forbidden(reason=reason)
 
@@ -69,7 +69,7 @@ def _is_version_document(environ: Mapping[str, Any]) -> bool:
     return environ.get("PATH_INFO") in ("", "/") and environ.get("REQUEST_METHOD") in ("GET", "HEAD")
 
 
-def _introduced(environ: Mapping[str, Any], caller: Caller | None) -> Environ:
+def _with_identity(environ: Mapping[str, Any], caller: Caller | None) -> Environ:
     known = {
         name: value
         for name, value in environ.items()

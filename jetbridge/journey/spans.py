@@ -19,8 +19,8 @@ from opentelemetry.trace import NoOpTracer, Span, SpanKind, Status, StatusCode, 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 from jetbridge.errors import JetbridgeError
-from jetbridge.journey import attributes
-from jetbridge.model.events import EventSink, Seam, SeamEvent, no_events
+from jetbridge.journey import attributes as span_attributes
+from jetbridge.model.events import EventSink, HopEvent, HopKind, no_events
 
 logger = logging.getLogger(__name__)
 
@@ -32,42 +32,44 @@ _TRACEPARENT = "traceparent"
 _PROPAGATOR = TraceContextTextMapPropagator()
 
 
-class Crossing:
+class HopSpan:
     """A context manager for the span of one call across a service boundary.
 
     Spans started inside it become its children. An exception is recorded and propagates. ``what``, ``server`` and
-    ``essentials`` can be changed until it ends.
+    ``attributes`` can be changed until it ends.
     """
 
     span: Span
 
     def __init__(
         self,
-        seams: Seams,
-        seam: Seam,
+        hops: HopTracer,
+        kind: HopKind,
         source: str,
         target: str,
         what: str,
         request_id: str | None,
         server: str | None,
-        essentials: Mapping[str, str],
+        attributes: Mapping[str, str],
     ) -> None:
         self.what = what
         self.server = server
-        self.essentials = dict(essentials)
-        self._seams = seams
-        self._seam = seam
+        self.attributes = dict(attributes)
+        self._hops = hops
+        self._kind = kind
         self._source = source
         self._target = target
         self._request_id = request_id
         self._error: str | None = None
         self._ended = False
 
-    def __enter__(self) -> Crossing:
-        self._at = self._seams.clock()
+    def __enter__(self) -> HopSpan:
+        self._at = self._hops.clock()
         self._started = time.monotonic()
-        kind = _kind(self._seam, self._source)
-        self.span = self._seams.tracer.start_span(self.what, kind=kind, start_time=attributes.nanoseconds(self._at))
+        span_kind = _span_kind(self._kind, self._source)
+        self.span = self._hops.tracer.start_span(
+            self.what, kind=span_kind, start_time=span_attributes.nanoseconds(self._at)
+        )
         self._named = self.what
         self._token = otel_context.attach(trace.set_span_in_context(self.span))
         return self
@@ -105,47 +107,49 @@ class Crossing:
             if self.what != self._named:
                 span.update_name(self.what)
             span.set_attributes(
-                attributes.of(self._seam, self._source, self._target, self._request_id, self.server, self.essentials)
+                span_attributes.of(
+                    self._kind, self._source, self._target, self._request_id, self.server, self.attributes
+                )
             )
-            span.end(attributes.nanoseconds(self._at + seconds))
-        if self._seams.events is not no_events:
-            self._seams.tell(self._event(seconds))
+            span.end(span_attributes.nanoseconds(self._at + seconds))
+        if self._hops.events is not no_events:
+            self._hops.emit(self._event(seconds))
 
-    def _event(self, seconds: float) -> SeamEvent:
-        return SeamEvent(
-            seam=self._seam,
+    def _event(self, seconds: float) -> HopEvent:
+        return HopEvent(
+            seam=self._kind,
             source=self._source,
             target=self._target,
             what=self.what,
             request_id=self._request_id,
             server=self.server,
             at=self._at,
-            seconds=None if self._seam is Seam.CAST else seconds,
-            essentials=self.essentials if self._error is None else {**self.essentials, "error": self._error},
+            seconds=None if self._kind is HopKind.CAST else seconds,
+            essentials=self.attributes if self._error is None else {**self.attributes, "error": self._error},
         )
 
 
 @dataclass(frozen=True)
-class Seams:
+class HopTracer:
     """Creates spans with ``tracer``, and passes an event to ``events`` when each ends. ``clock`` returns Unix time."""
 
     events: EventSink = no_events
     tracer: Tracer = field(default_factory=NoOpTracer)
     clock: Callable[[], float] = time.time
 
-    def crossing(
+    def span(
         self,
-        seam: Seam,
+        kind: HopKind,
         source: str,
         target: str,
         what: str,
         *,
         request_id: str | None,
         server: str | None = None,
-        essentials: Mapping[str, str] | None = None,
-    ) -> Crossing:
+        attributes: Mapping[str, str] | None = None,
+    ) -> HopSpan:
         """Return a context manager to wrap a call to another service."""
-        return Crossing(self, seam, source, target, what, request_id, server, essentials or {})
+        return HopSpan(self, kind, source, target, what, request_id, server, attributes or {})
 
     @contextmanager
     def continued(self, traceparent: str | None) -> Iterator[None]:
@@ -159,7 +163,7 @@ class Seams:
         finally:
             otel_context.detach(token)
 
-    def tell(self, event: SeamEvent) -> None:
+    def emit(self, event: HopEvent) -> None:
         """Pass an event to the listener. Its exceptions are only logged."""
         try:
             self.events(event)
@@ -167,7 +171,7 @@ class Seams:
             logger.exception("A listener failed on %s", event)
 
 
-def _kind(seam: Seam, source: str) -> SpanKind:
-    if seam is Seam.CAST:
+def _span_kind(kind: HopKind, source: str) -> SpanKind:
+    if kind is HopKind.CAST:
         return SpanKind.PRODUCER
     return SpanKind.SERVER if source == CLIENT else SpanKind.CLIENT

@@ -10,13 +10,13 @@ from typing import Any
 
 from jetbridge.cli.client import Client
 from jetbridge.cli.failures import CliError
-from jetbridge.journey.seams import CLIENT
-from jetbridge.model.events import Seam, SeamEvent
+from jetbridge.journey.spans import CLIENT
+from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.fit import Choice, fit
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import Alias, AliasTable, PciRequest
-from jetbridge.pci.words import lenient_bool
 
 COMPUTE = "/compute/v2.1"
 OURS = "/jetbridge/v1"
@@ -26,7 +26,7 @@ BUILD_SECONDS = 90.0
 
 
 @dataclass
-class Story:
+class DemoResults:
     """The demo's results, filled in as it runs, for ``--json`` and the summary."""
 
     hosts: tuple[str, ...] = ()
@@ -42,7 +42,7 @@ class Story:
     free_after: int = 0
     build_seconds: float = 0.0
     vgpu: Mapping[str, Any] = field(default_factory=dict)
-    events: list[SeamEvent] = field(default_factory=list)
+    events: list[HopEvent] = field(default_factory=list)
     placement: Mapping[str, Any] | None = None  # the results of PCI in Placement; None if it was skipped
 
     def to_json(self) -> dict[str, Any]:
@@ -69,7 +69,7 @@ class Story:
         }
 
 
-def event_json(event: SeamEvent) -> dict[str, Any]:
+def event_json(event: HopEvent) -> dict[str, Any]:
     return {
         "seam": event.seam.value,
         "from": event.source,
@@ -140,13 +140,13 @@ def alias_of_pool(pool: Pool) -> dict[str, str]:
 
 
 @dataclass
-class Journey:
-    """Drives the service through its API. ``events`` receives its trace events, and ``tell`` prints each one."""
+class DemoRun:
+    """Drives the service through its API. ``events`` receives its trace events, and ``print_event`` prints each one."""
 
     client: Client
-    events: queue.SimpleQueue[SeamEvent]
-    tell: Callable[[SeamEvent], None]
-    story: Story = field(default_factory=Story)
+    events: queue.SimpleQueue[HopEvent]
+    print_event: Callable[[HopEvent], None]
+    results: DemoResults = field(default_factory=DemoResults)
 
     def wait_for_hosts(self, aliases: AliasTable) -> Mapping[str, Sequence[Pool]]:
         """Wait up to ``READY_SECONDS`` until every host is up and in Placement, and return the pools by host."""
@@ -160,18 +160,18 @@ class Journey:
             time.sleep(_PAUSE_SECONDS)
         if not hosts:
             raise CliError("no host of the fleet has reported: see the log in the state folder")
-        self.story.hosts = tuple(sorted(host["host"] for host in hosts))
+        self.results.hosts = tuple(sorted(host["host"] for host in hosts))
         return pools_by_host(self.client)
 
     def make_flavor(self, alias: Alias) -> None:
         self.make_flavor_of({"pci_passthrough:alias": f"{alias.name}:1"})
-        self.story.alias = alias
+        self.results.alias = alias
 
     def make_flavor_of(self, extra: Mapping[str, str]) -> None:
         body = {"name": "demo", "ram": 256, "vcpus": 1, "disk": 0, "id": "demo"}
         self.client.post(f"{COMPUTE}/flavors", {"flavor": body})
         self.client.post(f"{COMPUTE}/flavors/demo/os-extra_specs", {"extra_specs": extra})
-        self.story.flavor = {**body, "extra_specs": extra}
+        self.results.flavor = {**body, "extra_specs": extra}
 
     def boot(self, host: str | None = None) -> None:
         """Boot a server, on ``host`` if given, and wait until it is ACTIVE. Raises ``CliError`` with its fault."""
@@ -190,7 +190,7 @@ class Journey:
         }
         began = time.monotonic()
         # 2.37 is the version from which networks may be "none".
-        self.story.server = self.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+        self.results.server = self.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
         for server in self._watch():
             if server is None:
                 raise CliError("the server vanished while it was built")
@@ -199,21 +199,21 @@ class Journey:
                 fault = server.get("fault", {}).get("message", "no reason was given")
                 raise CliError(f"the server went to ERROR: {fault}")
             if server["status"] == "ACTIVE":
-                self.story.build_seconds = time.monotonic() - began
+                self.results.build_seconds = time.monotonic() - began
                 self._listen()
                 return
 
-    def look(self) -> None:
+    def inspect_server(self) -> None:
         """Record the server's host, its device and the ``<hostdev>`` in the hypervisor's XML."""
-        story = self.story
-        devices = self.client.get(f"{OURS}/devices", server=story.server)["devices"]
+        results = self.results
+        devices = self.client.get(f"{OURS}/devices", server=results.server)["devices"]
         if not devices:
-            raise CliError(f"server {story.server} is ACTIVE but owns no device")
-        story.device = devices[0]
-        story.host = devices[0]["host"]
-        document = self.client.get(f"{OURS}/servers/{story.server}/xml")
-        story.domain = document["domain"]
-        story.hostdev = hostdev_of(document["xml"], story.device["address"])
+            raise CliError(f"server {results.server} is ACTIVE but owns no device")
+        results.device = devices[0]
+        results.host = devices[0]["host"]
+        document = self.client.get(f"{OURS}/servers/{results.server}/xml")
+        results.domain = document["domain"]
+        results.hostdev = hostdev_of(document["xml"], results.device["address"])
         self._listen()
 
     def pools(self) -> Sequence[Mapping[str, Any]]:
@@ -222,7 +222,7 @@ class Journey:
 
     def free_in(self, pools: Sequence[Mapping[str, Any]]) -> int:
         """Count the free devices of the demo's kind on the demo's host."""
-        wanted = (self.story.host, *(self.story.device[key] for key in ("vendor_id", "product_id", "dev_type")))
+        wanted = (self.results.host, *(self.results.device[key] for key in ("vendor_id", "product_id", "dev_type")))
         return sum(
             pool["count"]
             for pool in pools
@@ -231,7 +231,7 @@ class Journey:
 
     def delete(self) -> None:
         """Delete the server and wait until it is gone."""
-        self.client.send("DELETE", f"{COMPUTE}/servers/{self.story.server}", {})
+        self.client.send("DELETE", f"{COMPUTE}/servers/{self.results.server}", {})
         for server in self._watch():
             if server is None:
                 self._listen()
@@ -244,22 +244,22 @@ class Journey:
         deadline = time.monotonic() + BUILD_SECONDS
         while time.monotonic() < deadline:
             self._listen()
-            yield self.client.get_or_none(f"{COMPUTE}/servers/{self.story.server}", "server")
+            yield self.client.get_or_none(f"{COMPUTE}/servers/{self.results.server}", "server")
             time.sleep(_PAUSE_SECONDS)
-        raise CliError(f"timed out waiting for server {self.story.server} after {BUILD_SECONDS:.0f} s")
+        raise CliError(f"timed out waiting for server {self.results.server} after {BUILD_SECONDS:.0f} s")
 
     def _listen(self) -> None:
         heard = []
         while not self.events.empty():
             event = self.events.get()
             if not (
-                event.seam is Seam.REST and event.source == CLIENT and event.what.startswith("GET ")
+                event.seam is HopKind.REST and event.source == CLIENT and event.what.startswith("GET ")
             ):  # skip the demo's own polling
                 heard.append(event)
         # A call's event arrives when it ends, after the events that it caused, so sort by start time.
         for event in sorted(heard, key=lambda event: event.at):
-            self.story.events.append(event)
-            self.tell(event)
+            self.results.events.append(event)
+            self.print_event(event)
 
     def _forget_events(self) -> None:
         while not self.events.empty():

@@ -13,9 +13,9 @@ from concurrent.futures import Executor, ThreadPoolExecutor
 from typing import Any
 
 from jetbridge.errors import JetbridgeError, MessageTimeout, ServiceUnavailable, UnknownDestination
-from jetbridge.journey.seams import Seams
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
-from jetbridge.model.events import Seam
+from jetbridge.model.events import HopKind
 from jetbridge.rpc import wire
 from jetbridge.rpc.broker import Broker
 from jetbridge.rpc.bus import Handler, Payload
@@ -33,11 +33,11 @@ Served = Callable[[str, str], bool]
 """Takes a topic and a host, and returns whether a live service is known to serve them."""
 
 
-def anyone(topic: str, server: str) -> bool:
+def serves_all(topic: str, server: str) -> bool:
     return True
 
 
-class OsloBus:
+class RabbitBus:
     """Implements ``Bus``.
 
     ``casts`` runs the handlers of casts, and the caller shuts it down. Calls have their own ``call_workers`` threads,
@@ -51,18 +51,18 @@ class OsloBus:
         self,
         url: str,
         casts: Executor,
-        seams: Seams = Seams(),
+        hops: HopTracer = HopTracer(),
         clock: Callable[[], float] = time.time,
         *,
         tls: Tls | None = None,
         queues: QueueOptions = QueueOptions(),
-        served: Served = anyone,
+        served: Served = serves_all,
         call_workers: int = 8,
         drain_seconds: float = DRAIN_SECONDS,
     ) -> None:
         self._casts = casts
         self._calls = ThreadPoolExecutor(call_workers, thread_name_prefix="call")
-        self._seams = seams
+        self._hops = hops
         self._clock = clock
         self._served = served
         self._drain_seconds = drain_seconds
@@ -108,8 +108,8 @@ class OsloBus:
     ) -> None:
         """Return once RabbitMQ has the message. Raises ``ServiceUnavailable`` if it stays unreachable."""
         message = plain_message(payload, f"{topic}.{method}")
-        with sent(self._seams, Seam.CAST, context, target_name(topic, server), method, message, source) as crossing:
-            self._send(Envelope(context, method, message, trace=crossing.traceparent), topic, server)
+        with sent(self._hops, HopKind.CAST, context, target_name(topic, server), method, message, source) as hop:
+            self._send(Envelope(context, method, message, trace=hop.traceparent), topic, server)
 
     def call(
         self,
@@ -129,11 +129,11 @@ class OsloBus:
         message = plain_message(payload, f"{topic}.{method}")
         target = target_name(topic, server)
         timeout = min(timeout, self._left())
-        with sent(self._seams, Seam.CALL, context, target, method, message, source) as crossing:
+        with sent(self._hops, HopKind.CALL, context, target, method, message, source) as hop:
             if timeout <= 0:
                 raise MessageTimeout(topic=target, method=method, seconds="0")
             deadline = self._clock() + timeout
-            envelope = Envelope(context, method, message, deadline, crossing.traceparent)
+            envelope = Envelope(context, method, message, deadline, hop.traceparent)
             try:
                 return wire.opened(self._send(envelope, topic, server, timeout))
             except TimeoutError as error:
@@ -240,7 +240,7 @@ class OsloBus:
         before = (getattr(self._inside, "depth", 0), getattr(self._inside, "deadline", None))
         self._inside.depth, self._inside.deadline = before[0] + 1, envelope.deadline
         try:
-            with self._seams.continued(envelope.trace):
+            with self._hops.continued(envelope.trace):
                 answer = handler(envelope.context, envelope.payload)
             return wire.answer_of(plain_message(answer or {}, f"answer of {target}.{envelope.method}"))
         except JetbridgeError as error:

@@ -9,7 +9,7 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import PciRequest, ProviderChoice
 
 
-class Wanted:
+class PoolMatcher:
     """Matches pools against one set of requests, and caches the result per kind of pool."""
 
     def __init__(self, requests: Sequence[PciRequest], providers: ProviderChoice | None = None) -> None:

@@ -21,7 +21,7 @@ from jetbridge.sessions import is_configured
 logger = logging.getLogger(__name__)
 
 
-def open_front(
+def start_http_api(
     process: Process,
     server: HttpServer,
     listen: str,
@@ -46,7 +46,7 @@ def open_front(
             images=process.images,
             new_id=new_id,
             listen=listen,
-            seams=process.seams,
+            hops=process.hops,
             accelerators=process.accelerators,
             accelerator_client=process.bindings.client,
             neutron=process.neutron,

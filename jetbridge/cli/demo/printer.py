@@ -6,11 +6,11 @@ import sys
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from jetbridge.cli.demo.story import Story
-    from jetbridge.model.events import SeamEvent
+    from jetbridge.cli.demo.passthrough import DemoResults
+    from jetbridge.model.events import HopEvent
 
 
-class Teller:
+class Printer:
     """Prints the demo: in colour on a terminal, as plain text when piped, and not at all if ``quiet``."""
 
     def __init__(self, *, quiet: bool) -> None:
@@ -35,38 +35,38 @@ class Teller:
             heading = Text(f"{self._chapters}  {title}", style="bold")
             self._console.print(heading.append(f"  {text}", style="not bold") if text else heading)
 
-    def event(self, event: SeamEvent) -> None:
+    def event(self, event: HopEvent) -> None:
         if self._quiet:
             return
         from rich.text import Text
 
-        from jetbridge.cli.output import SEAM_STYLES
+        from jetbridge.cli.output import HOP_STYLES
 
         self._began = event.at if self._began is None else self._began
         after = max(0.0, event.at - self._began) * 1000
         took = f"  {event.seconds * 1000:.0f} ms" if event.seconds is not None else ""
         line = Text()
         line.append(f"  {after:5.0f} ms  ", style="dim")
-        line.append(f"{event.seam.value:<9}", style=SEAM_STYLES.get(event.seam.value, ""))
+        line.append(f"{event.seam.value:<9}", style=HOP_STYLES.get(event.seam.value, ""))
         line.append(f"{event.source} -> {event.target}".ljust(29) + " ")
         line.append(event.what, style="bold")
         line.append(took, style="dim")
         self._console.print(line)
 
-    def outcome(self, story: Story) -> None:
-        assert story.alias is not None
-        device = story.device
+    def outcome(self, results: DemoResults) -> None:
+        assert results.alias is not None
+        device = results.device
         wanted = " or ".join(
-            ", ".join(f"{key}={value}" for key, value in properties.items()) for properties in story.alias.properties
+            ", ".join(f"{key}={value}" for key, value in properties.items()) for properties in results.alias.properties
         )
         node = f", NUMA node {device['numa_node']}" if device["numa_node"] is not None else ""
         for label, text in (
-            ("alias", f"{story.alias.name}: {wanted}"),
+            ("alias", f"{results.alias.name}: {wanted}"),
             ("request", f"{device['request_id']}: fixed before scheduling"),
-            ("host", story.host),
+            ("host", results.host),
             ("device", f"{device['address']} {device['vendor_id']}:{device['product_id']}{node}, {device['status']}"),
-            ("XML", f"of {story.domain}, as read back from the hypervisor:"),
+            ("XML", f"of {results.domain}, as read back from the hypervisor:"),
         ):
             self.say(f"   {label:<8} {text}")
-        for line in story.hostdev.splitlines():
+        for line in results.hostdev.splitlines():
             self.say(f"     {line}", "cyan")
