@@ -32,7 +32,7 @@ REUSE_SECONDS = 60.0
 
 @dataclass(frozen=True)
 class Capacity:
-    """``refusal`` is the scheduler's result for one server, if none fits."""
+    """How many servers fit. If none does, ``refusal`` is the scheduler's result for one server."""
 
     fits: int
     refusal: Outcome | None = None
@@ -91,7 +91,7 @@ class CapacityCounter:
         packing = self._choosing.packing
         sizes_only = not (spec.pci_requests or spec.numa_topology or any(group.resources for group in spec.groups))
         count = 0
-        # The claim checks the devices even if no enabled filter does.
+        # Check the devices even if no enabled filter does, because the claim would.
         while self._passes(state, spec) and (state.pools is None or fitted_on(state, spec, packing) is not None):
             providers = NO_CHOICE
             if snapshot is not None:
@@ -99,14 +99,15 @@ class CapacityCounter:
                 if isinstance(selection, Reason):
                     break
                 providers = selection.providers
-            after = replace(consumed(state, spec, packing, providers), io_ops=state.io_ops)  # builds end
+            # a build's I/O is temporary, so it does not limit capacity
+            after = replace(consumed(state, spec, packing, providers), io_ops=state.io_ops)
             if sizes_only:
                 return self._by_bisection(state, after, spec)
             state, count = after, count + 1
         return count
 
     def _by_bisection(self, state: HostState, after_one: HostState, spec: RequestSpec) -> int:
-        """Count servers that only add to the host's counters. Thousands of them may fit."""
+        """Count by binary search, for servers that only add to the host's counters. Thousands of them may fit."""
         pairs = {each.name: (getattr(state, each.name), getattr(after_one, each.name)) for each in fields(state)}
         counters = {name: (old, new - old) for name, (old, new) in pairs.items() if type(old) is int and old != new}
 

@@ -11,14 +11,14 @@ from jetbridge.model.host_state import Fingerprint, HostState
 from jetbridge.scheduler.places import mask_of
 
 ROW = 16
-"""Hosts that are copied together when one of them changes."""
+"""The number of hosts per row. Changing one host copies its row."""
 
 Looks = Sequence[Sequence[Fingerprint]]
-"""What the hosts look like, in rows of ``ROW``. A row that is the same object is of hosts that look the same."""
+"""The hosts' fingerprints, in rows of ``ROW``. A row keeps its identity while its fingerprints are unchanged."""
 
 
 class Moved(NamedTuple):
-    """A host that looks another way than before."""
+    """A host whose fingerprint has changed."""
 
     place: int
     before: Fingerprint
@@ -26,8 +26,10 @@ class Moved(NamedTuple):
 
 
 class Fleet:
-    """The hosts in their order, which never changes. A host with another value makes another fleet, for as much work as a row of
-    hosts; which hosts look another way is found by comparing rows."""
+    """Host states in a fixed order. A host's position in that order is its ``place``.
+
+    Updating a host creates a new fleet that shares all other rows. Changed hosts are found by comparing rows.
+    """
 
     def __init__(self, states: Iterable[HostState]) -> None:
         states = list(states)
@@ -45,7 +47,7 @@ class Fleet:
 
     @property
     def pending(self) -> dict[str, str]:
-        """The host of each server that is counted there and has not claimed yet."""
+        """Map each pending server, one that is scheduled but has not claimed yet, to its host."""
         return {server: state.host for state in self._pending.values() for server in state.pending}
 
     def __len__(self) -> int:
@@ -58,7 +60,7 @@ class Fleet:
         return self._rows[place // ROW][place % ROW]
 
     def changed(self, states: Mapping[int, HostState]) -> Fleet:
-        """With new values of the hosts at some places; the same fleet when there are none."""
+        """Return a fleet with the hosts at these positions replaced, or this fleet if ``states`` is empty."""
         if not states:
             return self
         rows, looks = self._rows.copy(), list(self.looks)
@@ -79,7 +81,10 @@ class Fleet:
         return other
 
     def moved(self, since: Looks) -> Iterator[Moved]:
-        """The hosts that look another way than ``since``, the looks of a fleet of as many hosts; maybe some that look the same."""
+        """Yield the hosts whose fingerprint differs from ``since``, the fingerprints of a fleet of the same size.
+
+        Fingerprints are compared by identity, so some unchanged hosts may be included.
+        """
         for row, (before, now) in enumerate(zip(since, self.looks, strict=True)):
             if before is not now:
                 for at, (old, new) in enumerate(zip(before, now, strict=True)):
@@ -90,7 +95,7 @@ class Fleet:
         return self._names.by_id.get(compute_node_id)
 
     def named(self, hosts: Iterable[str]) -> frozenset[int]:
-        """The places of those of the hosts that there are."""
+        """Return the positions of the named hosts. Unknown names are ignored."""
         return frozenset(chain.from_iterable(self._names.by_host.get(host, ()) for host in hosts))
 
 
@@ -102,7 +107,7 @@ def _profiles(states: Iterable[HostState]) -> Sequence[int]:
 
 
 class _Names:
-    """Who is where; looked up by few requests, so made when first asked for."""
+    """Indexes hosts by ID and name. Few requests need the indexes, so they are built lazily."""
 
     def __init__(self, states: Sequence[HostState]) -> None:
         self.who = [(state.compute_node_id, state.host) for state in states]

@@ -21,15 +21,17 @@ from jetbridge.scheduler.places import Places, mask_of, union
 from jetbridge.scheduler.weighers import Weigher, Weight
 
 MOST_ANSWERS = 200_000
-"""Answers kept, over all requests; some hundred bytes each."""
+"""The maximum number of cached results over all requests. Each takes a few hundred bytes."""
 
 Sees = Callable[[HostState], Hashable | None]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Answer:
-    """What was decided about hosts that look alike: ``filter`` and ``reason`` tell who refused them, or they pass and have a
-    ``weight``. Compared by identity."""
+    """The result for a set of equivalent hosts. Compared by identity.
+
+    Refused hosts have a ``filter`` and a ``reason``. Hosts that passed have a ``weight``.
+    """
 
     filter: str | None
     reason: Reason | None
@@ -37,7 +39,7 @@ class Answer:
 
 
 class Question:
-    """One request's answers. ``remember`` False: every host is judged anew."""
+    """The cached filter results for one kind of request. Without ``remember``, every host is checked every time."""
 
     def __init__(
         self, filters: Sequence[HostFilter], spec: RequestSpec, *, packing: bool = False, remember: bool = True
@@ -53,10 +55,10 @@ class Question:
         self._by_value = all(sees is not None for _, sees in self._per_host)
         self._known: dict[Fingerprint, Answer] = {}
         self._parts: dict[Hashable, Reason | None] = {}
-        # Hosts that differ may get the same answer: it is one object, so that there are few to count and to put in order.
+        # Equal results are interned, so that there are few objects to count and sort.
         self._refusals: dict[tuple[str, Reason], Answer] = {}
         self._passes: dict[Weight, Answer] = {}
-        # The fleet asked about last: what its hosts looked like, and where those of each answer were.
+        # The fingerprints of the previous fleet, and the mask of its hosts for each result.
         self._looks: Looks = ()
         self._masks: dict[Answer, int] = {}
 
@@ -64,12 +66,14 @@ class Question:
         return len(self._known) + len(self._parts)
 
     def answers(self, fleet: Fleet) -> dict[Answer, Places]:
-        """All hosts of the fleet by their answer. Nothing is asked twice of hosts that look alike, nor of hosts that look as they did
-        in the fleet that was asked about before."""
+        """Group all hosts by their result.
+
+        Check each fingerprint once, and revisit only hosts changed since the last call.
+        """
         if not self._by_value:
             return self.one_by_one(fleet, range(len(fleet)))
         if sum(map(len, self._looks)) == len(fleet):
-            # All are asked before any is moved: a filter may raise.
+            # Compute all results before updating any mask, because a filter may raise.
             moves = [
                 (place, self._known[before], self._answer_of(now, fleet, place))
                 for place, before, now in fleet.moved(self._looks)
@@ -113,7 +117,7 @@ class Question:
         self._masks[now] = self._masks.get(now, 0) | bit
 
     def one_by_one(self, fleet: Fleet, places: Iterable[int]) -> dict[Answer, Places]:
-        """Some hosts by their answer, every one looked at."""
+        """Check each of the given hosts, and group them by result."""
         masks = _masks((place, self._answer(fleet[place])) for place in places)
         return self._narrowed(fleet, masks, union(masks.values()))
 
@@ -143,7 +147,7 @@ def _masks(answers: Iterable[tuple[int, Answer]]) -> dict[Answer, int]:
 
 
 class Memo:
-    """The answers of one set of filters, by request. Not safe to use from several threads at once."""
+    """An LRU cache of one filter set's results, by kind of request. Not thread-safe."""
 
     def __init__(
         self, filters: Sequence[HostFilter], most_answers: int = MOST_ANSWERS, *, packing: bool = False
@@ -154,8 +158,10 @@ class Memo:
         self._questions: OrderedDict[Hashable, Question] = OrderedDict()
 
     def question(self, spec: RequestSpec) -> Question:
-        """What is known for requests like this one. The requests not asked for longest are forgotten when there are too many
-        answers, this one's too when they are too many by themselves."""
+        """Return the cached results for requests like this one.
+
+        While the cache is over its limit, the least recently used requests are evicted, this one included.
+        """
         if self._most < 1:
             return Question(self._filters, spec, packing=self._packing, remember=False)
         self._forget()
@@ -175,7 +181,7 @@ class Memo:
 
 
 def asked(spec: RequestSpec) -> Hashable:
-    """All of a request that an answer may depend on: not whose server it is, nor the ids made for it alone."""
+    """Return the request's cache key: all that a result may depend on, without its owner or its generated IDs."""
     flavor = spec.flavor
     return (
         (flavor.vcpus, flavor.memory_mb, flavor.root_disk_gb, flavor.ephemeral_gb, flavor.swap_mb),
@@ -195,7 +201,7 @@ def _asked_devices(request: PciRequest) -> Hashable:
     return (
         request.alias_name,
         request.requester_id,
-        None if named else request.request_id,  # refusals name it only then
+        None if named else request.request_id,  # refusals show the ID only for an unnamed request
         request.count,
         tuple(frozenset(properties.items()) for properties in request.spec),
         request.policy,

@@ -32,18 +32,18 @@ logger = logging.getLogger(__name__)
 _NOWHERE: tuple[Score, int] = ((), -1)
 
 TRIED = "RetryFilter"
-"""The name under which hosts that failed this server before are refused."""
+"""The filter name shown for hosts on which this server has already failed."""
 
 PLACEMENT = "Placement"
-"""The name under which hosts are refused whose providers can't serve a server."""
+"""The filter name shown for hosts whose providers cannot serve the server."""
 
 Place = Callable[[HostState], Selection | Reason]
-"""Takes a host that passed, or says why not."""
+"""Allocates on a host that passed the filters, or returns the reason for a refusal."""
 
 Placer = Callable[[RequestSpec], Place]
 
 Known = Callable[[HostState], HostState]
-"""A host as it is to be placed on: without guesses about what whoever has the last word knows."""
+"""Returns the host state to allocate on, without the pending-device guesses that Placement can replace with facts."""
 
 _Decision = tuple[str | None, Reason | None]
 _TRIED = Answer(
@@ -52,7 +52,7 @@ _TRIED = Answer(
 
 
 class Random(Protocol):
-    """The part of ``random.Random`` that choosing needs."""
+    """The part of ``random.Random`` that host selection uses."""
 
     def randrange(self, stop: int, /) -> int: ...
 
@@ -61,7 +61,7 @@ class Random(Protocol):
 
 @dataclass(frozen=True)
 class Choosing:
-    """How to choose among hosts that passed. ``alternates``: further hosts to name for each server."""
+    """The filters and options of host selection. ``alternates`` is the number of extra hosts to return per server."""
 
     filters: tuple[HostFilter, ...]
     random: Random
@@ -75,9 +75,12 @@ class Choosing:
 
 @dataclass(frozen=True)
 class Outcome:
-    """``selections`` has per server the host and its alternates; None: some server found none. ``verdicts`` are by server, of those
-    that were looked at: the last of them is the one that found no host. ``beside``: how many servers were on their way to hosts, without
-    which it would have found one."""
+    """The result of scheduling one request.
+
+    - ``selections`` has each server's host and alternates, or is None if any server found no host.
+    - ``verdicts`` has the filter results of each server tried. After a failure, the last one found no host.
+    - ``beside`` is the number of pending servers, if the request would have fitted without them.
+    """
 
     selections: tuple[tuple[Selection, ...], ...] | None
     verdicts: Mapping[str, tuple[VerdictGroup, ...]]
@@ -86,7 +89,7 @@ class Outcome:
 
 @dataclass(frozen=True)
 class Judged:
-    """The hosts that were looked at for one server, by the answer about them, in order of first appearance."""
+    """The hosts checked for one server, grouped by result in order of first appearance."""
 
     fleet: Fleet
     answers: Mapping[Answer, Places]
@@ -102,9 +105,12 @@ def select_destinations(
     placer: Placer | None = None,
     known: Known = lambda state: state,
 ) -> Outcome:
-    """Hosts for all servers or for none. Nothing passed in is changed; ``memo`` (of the same filters) learns. ``placer`` has the last
-    word on the best hosts, and what it records stays recorded also when a later server finds no host. ``context`` is for the log; without one
-    nothing is logged."""
+    """Select hosts for all servers, or for none.
+
+    The only argument that is modified is the cache, which must be for the same filters. ``placer`` makes the final
+    check on the best hosts; its allocations remain even if a later server finds no host. Without ``context``, nothing
+    is logged.
+    """
     memo = Memo(choosing.filters, packing=choosing.packing) if memo is None else memo
     selections: list[tuple[Selection, ...]] = []
     verdicts: dict[str, tuple[VerdictGroup, ...]] = {}
@@ -144,7 +150,7 @@ def select_destinations(
 
 
 def _in_vain(verdicts: Mapping[str, tuple[VerdictGroup, ...]], number: int) -> dict[str, tuple[VerdictGroup, ...]]:
-    """The verdicts of one request where server ``number``, the last one, found no host: those before it are not built either."""
+    """Note in the earlier servers' results that they are not built, because server ``number`` found no host."""
     told = {}
     *before, last = verdicts
     for uuid in before:
@@ -164,7 +170,7 @@ def _in_vain(verdicts: Mapping[str, tuple[VerdictGroup, ...]], number: int) -> d
 
 
 def failure(outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[], Sequence[Existing]] = tuple) -> str:
-    """Why the outcome has no hosts, for people. ``existing``: what devices there are at all, for ``in_all``."""
+    """Return the message that explains why no host was found. ``existing`` lists the devices of all hosts."""
     number, uuid = len(outcome.verdicts), list(outcome.verdicts)[-1]
     spec = next(spec for spec in specs if spec.instance_uuid == uuid)
     which = f"For server {number} of {len(specs)} in the request: " if len(specs) > 1 else ""
@@ -179,7 +185,7 @@ def failure(outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[
 
 
 def _classes(spec: RequestSpec) -> dict[str, str]:
-    """By request id the resource class that Placement is asked for."""
+    """Return the resource class requested from Placement for each PCI request ID."""
     return {
         request.request_id: name
         for request in spec.pci_requests
@@ -191,8 +197,11 @@ def _classes(spec: RequestSpec) -> dict[str, str]:
 def with_true_hints(
     outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[], Sequence[Existing]]
 ) -> Outcome:
-    """Other devices than an alias names are no hint where there are some that it names: they are in use, and the alias is right.
-    ``existing`` as for ``failure``; not asked where hosts were found."""
+    """Drop the hints about other devices for aliases that do match existing devices.
+
+    Such an alias is correct; its devices are just in use. ``existing`` is as in ``failure``, and is called only if no
+    host was found.
+    """
     if outcome.selections is None:
         right = {spec.instance_uuid: with_devices(spec.pci_requests, existing, _classes(spec)) for spec in specs}
     else:
@@ -218,7 +227,7 @@ def filter_hosts(
     question: Question,
     exclude_hosts: Collection[str] = (),
 ) -> Judged:
-    """Every host's answer. With a forced host only that one is looked at."""
+    """Run the filters on every host, or only on the forced host if there is one."""
     tried = mask_of(fleet.named(exclude_hosts))
     if spec.force_host is None:
         answers = question.answers(fleet)
@@ -240,7 +249,7 @@ def _without(answers: Mapping[Answer, Places], hosts: int) -> dict[Answer, Place
 
 
 def grouped(judged: Judged) -> tuple[VerdictGroup, ...]:
-    """By identical answer; in order of first appearance, hosts in the order given."""
+    """Group the hosts by filter and reason. Groups are in order of first appearance, and hosts in fleet order."""
     found: dict[_Decision, int] = {}
     for answer, places in judged.answers.items():
         decision = answer.filter, answer.reason
@@ -256,13 +265,17 @@ def _names(fleet: Fleet, mask: int) -> tuple[str, ...]:
 
 
 def _choice(chosen: HostState, selection: Selection, spec: RequestSpec, packing: bool) -> str:
-    """The devices that the server's requests get there and why those."""
+    """Describe the devices that the server gets on the chosen host, and why."""
     fitted = fitted_on(chosen, spec, packing, selection.providers) if spec.pci_requests else None
     return f": {explained(spec.pci_requests, fitted.choice)}" if fitted is not None and fitted.choice.takes else ""
 
 
 def _why(score: Score, others: Sequence[tuple[Score, int]], spec: RequestSpec) -> str:
-    """Why there and not on the next best host, which isn't named: the text is for the server's owner too, names of hosts are not. Where Placement alone knows what a host has, it was asked about the chosen one only."""
+    """Explain why the next best host lost.
+
+    That host is not named, because the server's owner can read the text. Return nothing if only Placement knows the
+    devices, because it was queried only about the chosen host.
+    """
     if not others or (spec.groups and not spec.pci_requests):
         return ""
     its, _ = others[0]
@@ -272,7 +285,7 @@ def _why(score: Score, others: Sequence[tuple[Score, int]], spec: RequestSpec) -
 def _with_choice(
     groups: Sequence[VerdictGroup], chosen: HostState, why: str, rest: Reason | None
 ) -> tuple[VerdictGroup, ...]:
-    """The host that was chosen as a group of its own. ``rest`` is the verdict on the other hosts that passed."""
+    """Split the chosen host into its own group. ``rest`` is the reason shown for the other hosts that passed."""
     told: list[VerdictGroup] = []
     for group in groups:
         if group.passed:
@@ -286,7 +299,7 @@ def _with_choice(
 
 
 def with_refusals(groups: Sequence[VerdictGroup], refused: Mapping[str, Reason]) -> tuple[VerdictGroup, ...]:
-    """The verdicts, when of the hosts that passed some were refused by Placement after all."""
+    """Move the hosts that Placement refused out of the group that passed, into groups by reason."""
     if not refused:
         return tuple(groups)
     told: dict[Reason, list[str]] = {}
@@ -351,7 +364,7 @@ def _weighed(judged: Judged, spec: RequestSpec) -> list[tuple[Weight, int]]:
 
 
 def _log(context: RequestContext, spec: RequestSpec, filters: Sequence[str], judged: Judged) -> None:
-    """A line per filter that had hosts left to judge."""
+    """Log one line for each filter that had hosts left to check."""
     refused: Counter[str | None] = Counter()
     for answer, places in judged.answers.items():
         refused[answer.filter] += len(places)

@@ -26,17 +26,18 @@ from jetbridge.scheduler.shared import Shared
 logger = logging.getLogger(__name__)
 
 FULL_RELOAD_SECONDS = 300.0
-"""How often everything is read again, for rows that somebody edited by hand without moving a generation."""
+"""The interval of a full reload, which picks up rows that were edited by hand without incrementing a generation."""
 
 MOST_SHARED = 50_000
-"""Values of each kind that are held to be shared: more than there are hosts."""
+"""The size of each intern pool. It is larger than any supported fleet."""
 
 
 class SnapshotCache:
-    """The hosts of one database. ``with_pools``: a filter that is enabled needs the devices; without it they are never read.
+    """Caches the host states of one database. Thread-safe.
 
-    Asking costs two statements (generations, services; on a server a tally of the generations comes first) and, when hosts moved, a grouped
-    one for each of: hosts, usage, fitted topologies (where there are any), networks, aggregates and pools. Safe to use from several threads.
+    Device pools are read only with ``with_pools``. A read costs two queries, for generations and services; on a
+    database server, a summary of the generations is read first. If hosts changed, it adds one query each for hosts,
+    usage, guest topologies (if any), networks, aggregates and pools.
     """
 
     def __init__(
@@ -67,12 +68,12 @@ class SnapshotCache:
         self._loaded_at: float | None = None
 
     def hosts(self) -> Fleet:
-        """All hosts as they are now, by id. Values that didn't change are the same objects as before."""
+        """Return all current hosts, ordered by ID. Unchanged hosts are the same objects as in the previous call."""
         with self._database.read() as conn:
             return self.hosts_in(conn)
 
     def hosts_in(self, conn: Connection) -> Fleet:
-        """As ``hosts``, as that reader sees them."""
+        """Return the hosts as ``hosts`` does, but read them in the caller's transaction."""
         with self._lock:
             now = generations.look(conn, self._generations)
             agents = self._agents.look(conn, self._now())
@@ -100,7 +101,7 @@ class SnapshotCache:
         return {node: replace(state, io_ops=counts.get(node, 0)) for node, state in {**cached, **loaded}.items()}
 
     def _places(self, states: Mapping[int, HostState]) -> dict[int, HostState]:
-        """Those that are others than before, by their places."""
+        """Return the states that differ from the cached ones, by their position in the fleet."""
         places = {node: self._fleet.place_of(node) for node in states}
         return {
             place: states[node]
@@ -148,7 +149,7 @@ class SnapshotCache:
         return replace(state, enabled=enabled, alive=alive, disabled_reason=reason)
 
     def _shared(self, state: HostState) -> HostState:
-        """The same, holding in common with other hosts what equals theirs."""
+        """Intern the state's NUMA topology and fingerprint, so that equal hosts share them."""
         if state.numa is not None and (numa := self._topologies.of(state.numa)) is not state.numa:
             state = replace(state, numa=numa)
         state.intern_fingerprint(self._looks.of(state.fingerprint))

@@ -19,7 +19,7 @@ from jetbridge.placement.names import resource_class_name
 from jetbridge.scheduler.filters.numa import numa_limits
 
 MOST_COUNTED = 99
-"""Hosts with more free devices than this are not told apart."""
+"""Free device counts are capped at this value, so hosts with more rank equally."""
 
 Score = tuple[float, ...]
 
@@ -40,9 +40,16 @@ EQUAL = Multipliers()
 
 @dataclass(frozen=True, slots=True)
 class Weight:
-    """What counts of a host: how many devices would not be on the guest's nodes, how far apart those of a request would be (the sum over the
-    requests), how many whole groups the server would break, of whole devices and of functions, the free devices of the requested kinds (of all
-    kinds for a server without devices) and the cards' worth of free functions of such, and free MiB."""
+    """The facts that rank a host for one request.
+
+    - ``far`` counts the devices that would not be on the guest's NUMA nodes.
+    - ``distance`` is the distance between a request's devices, summed over the requests.
+    - ``broken`` and ``broken_parts`` count the free groups that the server would split, of whole devices and of
+      functions.
+    - ``devices`` counts the free devices of the requested kinds, or of all kinds if the server requests none.
+    - ``parts`` is the free functions of those kinds, measured in whole cards.
+    - ``memory_mb``, ``vcpus`` and ``disk_gb`` are the free amounts.
+    """
 
     far: int
     distance: int
@@ -51,14 +58,14 @@ class Weight:
     devices: int
     parts: float
     memory_mb: int
-    vcpus: float = 0.0  # free
-    disk_gb: float = 0.0  # free
-    overrides: tuple[tuple[str, float], ...] = ()  # from the host's aggregates
-    preference: float = 0.0  # of the server's group
+    vcpus: float = 0.0
+    disk_gb: float = 0.0
+    overrides: tuple[tuple[str, float], ...] = ()  # multipliers from the host's aggregates
+    preference: float = 0.0  # how well the host suits the server group
 
 
 class Weigher:
-    """Weighs hosts for one request. Pools that look alike are judged once. ``packing``: as the claim will order cells."""
+    """Weighs hosts for one request, evaluating equal device pools once. ``packing`` is the claim's NUMA node order."""
 
     def __init__(self, spec: RequestSpec, *, packing: bool = False) -> None:
         self._packing = packing
@@ -66,7 +73,8 @@ class Weigher:
         self._requests = spec.pci_requests
         self._guest = spec.numa_topology
         self._wanted = PoolMatcher(spec.pci_requests)
-        # Of a request that Placement serves, devices of other resource classes are no devices of its kind, whatever their ids.
+        # A request that Placement serves matches only devices of its resource class, whatever their vendor and product
+        # IDs.
         groups = [groups_of(request, spec.groups) for request in spec.pci_requests]
         self._classes = [group[0].resources.keys() if group else None for group in groups]
         self._by_class = any(classes is not None for classes in self._classes)
@@ -154,13 +162,21 @@ def _free_capacity(weights: Sequence[Weight], multipliers: Multipliers) -> list[
 def scores(
     weights: Sequence[Weight], *, with_devices: bool, pci_weight_multiplier: float, multipliers: Multipliers = EQUAL
 ) -> list[Score]:
-    """A score per weight; the higher, the better. The preference of a server group outranks everything else.
+    """Return a score for each weight; higher is better. The server group's preference outranks everything else.
 
-    A server without devices is drawn to free capacity and away from devices: the two are added, and devices decide between equals. A server with devices goes
-    where most of them are on the guest's nodes, of such hosts to where they are nearest to each other, then to where it breaks the
-    fewest whole groups, and then to where the fewest of their kind are free, so that pairs, nodes and hosts stay whole for servers that want many;
-    free capacity decides only between equals, or else it would undo that. Functions count after whole devices, and a card's together as one device: a
-    NIC's many must not decide where GPUs go.
+    A server without devices prefers free capacity and avoids hosts with free devices. The two terms are added, and the
+    device term breaks ties.
+
+    A server with devices prefers, in this order:
+
+    - the most devices on the guest's NUMA nodes;
+    - the devices nearest to each other;
+    - the fewest free groups split;
+    - the fewest free devices of the kind, which keeps pairs, nodes and hosts whole for large requests;
+    - the most free capacity, which comes last because it would otherwise undo that packing.
+
+    Functions rank after whole devices, and all functions of a card count as one device. Otherwise a NIC's many VFs
+    would decide where GPUs go.
     """
     capacity = _free_capacity(weights, multipliers)
     if not with_devices:
@@ -205,14 +221,17 @@ _WORSE = (
 
 
 def advantage(chosen: Score, other: Score, *, with_devices: bool) -> str:
-    """What speaks against the other host, to follow what it is called. With ``host_subset_size`` the other one may be the better."""
+    """Describe why the other host ranks lower, as a phrase that follows "the next best host".
+
+    With ``host_subset_size`` above 1, the other host may rank higher.
+    """
     words = _WORSE_WITH_DEVICES if with_devices else _WORSE
     told = next((word for word, mine, its in zip(words, chosen, other, strict=True) if mine != its), "is as good")
     return told if chosen >= other else "is better, but several of the best take turns"
 
 
 def normalised(values: Sequence[float]) -> list[float]:
-    """Spread over 0 to 1; all 0 when they are equal."""
+    """Scale the values to the range 0 to 1. Equal values all become 0."""
     low, high = min(values, default=0.0), max(values, default=0.0)
     if low == high:
         return [0.0] * len(values)

@@ -12,39 +12,45 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
 
 MOST_TEXTS = 3
-"""Reasons of one host that are joined into one; more would not be read."""
+"""The maximum number of one host's reasons that are merged into one message."""
 
 
 class HostFilter(Protocol):
-    """Judges one host for one server, from the two values alone: no state, no side effect."""
+    """Checks one host for one server. It must be a pure function of the host state and the request."""
 
     @property
     def name(self) -> str:
-        """As in ``[filter_scheduler]enabled_filters`` and in the log."""
+        """The name used in ``[filter_scheduler]enabled_filters`` and in the log."""
         ...
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        """Why the host can't take the server, without naming the host; None: it can."""
+        """Return why the host cannot take the server, or None if it can. The reason must not name the host."""
         ...
 
 
 @runtime_checkable
 class ValueFilter(HostFilter, Protocol):
-    """A filter whose answer follows from the host's look (``HostState.fingerprint``) and from what the request asks for, not from which
-    host it is nor whose server: hosts that look alike are judged once. Other filters are asked for every host every time."""
+    """A filter whose result can be cached, so that equivalent hosts are checked once.
+
+    The result may depend only on the host's fingerprint and on the requested resources, not on the identity of the
+    host, the server or its owner. Other filters run for every host on every request.
+    """
 
     def sees(self, state: HostState) -> Hashable | None:
-        """The part of the look that the answer depends on: hosts where it is equal are judged once even when they differ elsewhere.
-        None: asking again costs less than searching for the answer."""
+        """Return the part of the host's fingerprint that the result depends on, as a cache key.
+
+        Hosts with equal keys are checked once, even if they differ otherwise. Return None if checking is cheaper than a
+        cache lookup.
+        """
         ...
 
 
 FilterFactory = Callable[[Settings], HostFilter]
-"""What an entry point of ``jetbridge.filters`` is: the filter with the options it needs."""
+"""The type of a ``jetbridge.filters`` entry point: it creates the filter from the settings."""
 
 
 def merged(reasons: Sequence[Reason]) -> Reason:
-    """One reason out of several: the rule of the first, their texts and hints joined."""
+    """Merge reasons into one, with the first one's rule and the joined texts and hints."""
     first, *rest = reasons
     texts = list(dict.fromkeys(reason.text for reason in reasons))[:MOST_TEXTS]
     hints = list(dict.fromkeys(reason.hint for reason in reasons if reason.hint))[:MOST_TEXTS]

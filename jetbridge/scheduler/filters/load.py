@@ -45,7 +45,7 @@ OWN: Mapping[str, FilterFactory] = {
 NEED_POOLS = frozenset({"PciPassthroughFilter", "NUMATopologyFilter"})
 """Device pools are read when one of these is enabled, or devices are scheduled by Placement."""
 
-# Filters that people's nova.conf names and that have no counterpart here: left out, not an error.
+# Nova filters that Jetbridge does not implement. They are skipped with their own warning.
 OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
 
 BUILT_IN = frozenset({ResourceFilter.name, "RetryFilter", "AllHostsFilter"})
@@ -65,7 +65,7 @@ _READERS = {
 
 
 def installed_filters() -> dict[str, FilterFactory]:
-    """The filters that installed packages bring. Raises ``InvalidConfiguration`` when one can't be imported."""
+    """Return the filters that installed packages provide. Raises ``InvalidConfiguration`` if one cannot be imported."""
     found = {}
     for entry in entry_points(group=ENTRY_POINTS):
         try:
@@ -78,9 +78,9 @@ def installed_filters() -> dict[str, FilterFactory]:
 
 
 def load_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
-    """The filters of ``[filter_scheduler]enabled_filters`` in their order, ``ResourceFilter`` before them.
+    """Return ``ResourceFilter``, then the filters of ``[filter_scheduler]enabled_filters`` in order.
 
-    ``installed`` adds to ours, and may replace one of the same name. Names that nobody has are warned about and left out.
+    An ``installed`` filter replaces a built-in one of the same name. Unknown names are skipped with a warning.
     """
     known = {**OWN, **installed}
     filters: list[HostFilter] = [ResourceFilter()]

@@ -14,7 +14,7 @@ from jetbridge.scheduler.filters.base import merged
 
 
 class NUMATopologyFilter:
-    """The same fit as the claim's; a server without a guest topology passes."""
+    """Runs the same NUMA fit as the claim. A server without a guest topology passes."""
 
     name = "NUMATopologyFilter"
 

@@ -12,7 +12,7 @@ from jetbridge.scheduler.filters.base import merged
 
 
 class PciPassthroughFilter:
-    """All device requests of the server jointly, PF-VF dependencies included."""
+    """Checks all of the server's device requests together, including the dependencies between PFs and VFs."""
 
     name = "PciPassthroughFilter"
 

@@ -1,4 +1,4 @@
-"""What a host's accelerators are in Placement."""
+"""The Placement providers of a host's accelerators."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def total(host: Bench) -> Inventory:
     return inventory
 
 
-def test_a_function_is_a_provider(host: Bench) -> None:
+def test_each_accelerator_function_is_reported_as_a_provider(host: Bench) -> None:
     (child,) = contribution(host).children
     assert child.name == NAME
     assert child.inventories == {"PGPU": Inventory(total=1, max_unit=1, reserved=0, allocation_ratio=1.0)}
@@ -44,7 +44,7 @@ def test_a_function_is_a_provider(host: Bench) -> None:
     assert contribution(host) == contribution(host)
 
 
-def test_what_cannot_be_given_now_is_reserved(host: Bench) -> None:
+def test_a_disabled_or_unknown_accelerator_is_reserved(host: Bench) -> None:
     (card,) = known(host)
     host.host.database.write(lambda conn: accelerators.set_enabled(conn, card.id, False))
     assert total(host).reserved == 1
@@ -55,7 +55,7 @@ def test_what_cannot_be_given_now_is_reserved(host: Bench) -> None:
     assert total(host).reserved == 1
 
 
-def test_its_provider_is_noted_once(host: Bench) -> None:
+def test_reporting_twice_stores_the_provider_uuid_once(host: Bench) -> None:
     with host.host.database.read() as conn:
         node = compute_nodes.of_host(conn, "h1")
     for _ in range(2):
@@ -66,7 +66,7 @@ def test_its_provider_is_noted_once(host: Bench) -> None:
             assert compute_nodes.of_host(conn, "h1").generation == node.generation + 1
 
 
-def test_a_server_lacks_only_what_is_not_allocated(host: Bench) -> None:
+def test_only_a_placed_server_without_an_allocation_is_healed(host: Bench) -> None:
     server = host.server()
     (card,) = known(host)
     arq = Arq(str(uuid.uuid4()), ArqState.INITIAL, "p", "infer", 0, {"resources:PGPU": "1"})
@@ -77,9 +77,7 @@ def test_a_server_lacks_only_what_is_not_allocated(host: Bench) -> None:
         accelerators.take(conn, card.handles[0].id, arq.uuid)
 
     host.host.database.write(give)
-    assert (
-        contribution(host, {NAME: ObservedProvider()}).heal == ()
-    )  # it is on no host yet: whoever builds it allocates
+    assert contribution(host, {NAME: ObservedProvider()}).heal == ()  # not placed yet: its build allocates
     host.host.database.write(lambda conn: servers.place(conn, server.uuid, "h1", "h1", host.node_id))
     assert contribution(host, {NAME: ObservedProvider()}).heal == ((server.uuid, NAME, "PGPU", 1),)
     allocated = ObservedProvider(allocations={server.uuid: {"PGPU": 1}})

@@ -1,4 +1,4 @@
-"""Ports of servers on their host: what is said of those that aren't as they were, and of a card whose MAC address nobody can read."""
+"""Ports on their host: a PF's MAC address, a failed attach, and ports whose VNIC type has changed."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def warned(caplog: pytest.LogCaptureFixture) -> list[str]:
 
 
 def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
-    """The NIC of the server that the port is for."""
+    """Add a NIC for the port to the server, and return it."""
     wanted = NetworkRequest(
         "data", port.mac, network_id=port.network_id, port_id=port.id, vnic_type=port.vnic_type, made=False
     )
@@ -48,7 +48,7 @@ def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
 @pytest.mark.parametrize(
     ("more", "mac", "told"), [(WITH_INTERFACE, "0c:42:a1:00:b1:00", False), ({"driver": "vfio-pci"}, MAC, True)]
 )
-def test_a_port_takes_over_the_mac_address_of_its_card_where_it_can_be_read(
+def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
     bench: MakeBench, caplog: pytest.LogCaptureFixture, more: dict[str, Any], mac: str, told: bool
 ) -> None:
     made = bench(devices=[{**CARD, **more}], device_spec=SPEC)
@@ -65,7 +65,7 @@ def test_a_port_takes_over_the_mac_address_of_its_card_where_it_can_be_read(
     assert (ports.port("p1").mac == MAC) is told
 
 
-def test_a_host_that_tracks_no_device_says_so(bench: MakeBench) -> None:
+def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: MakeBench) -> None:
     made = bench(devices=[], device_spec=[])
     host, waiting, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
     active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": made.node_id}
@@ -88,14 +88,14 @@ def service() -> Iterator[tuple[Neutron, str]]:
 
 
 def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[str, Any]:
-    """A port of the service that the host has bound for the server."""
+    """Create a Neutron port and record it as bound to the server on this host."""
     made = service.port(service.network("data"), **{"binding:vnic_type": kind, "binding:host_id": host.name})
     noted = nic(host, server, host.ports.port(made["id"]))
     host.database.write(lambda conn: interfaces.update(conn, noted.id, host=host.name))
     return made
 
 
-def test_a_port_that_is_of_another_kind_by_now_is_told_with_its_server(
+def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     made = bench(devices=[])
@@ -117,7 +117,7 @@ def test_a_port_that_is_of_another_kind_by_now_is_told_with_its_server(
     assert "is baremetal now" in other
 
 
-def test_a_network_service_that_does_not_answer_stops_no_host(
+def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     made = bench(devices=[])

@@ -1,4 +1,4 @@
-"""What the cards of a simulated host carry: by the options, and as Placement is told."""
+"""The vGPU capacity of a simulated host's cards under various options, and its report to Placement."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def told(bench: Bench) -> Contribution:
     return contribute(bench.host, node, {})
 
 
-def test_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) -> None:
+def test_booting_a_guest_does_not_change_the_card_total(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     assert totals(host) == {CARD: {"VGPU": 4}}
     _, [mine] = boot(host, ONE)
@@ -49,12 +49,12 @@ def test_a_card_carries_as_many_after_a_guest_as_before(bench: MakeBench) -> Non
     assert existing(host) == {mine.uuid: CARD}
 
 
-def test_max_instances_says_what_no_description_does(bench: MakeBench) -> None:
+def test_max_instances_sets_the_total_that_the_driver_does_not_describe(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558", nvidia_558=TypeOptions(max_instances=2)))
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 2}}
 
 
-def test_options_that_the_host_contradicts_stop_a_start_and_not_a_pass(
+def test_invalid_options_fail_a_start_and_are_only_logged_later(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     wanted = settings("mtty-2", mtty_2=TypeOptions(("mtty_mtty",)))
@@ -69,7 +69,7 @@ def test_options_that_the_host_contradicts_stop_a_start_and_not_a_pass(
     assert totals(host) == {CARD: {"VGPU": 4}}
 
 
-def test_a_type_that_no_card_has_is_told_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_type_that_no_card_has_is_logged_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     bench(devices=[WHOLE], settings=settings("nvidia-22"))
     assert (
         "no usable card has type nvidia-22 of [devices]enabled_mdev_types: its cards have nvidia-222, nvidia-223"
@@ -77,19 +77,21 @@ def test_a_type_that_no_card_has_is_told_at_start(bench: MakeBench, caplog: pyte
     )
 
 
-def test_a_type_that_only_cards_given_away_have_is_told_so(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_type_offered_only_by_passthrough_cards_is_logged_at_start(
+    bench: MakeBench, caplog: pytest.LogCaptureFixture
+) -> None:
     bench(devices=[WHOLE], device_spec=[{"address": "0000:3b:00.0"}], settings=settings("nvidia-222"))
     assert "nvidia-222 of [devices]enabled_mdev_types: its cards are held back" in caplog.text
 
 
-def test_an_address_without_a_card_is_told_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_an_address_without_a_card_is_logged_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     listed = ("0000:3b:00.0", "0000:99:00.0")
     bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(listed)))
     assert "[mdev_nvidia-222]device_addresses lists 0000:99:00.0, where it has nothing" in caplog.text
     assert "lists 0000:3b:00.0" not in caplog.text
 
 
-def test_one_device_has_one_owner(bench: MakeBench) -> None:
+def test_a_card_cannot_serve_both_passthrough_and_vgpus(bench: MakeBench) -> None:
     both = settings("nvidia-222", nvidia_222=TypeOptions(("0000:3b:00.0",)))
     with pytest.raises(
         InvalidConfiguration, match=r"0000:3b:00.0 of host h1 is exposed to guests twice.*\[mdev_nvidia-222\]"
@@ -99,7 +101,7 @@ def test_one_device_has_one_owner(bench: MakeBench) -> None:
     assert totals(host) == {}
 
 
-def test_providers_are_the_cards(bench: MakeBench) -> None:
+def test_each_card_is_reported_as_one_provider(bench: MakeBench) -> None:
     host = bench(
         devices=[WHOLE, SLICED],
         settings=settings(
@@ -124,8 +126,8 @@ def large(bus: int) -> dict[str, Any]:
     return {**WHOLE, "address": f"0000:{bus:02x}:00.0", "mdev_types": {"nvidia-222": {"available": "16"}}}
 
 
-def test_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeBench) -> None:
-    """Two cards of 16: a cap of 10 is 10 and 0, and the second has no provider."""
+def test_max_instances_fills_cards_in_order_and_never_drops_used_vgpus(bench: MakeBench) -> None:
+    """With two cards of 16, a limit of 10 gives 10 and 0, and the second card has no provider."""
     capped = settings("nvidia-222", nvidia_222=TypeOptions(max_instances=10))
     host = bench(devices=[large(0x3B), large(0x5E)], settings=capped)
     assert totals(host) == {CARD: {"VGPU": 10}}
@@ -143,7 +145,7 @@ def test_a_cap_fills_one_card_after_the_other_and_drops_nothing(bench: MakeBench
     assert totals(higher) == {CARD: {"VGPU": 16}, "pci_0000_5e_00_0": {"VGPU": 4}}
 
 
-def test_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_nor_used(bench: MakeBench) -> None:
+def test_a_foreign_mdev_of_another_type_is_neither_counted_nor_used(bench: MakeBench) -> None:
     other = {**WHOLE, "address": "0000:5e:00.0"}
     host = bench(
         devices=[WHOLE, other],
@@ -156,13 +158,13 @@ def test_an_mdev_of_a_type_that_its_card_is_not_to_carry_is_neither_counted_nor_
     )
     make_foreign(host, "pci_0000_5e_00_0", "nvidia-222")
     take_inventory(host.host)
-    # The card carries another type by now, so that there is no room for its own.
+    # The foreign mdev's type blocks the type that is configured for the card.
     assert totals(host) == {CARD: {"VGPU": 4}}
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 0 vGPUs of type nvidia-223"):
         claim(host, VgpuRequest("pci_0000_5e_00_0", "VGPU", 1))
 
 
-def test_a_type_is_its_whole_name(bench: MakeBench) -> None:
+def test_a_type_name_does_not_match_by_prefix(bench: MakeBench) -> None:
     both = {**WHOLE, "mdev_types": {"nvidia-558": {"available": "8"}, "nvidia-55": {"available": "2"}}}
     only = {**WHOLE, "address": "0000:5e:00.0", "mdev_types": {"nvidia-558": {"available": "8"}}}
     vfs = {**VENDOR, "vgpu_types": {"558": "NVIDIA L40S-4Q"}}
@@ -177,28 +179,30 @@ def test_a_type_is_its_whole_name(bench: MakeBench) -> None:
             claim(host, VgpuRequest(card, "VGPU", 1))
 
 
-def test_the_class_of_a_default_type_is_that_of_its_cards(bench: MakeBench) -> None:
+def test_mdev_class_of_the_default_type_is_the_class_of_its_cards(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(mdev_class="CUSTOM_SMALL")))
     assert totals(host) == {CARD: {"CUSTOM_SMALL": 4}}
     _, [mine] = boot(host, VgpuRequest(CARD, "CUSTOM_SMALL", 1))
     assert mine.resource_class == "CUSTOM_SMALL"
 
 
-def test_a_function_of_the_accelerator_service_carries_no_vgpu(bench: MakeBench) -> None:
+def test_an_accelerator_function_offers_no_vgpus(bench: MakeBench) -> None:
     spec = {"vendor_id": "10de", "product_id": "1db6", "type": "GPU"}
     wanted = replace(settings("nvidia-222"), accelerator_device_spec=(json.dumps(spec),))
     assert totals(bench(devices=[WHOLE], settings=wanted)) == {}
 
 
 @pytest.mark.parametrize("options", [TypeOptions(), TypeOptions(display=True), TypeOptions(display=True, ramfb=True)])
-def test_the_guests_display_is_its_vgpus_where_the_options_say_so(bench: MakeBench, options: TypeOptions) -> None:
+def test_display_and_ramfb_options_reach_the_guest_vgpu(bench: MakeBench, options: TypeOptions) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=options))
     _, [mine] = boot(host, ONE)
     [shown] = vgpus.guest_vgpus(host.host, [mine])
     assert (shown.uuid, shown.display, shown.ramfb) == (mine.uuid, options.display, options.ramfb)
 
 
-def test_a_start_tells_which_types_the_options_leave_out(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
+def test_an_enabled_type_that_is_not_offered_is_logged_at_start(
+    bench: MakeBench, caplog: pytest.LogCaptureFixture
+) -> None:
     bench(devices=[WHOLE], settings=settings("nvidia-222", "nvidia-223"))
     assert "Host h1: type nvidia-223 of [devices]enabled_mdev_types is not offered" in caplog.text
 

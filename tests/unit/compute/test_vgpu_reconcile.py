@@ -1,4 +1,4 @@
-"""Records, hosts and guests agree again after restarts, crashes and other options."""
+"""Reconciliation of vGPU records with the host and its guests, after restarts, crashes and option changes."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ from tests.unit.compute.vgpu_hosts import (
 from tests.unit.virt.fleets import domain
 
 
-def test_after_a_restart_of_the_host_everything_comes_back(bench: MakeBench) -> None:
+def test_vgpus_are_restored_after_a_host_reboot(bench: MakeBench) -> None:
     host = bench(
         devices=[WHOLE, VENDOR],
         settings=settings("nvidia-222", "nvidia-558", nvidia_558=TypeOptions(("0000:65:00.0",))),
@@ -55,7 +55,7 @@ def test_after_a_restart_of_the_host_everything_comes_back(bench: MakeBench) -> 
     assert vendor.address == "0000:65:00.1"
 
 
-def test_an_mdev_that_is_made_and_let_go_under_a_pass_is_not_left_behind(
+def test_an_mdev_created_and_released_during_reconciliation_is_not_leaked(
     bench: MakeBench, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
@@ -64,7 +64,7 @@ def test_an_mdev_that_is_made_and_let_go_under_a_pass_is_not_left_behind(
     waiting = [claim(host, ONE)[0]]
 
     def domains() -> list[DomainInfo]:
-        if waiting:  # the pass has looked at what exists, and not yet at what is written down
+        if waiting:  # the pass has scanned the host, but has not yet reread the records
             vgpus.make(host.host, CONTEXT, store.current_claim(host.host, waiting[0].uuid))
             delete(host, waiting.pop())
         return listed()
@@ -76,7 +76,7 @@ def test_an_mdev_that_is_made_and_let_go_under_a_pass_is_not_left_behind(
 
 
 @pytest.mark.parametrize("lost", ["stopped", "gone"])
-def test_a_servers_mdev_that_got_lost_is_made_again(bench: MakeBench, lost: str) -> None:
+def test_a_stopped_or_missing_mdev_of_a_server_is_restored(bench: MakeBench, lost: str) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     _, [mine] = boot(host, ONE)
     name = f"mdev_{mine.uuid.replace('-', '_')}_0000_3b_00_0"
@@ -86,14 +86,14 @@ def test_a_servers_mdev_that_got_lost_is_made_again(bench: MakeBench, lost: str)
     assert existing(host) == {mine.uuid: CARD}
 
 
-def test_what_a_killed_process_made_is_found_by_its_record(bench: MakeBench) -> None:
-    """Killed between making and writing that it was made; then the build is undone."""
+def test_vgpus_created_just_before_a_crash_are_found_by_their_records(bench: MakeBench) -> None:
+    """The process died after creating the vGPUs and before recording that. The build is then undone."""
     host = bench(
         devices=[WHOLE, VENDOR],
         settings=settings("nvidia-222", "nvidia-558", nvidia_558=TypeOptions(("0000:65:00.0",))),
     )
     server, [mdev, vendor] = claim(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
-    make_foreign(host, uuid=mdev.uuid)  # under our UUID: it was us
+    make_foreign(host, uuid=mdev.uuid)  # the recorded UUID identifies it as Jetbridge's
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     tracker.release(host.host, None, server.uuid, host.node_id)
     assert {vgpu.state for vgpu in ours(host)} == {State.RESERVED}
@@ -105,7 +105,7 @@ def test_what_a_killed_process_made_is_found_by_its_record(bench: MakeBench) -> 
     assert vendor.uuid not in {vgpu.uuid for vgpu in ours(host)}
 
 
-def test_what_a_killed_process_had_not_made_is_forgotten(bench: MakeBench) -> None:
+def test_a_reserved_vgpu_that_was_never_created_is_forgotten(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, _ = claim(host, ONE)
     tracker.release(host.host, None, server.uuid, host.node_id)
@@ -114,7 +114,7 @@ def test_what_a_killed_process_had_not_made_is_forgotten(bench: MakeBench) -> No
     assert existing(host) == {}
 
 
-def test_vgpus_of_a_server_that_is_gone_can_be_used_again(bench: MakeBench) -> None:
+def test_vgpus_of_a_deleted_server_are_freed(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [mine] = boot(host, ONE)
     host.host.database.write(lambda conn: servers.soft_delete(conn, server.uuid, now=host.host.now()))
@@ -134,7 +134,7 @@ def test_a_vgpu_in_a_running_guest_is_not_freed(bench: MakeBench, caplog: pytest
     assert [vgpu.server for vgpu in ours(host)] == [server.uuid]
 
 
-def test_a_uuid_that_is_there_twice_is_told(bench: MakeBench) -> None:
+def test_a_duplicate_mdev_uuid_is_an_error(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     seen = vgpus.look(host.host)
     [mine] = claim(host, ONE)[1]
@@ -144,7 +144,7 @@ def test_a_uuid_that_is_there_twice_is_told(bench: MakeBench) -> None:
         vgpus.instance_of(host.host, replace(seen, instances=twice), mine)
 
 
-def test_what_somebody_else_made_is_left_alone(bench: MakeBench) -> None:
+def test_a_foreign_mdev_reduces_capacity_and_is_never_touched(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     make_foreign(host)
     take_inventory(host.host)
@@ -160,7 +160,7 @@ def test_what_somebody_else_made_is_left_alone(bench: MakeBench) -> None:
     assert [instance.uuid for instance in card.foreign] == [FOREIGN]
 
 
-def test_a_type_that_is_taken_out_and_put_back_comes_back(bench: MakeBench) -> None:
+def test_disabling_and_reenabling_a_type_restores_its_capacity(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     make_foreign(host)
     server, [held] = boot(host, ONE)
@@ -190,9 +190,7 @@ def start_build(bench: Bench, server: Server) -> None:
     )
 
 
-def test_a_free_one_that_is_stopped_is_started_and_one_that_fails_holds_up_no_other(
-    bench: MakeBench, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_stopped_free_mdevs_are_restarted_even_if_one_fails(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     host = bench(
         devices=[WHOLE],
         settings=settings("nvidia-222"),
@@ -211,7 +209,7 @@ def test_a_free_one_that_is_stopped_is_started_and_one_that_fails_holds_up_no_ot
 
 
 def taken_by_hand(bench: MakeBench) -> tuple[Bench, Vgpu]:
-    """A host, and its free vGPU that the guest of somebody else runs with."""
+    """Return a host, and its unassigned vGPU that a foreign guest uses."""
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [mine] = boot(host, ONE)
     delete(host, server)
@@ -225,7 +223,7 @@ def take_by_hand(host: Bench, mine: Vgpu) -> None:
     simulated(host).start_domain("instance-00000001")
 
 
-def test_one_that_nobody_has_is_left_alone_while_a_guest_runs_with_it(
+def test_an_unassigned_vgpu_is_not_removed_while_a_foreign_guest_uses_it(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     host, mine = taken_by_hand(bench)
@@ -240,7 +238,7 @@ def test_one_that_nobody_has_is_left_alone_while_a_guest_runs_with_it(
     assert (ours(without), existing(without)) == ((), {})
 
 
-def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
+def test_a_vgpu_used_by_a_foreign_guest_is_not_assigned_until_released(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
     host, mine = taken_by_hand(bench)
@@ -261,7 +259,7 @@ def test_one_that_a_guest_of_somebody_elses_runs_with_is_given_to_nobody(
     assert [vgpu.uuid for vgpu in boot(host, ONE)[1]] == [mine.uuid]
 
 
-def test_what_a_build_is_working_on_is_left_to_it(bench: MakeBench) -> None:
+def test_vgpus_of_a_running_build_are_not_reconciled(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, _ = claim(host, ONE)
     start_build(host, server)
@@ -272,8 +270,8 @@ def test_what_a_build_is_working_on_is_left_to_it(bench: MakeBench) -> None:
     assert [vgpu.server for vgpu in ours(host)] == [server.uuid]
 
 
-def test_one_that_a_server_gets_while_it_is_looked_at_is_not_given_up(bench: MakeBench) -> None:
-    """The pass has read that nobody has it and that it was never made; while it starts another one, a claim takes it."""
+def test_a_vgpu_claimed_during_reconciliation_is_not_removed(bench: MakeBench) -> None:
+    """The pass reads the vGPU as unassigned and not created. A claim takes it while the pass starts another one."""
     host = bench(devices=[WHOLE, {**WHOLE, "address": "0000:5e:00.0"}], settings=settings("nvidia-222"))
     wanted = VgpuRequest("pci_0000_5e_00_0", "VGPU", 1)
     killed, [reserved] = claim(host, wanted)

@@ -1,4 +1,4 @@
-"""vGPUs of servers on a simulated host: reserved, made, used again, taken down; never what somebody else made."""
+"""Reserving, creating, reusing and removing vGPUs on a simulated host. Foreign vGPUs are never touched."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_a_free_mdev_is_used_again(bench: MakeBench) -> None:
     assert list(existing(host)) == [first.uuid]
 
 
-def test_it_is_written_down_before_it_is_made(bench: MakeBench) -> None:
+def test_a_vgpu_is_recorded_before_it_is_created(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [reserved] = claim(host, ONE)
     assert ours(host) == (reserved,)
@@ -62,7 +62,7 @@ def test_it_is_written_down_before_it_is_made(bench: MakeBench) -> None:
     assert existing(host) == {}
 
 
-def test_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
+def test_concurrent_builds_get_distinct_vgpus(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     first, [old] = boot(host, ONE)
     delete(host, first)
@@ -83,7 +83,7 @@ def test_servers_that_are_built_at_once_get_their_own(bench: MakeBench) -> None:
     assert set(existing(host)) == set(got)
 
 
-def test_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(bench: MakeBench) -> None:
+def test_a_card_with_16_vfs_boots_only_the_type_maximum_and_explains_the_refusal(bench: MakeBench) -> None:
     host = bench(devices=[SLICED], settings=settings("nvidia-712"))
     card = VgpuRequest("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}
@@ -96,10 +96,10 @@ def test_a_card_with_16_vfs_boots_what_its_type_fits_and_tells_the_next_why(benc
         claim(host, card)
 
 
-def test_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
+def test_a_vf_type_is_set_on_boot_and_cleared_on_delete(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     card = VgpuRequest("pci_0000_65_00_0", "VGPU", 1)
-    assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # no description says that two fit
+    assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # the driver does not reveal that only two fit
     server, [mine] = boot(host, card)
     assert (mine.parent, carried(host, 1)) == ("pci_0000_65_00_1", "558")
     assert [vgpu.address for vgpu in vgpus.guest_vgpus(host.host, [mine])] == ["0000:65:00.1"]
@@ -114,8 +114,8 @@ def test_a_vf_gets_its_type_and_loses_it(bench: MakeBench) -> None:
     boot(host, card)
 
 
-def test_a_server_that_was_promised_a_place_on_a_card_that_is_full_by_now_is_told_so(bench: MakeBench) -> None:
-    """Its functions offer room until the last vGPU that fits is made: all who were quick had one reserved."""
+def test_creating_a_reserved_vgpu_on_a_full_card_raises_placement_outdated(bench: MakeBench) -> None:
+    """The VFs advertise capacity until the card is full, so all three early claims could reserve a vGPU."""
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     quick = [claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
     for server in quick[:2]:
@@ -133,7 +133,7 @@ def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench:
     assert carried(host, 1) == "558"
 
 
-def test_a_type_that_somebody_else_set_is_left_alone(bench: MakeBench) -> None:
+def test_a_vf_type_set_outside_jetbridge_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     take_inventory(host.host)
@@ -154,9 +154,9 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     assert carried(host, 1) == "559"
 
 
-def test_several_of_one_card_and_a_virtual_parent(bench: MakeBench) -> None:
+def test_a_server_gets_several_vgpus_of_one_card_and_one_of_a_virtual_parent(bench: MakeBench) -> None:
     host = bench(nodedevs=str(LAB), settings=settings("labvgpu-1", "mtty-2", mtty_2=TypeOptions(("mtty_mtty",))))
-    # The documents have an mdev of each parent already, which aren't ours.
+    # Each parent in the lab's node devices already has one foreign mdev.
     assert totals(host) == {"pci_0000_42_00_0": {"VGPU": 23}, "mtty_mtty": {"VGPU": 11}}
     _, mine = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
     assert [vgpu.parent for vgpu in mine] == ["pci_0000_42_00_0", "pci_0000_42_00_0", "mtty_mtty"]
@@ -172,7 +172,7 @@ def test_a_claim_that_fails_leaves_nothing_reserved(bench: MakeBench) -> None:
     assert host.get(server).compute_node_id is None
 
 
-def test_a_failed_probe_ends_the_claim(bench: MakeBench) -> None:
+def test_failed_discovery_fails_the_claim_and_keeps_the_totals(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     host.change({"devices": [WHOLE], "simulate": {"discovery": "half"}})
     with pytest.raises(ProbeFailed):
@@ -197,7 +197,7 @@ def test_a_hundred_servers_leak_nothing(bench: MakeBench) -> None:
     assert [vgpu.uuid for vgpu in ours(host)] == list(made)
 
 
-def test_a_failed_call_is_an_error_of_ours(bench: MakeBench) -> None:
+def test_a_failed_mdev_creation_raises_and_can_be_retried(bench: MakeBench) -> None:
     host = bench(
         devices=[WHOLE],
         settings=settings("nvidia-222"),

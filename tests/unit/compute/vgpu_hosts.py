@@ -1,4 +1,4 @@
-"""Simulated hosts with vGPUs, and servers that get some: as far as vGPUs are concerned, there are no domains."""
+"""Helpers for simulated hosts with vGPUs. Their servers get vGPUs but no domains."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
 
 
 def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
-    """As far as the vGPUs are concerned: there is no domain."""
+    """Claim and create the vGPUs and set the server ACTIVE, without defining a domain."""
     server, _ = claim(bench, *wanted)
     mine = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     now = bench.host.now()
@@ -100,7 +100,7 @@ def totals(bench: Bench) -> dict[str, dict[str, int]]:
 
 
 def existing(bench: Bench) -> dict[str, str]:
-    """Parents of the mediated devices that are there, by UUID."""
+    """Return the parent of each active mdev, by UUID."""
     nodes = map(parse_node_device, simulated(bench).node_devices())
     return {node.mdev.uuid: node.parent or "" for node in nodes if node.mdev and node.path}
 
@@ -116,7 +116,7 @@ def make_foreign(bench: Bench, parent: str = CARD, kind: str = "nvidia-222", uui
 
 
 def with_settings(bench: Bench, changed: Settings) -> Bench:
-    """The same host after its agent was started with other options."""
+    """Return the same host after an agent restart with other vGPU options."""
     again = replace(
         bench,
         host=replace(

@@ -1,4 +1,4 @@
-"""Hosts by kind: whatever came before, they are decided about as one after the other would be."""
+"""A fleet with cached results gives the same decisions as checking every host, after any sequence of changes."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ CHANGES = st.lists(st.dictionaries(st.integers(0, 40), FACTS, max_size=6), max_s
 def plainly(
     states: Sequence[HostState], one: RequestSpec, excluded: Sequence[str]
 ) -> dict[tuple[str | None, str | None], list[HostState]]:
-    """Every host asked for itself, by who refused it with which words; in order."""
+    """Check every host without a cache, and group them in order by refusing filter and reason text."""
     found: dict[tuple[str | None, str | None], list[HostState]] = {}
     for each in states:
         if one.force_host not in (None, each.host):
@@ -68,7 +68,7 @@ def plainly(
     st.sampled_from([(), ("h2",), ("h3", "h5", "gone")]),
     st.integers(0, 3),
 )
-def test_kinds_are_decided_about_as_their_hosts_one_by_one(
+def test_cached_filtering_matches_checking_each_host(
     first: list[Facts],
     changes: list[dict[int, Facts]],
     wanted: int,
@@ -76,7 +76,7 @@ def test_kinds_are_decided_about_as_their_hosts_one_by_one(
     excluded: tuple[str, ...],
     alternates: int,
 ) -> None:
-    """The same hosts, verdicts, names and order, with one memory and one fleet over all changes."""
+    """Hosts, reasons, names and order all match, with one cache and one fleet reused across the changes."""
     one = spec(*([request(wanted)] if wanted else []), force_host=forced)
     choosing = Choosing(FILTERS, random.Random(1), alternates)
     fleet = Fleet(host(at, facts) for at, facts in enumerate(first))
@@ -100,8 +100,8 @@ def test_kinds_are_decided_about_as_their_hosts_one_by_one(
 
 @settings(max_examples=200, deadline=None)
 @given(st.lists(FACTS, max_size=40), CHANGES)
-def test_a_changed_fleet_is_that_of_its_hosts(first: list[Facts], changes: list[dict[int, Facts]]) -> None:
-    """And the one before it is as it was."""
+def test_an_updated_fleet_equals_one_built_from_its_hosts(first: list[Facts], changes: list[dict[int, Facts]]) -> None:
+    """The previous fleet stays unchanged."""
     states = [host(at, facts) for at, facts in enumerate(first)]
     fleet = Fleet(states)
     for change in changes:
@@ -117,19 +117,19 @@ def test_a_changed_fleet_is_that_of_its_hosts(first: list[Facts], changes: list[
         assert differ <= {moved.place for moved in fleet.moved(before.looks)} <= fresh.keys()
 
 
-def test_nothing_changed_is_the_same_fleet() -> None:
+def test_an_empty_update_returns_the_same_fleet() -> None:
     fleet = Fleet([state()])
     assert fleet.changed({}) is fleet
 
 
-def test_a_generation_alone_moves_no_host() -> None:
+def test_a_new_generation_alone_does_not_count_as_a_changed_host() -> None:
     fleet = Fleet([state("h1", 1), state("h2", 2)])
     later = fleet.changed({1: replace(fleet[1], generation=9)})
     assert list(later.moved(fleet.looks)) == []
     assert later[1].generation == 9
 
 
-def test_hosts_keep_their_places() -> None:
+def test_replacing_a_host_with_another_one_is_refused() -> None:
     fleet = Fleet([state("h1", 1), state("h2", 2)])
     with pytest.raises(ValueError, match="h2 is not the host at place 0"):
         fleet.changed({0: fleet[1]})

@@ -1,4 +1,4 @@
-"""Hosts that look alike are judged once, and never otherwise than each for itself."""
+"""Equivalent hosts are checked once, and the cached result equals that of checking each host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ FILTERS = load_filters(Settings(), {})
 
 
 class Counting:
-    """Refuses hosts with the memory that it is told, and counts how often it is asked."""
+    """Refuses hosts whose used memory is odd, and counts its calls."""
 
     name = "Counting"
 
@@ -44,7 +44,7 @@ class CountingByValue(Counting):
 
 
 def answers(question: Question, states: Sequence[HostState]) -> list[Answer]:
-    """One per host, in their order."""
+    """Return one result per host, in order."""
     by_place = {place: answer for answer, places in question.answers(Fleet(states)).items() for place in places}
     return [by_place[place] for place in range(len(states))]
 
@@ -53,7 +53,7 @@ def told(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
     return [(answer.filter, answer.reason) for answer in answers]
 
 
-# --- what hosts look like ----------------------------------------------------------------------
+# --- host fingerprints ---
 
 IDENTITY = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid", "pending"}
 OTHER: dict[str, Any] = {
@@ -71,8 +71,8 @@ OTHER: dict[str, Any] = {
 
 
 @pytest.mark.parametrize("field", [field.name for field in fields(HostState)])
-def test_everything_but_who_the_host_is_shows_in_its_look(field: str) -> None:
-    """A new field of the state has to be in the look or the profile, or else hosts that differ in it get one answer."""
+def test_every_field_but_the_host_identity_is_in_the_fingerprint_or_profile(field: str) -> None:
+    """A new field must be added to one of them, or hosts that differ in it would share a cached result."""
     one = state()
     value = getattr(one, field)
     changed = OTHER.get(field, value + 1 if isinstance(value, int | float) else f"{value}!")
@@ -80,7 +80,7 @@ def test_everything_but_who_the_host_is_shows_in_its_look(field: str) -> None:
     assert ((other.fingerprint, other.profile) == (one.fingerprint, one.profile)) == (field in IDENTITY)
 
 
-def test_a_look_shows_pools_but_not_which_provider_stands_for_them() -> None:
+def test_the_fingerprint_covers_pools_but_not_their_provider_uuids() -> None:
     def reported() -> HostState:
         return state(pools=tuple(replace(each, rp_uuid=new_id()) for each in gpus(2)))
 
@@ -98,15 +98,15 @@ def test_a_look_shows_pools_but_not_which_provider_stands_for_them() -> None:
         assert state(pools=(first, replace(second, **change))).fingerprint != one.fingerprint
 
 
-def test_a_changed_state_has_a_look_of_its_own() -> None:
+def test_a_changed_state_gets_a_new_fingerprint() -> None:
     one = state(pools=gpus(2))
     assert replace(one, pools=gpus(1)).fingerprint == state(pools=gpus(1)).fingerprint != one.fingerprint
 
 
-# --- what requests ask -------------------------------------------------------------------------
+# --- request keys ---
 
 
-def test_servers_that_ask_the_same_share_their_answers() -> None:
+def test_equal_requests_of_different_servers_have_the_same_cache_key() -> None:
     one = spec(request(), project_id="p1")
     same = replace(
         one, instance_uuid=new_id(), project_id="p2", pci_requests=(replace(one.pci_requests[0], request_id=new_id()),)
@@ -134,24 +134,24 @@ def test_servers_that_ask_the_same_share_their_answers() -> None:
         spec(),
     ],
 )
-def test_requests_that_differ_do_not(other: RequestSpec) -> None:
+def test_different_requests_have_different_cache_keys(other: RequestSpec) -> None:
     assert asked(other) != asked(spec(request()))
 
 
-# --- answers -----------------------------------------------------------------------------------
+# --- cached results ---
 
 
-def test_nothing_is_asked_twice() -> None:
+def test_a_filter_runs_once_per_distinct_key() -> None:
     counting = CountingByValue()
     memo = Memo([counting])
     states = [state(f"h{at}", at, memory_mb_used=at % 3, vcpus_used=at % 5) for at in range(60)]
     first = answers(memo.question(spec()), states)
     assert told(first) == [("Counting", Reason("odd", "odd")) if at % 3 == 1 else (None, None) for at in range(60)]
     assert answers(memo.question(spec()), states) == first
-    assert counting.asked == 3  # it looks at the memory alone
+    assert counting.asked == 3  # its key is the used memory, which has three values
 
 
-def test_a_filter_that_raises_leaves_what_is_remembered_right() -> None:
+def test_a_filter_that_raises_leaves_the_cache_consistent() -> None:
     class Raising(CountingByValue):
         def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
             if state.memory_mb_used == 99:
@@ -169,7 +169,7 @@ def test_a_filter_that_raises_leaves_what_is_remembered_right() -> None:
     assert told(answers(memo.question(spec()), changed)) == [odd, (None, None), odd, odd]
 
 
-def test_filters_that_look_at_the_host_itself_are_asked_each_time() -> None:
+def test_uncacheable_filters_run_for_every_host_every_time() -> None:
     counting, by_value = Counting(), CountingByValue()
     memo = Memo([by_value, counting])
     states = [state(f"h{at}", at) for at in range(4)]
@@ -178,8 +178,8 @@ def test_filters_that_look_at_the_host_itself_are_asked_each_time() -> None:
     assert (by_value.asked, counting.asked) == (1, 8)
 
 
-def test_the_answers_kept_are_bounded() -> None:
-    """The requests that nobody asked for longest go first, then even the one that is too large by itself."""
+def test_the_cache_size_is_bounded() -> None:
+    """The least recently used requests are evicted first. A request that exceeds the limit alone is evicted too."""
     memo = Memo(FILTERS, most_answers=30)
     states = [state(f"h{at}", at, vcpus_used=at) for at in range(10)]
     for vcpus in range(1, 9):
@@ -193,7 +193,7 @@ def test_the_answers_kept_are_bounded() -> None:
     assert len(memo) == 0
 
 
-def test_nothing_is_kept_when_nothing_may_be() -> None:
+def test_a_limit_of_zero_disables_the_cache() -> None:
     counting = CountingByValue()
     memo = Memo([counting], most_answers=0)
     answers(memo.question(spec()), [state(), state()])
@@ -227,7 +227,7 @@ specs = st.builds(
 
 @settings(max_examples=150, deadline=None)
 @given(st.lists(states_of_hosts, max_size=6), st.lists(specs, max_size=4))
-def test_remembered_answers_are_those_of_asking(states: list[HostState], wanted: list[RequestSpec]) -> None:
+def test_cached_results_equal_uncached_results(states: list[HostState], wanted: list[RequestSpec]) -> None:
     memo = Memo(FILTERS)
     for one in [*wanted, *wanted]:
         remembered = answers(memo.question(one), states)

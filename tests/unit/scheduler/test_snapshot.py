@@ -1,4 +1,4 @@
-"""Hosts as values, and how few statements it takes to have them."""
+"""The host state cache, and the number of SQL statements that it needs."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ def cache(cloud: Cloud, *, with_pools: bool = True, clock: Callable[[], float] |
 
 
 def statements(cloud: Cloud, hosts: Callable[[], tuple[HostState, ...]]) -> tuple[list[str], tuple[HostState, ...]]:
-    """What ran, by the first table each statement reads."""
+    """Call ``hosts``, and return the first table that each of its statements reads, with the result."""
     seen: list[str] = []
     with cloud.database.statement_hook(lambda text: seen.append(text.split("FROM")[1].split()[0])):
         states = hosts()
     return seen, states
 
 
-def test_a_host_is_what_its_rows_say(cloud: Cloud) -> None:
+def test_a_host_state_reflects_its_database_rows(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=2, network_names=["default", "lab"], numa=host(host_cell(0, shared=4)))
     asked = spec(numa_topology=guest(shared=2))
     uuid = cloud.server(asked)
@@ -54,7 +54,7 @@ def test_a_host_is_what_its_rows_say(cloud: Cloud) -> None:
     assert state.numa.cells[0].cpu_usage == 2
 
 
-def test_nothing_moved_two_statements_and_the_same_values(cloud: Cloud) -> None:
+def test_an_unchanged_fleet_costs_two_statements_and_reuses_its_states(cloud: Cloud) -> None:
     for number in range(3):
         cloud.host(f"h{number}", gpus=1)
     snapshot = cache(cloud)
@@ -64,11 +64,11 @@ def test_nothing_moved_two_statements_and_the_same_values(cloud: Cloud) -> None:
     assert all(one is two for one, two in zip(first, second, strict=True))
 
 
-def test_one_grouped_statement_each_however_many_hosts_moved(cloud: Cloud) -> None:
+def test_the_statement_count_does_not_depend_on_how_many_hosts_changed(cloud: Cloud) -> None:
     nodes = [cloud.host(f"h{number}", gpus=2) for number in range(6)]
     snapshot = cache(cloud)
     first, _ = statements(cloud, snapshot.hosts)
-    looked = ["compute_nodes", "services"]  # what has moved, who is well
+    looked = ["compute_nodes", "services"]  # generations and agent status
     moved = [
         *looked,
         "claims",
@@ -76,8 +76,8 @@ def test_one_grouped_statement_each_however_many_hosts_moved(cloud: Cloud) -> No
         "aggregate_hosts",
         "pci_devices",
         "compute_nodes",
-    ]  # no guest has a topology
-    assert sorted(first) == sorted([*moved, "services"])  # who they are, at the first look
+    ]  # no query for guest topologies: no guest has one
+    assert sorted(first) == sorted([*moved, "services"])  # the first read also lists the agents' hosts
     for node in nodes[:4]:
         cloud.take_devices(node, "somebody", 1)
     again, states = statements(cloud, snapshot.hosts)
@@ -95,7 +95,7 @@ def test_pools_are_not_read_when_no_filter_needs_them(cloud: Cloud) -> None:
     assert state.pools is None
 
 
-def test_only_what_moved_is_made_anew(cloud: Cloud) -> None:
+def test_only_changed_hosts_are_reloaded(cloud: Cloud) -> None:
     first, second = cloud.host("h1", gpus=1), cloud.host("h2", gpus=1)
     snapshot = cache(cloud)
     before = snapshot.hosts()
@@ -106,7 +106,7 @@ def test_only_what_moved_is_made_anew(cloud: Cloud) -> None:
     assert (before[1].pools, after[1].pools) == ((pool(address="0000:01:00.0"),), ())
 
 
-def test_hosts_that_come_and_go(cloud: Cloud) -> None:
+def test_added_and_removed_hosts_are_seen(cloud: Cloud) -> None:
     node = cloud.host("h1")
     snapshot = cache(cloud)
     assert [state.host for state in snapshot.hosts()] == ["h1"]
@@ -116,7 +116,7 @@ def test_hosts_that_come_and_go(cloud: Cloud) -> None:
     assert [state.host for state in snapshot.hosts()] == ["h2"]
 
 
-def test_a_service_is_judged_at_every_look_although_no_generation_moves(cloud: Cloud) -> None:
+def test_service_status_is_refreshed_without_a_generation_change(cloud: Cloud) -> None:
     cloud.host("h1")
     snapshot = cache(cloud)
     cloud.service("h1", disabled=True, reason="maintenance")
@@ -130,7 +130,7 @@ def test_a_service_is_judged_at_every_look_although_no_generation_moves(cloud: C
     assert snapshot.hosts()[0].alive
 
 
-def test_a_host_without_an_agent_takes_nobody(cloud: Cloud) -> None:
+def test_a_host_without_an_agent_is_disabled_and_down(cloud: Cloud) -> None:
     cloud.host("h1")
     cloud.database.write(lambda conn: services.delete(conn, services.find(conn, "h1", "nova-compute").uuid))
     (state,) = cache(cloud).hosts()
@@ -138,7 +138,7 @@ def test_a_host_without_an_agent_takes_nobody(cloud: Cloud) -> None:
 
 
 def test_edits_by_hand_are_seen_after_the_full_reload(cloud: Cloud) -> None:
-    """Somebody changes a device with SQL and moves no generation."""
+    """A manual SQL update changes a device without incrementing the generation."""
     cloud.host("h1", gpus=1)
     clock = Clock()
     snapshot = cache(cloud, clock=clock)
@@ -154,7 +154,7 @@ def test_edits_by_hand_are_seen_after_the_full_reload(cloud: Cloud) -> None:
     assert snapshot.hosts()[0].pools == ()
 
 
-def test_hosts_that_look_alike_hold_one_look_and_one_topology(cloud: Cloud) -> None:
+def test_equal_hosts_share_one_fingerprint_and_one_topology(cloud: Cloud) -> None:
     for number in range(3):
         cloud.host(f"h{number}", gpus=2, numa=host(host_cell(0, shared=4)))
     node = cloud.host("other", gpus=2, numa=host(host_cell(0, shared=4)))
@@ -169,8 +169,8 @@ def test_hosts_that_look_alike_hold_one_look_and_one_topology(cloud: Cloud) -> N
     assert list(snapshot.hosts())[-1].fingerprint is changed.fingerprint
 
 
-def test_a_host_is_found_by_its_name_and_all_generations_in_an_index_of_their_own(cloud: Cloud) -> None:
-    """With the wrong order of columns SQLite walked through all hosts to find one by name."""
+def test_host_lookup_and_generation_scan_use_their_indexes(cloud: Cloud) -> None:
+    """With the wrong column order, SQLite scans all hosts to find one by name."""
     cloud.host("h1")
 
     def plan(query: str) -> str:
@@ -182,8 +182,8 @@ def test_a_host_is_found_by_its_name_and_all_generations_in_an_index_of_their_ow
     assert "COVERING INDEX ix_compute_nodes_generation" in plan(texts)
 
 
-def test_hosts_that_come_and_go_at_once_are_seen(cloud: Cloud) -> None:
-    """As many hosts as before, with as many changes."""
+def test_a_host_removed_and_another_added_between_reads_are_seen(cloud: Cloud) -> None:
+    """The number of hosts and the sum of their generations stay the same."""
     nodes = [cloud.host(f"h{number}") for number in range(3)]
     snapshot = cache(cloud)
     snapshot.hosts()
