@@ -28,10 +28,10 @@ SERVICE_PORT = 8774
 PLACEMENT_PORT = 8778
 """The ports of the API and Placement in L1. ``Machine.port`` and ``Machine.placement_port`` forward to them."""
 START_SECONDS = 900
-PATIENCE = 600
+COMMAND_SECONDS = 600
 """The default command timeout in seconds. Under heavy load, ``virsh create`` can take more than a minute."""
 MEMORY_MB = 3072
-SLACK = 120
+GRACE_SECONDS = 120
 """Extra seconds to wait for a response under load. L1's agent enforces the command's own timeout."""
 RUN = CACHE / "run"
 
@@ -58,17 +58,17 @@ class Machine:
 
     # --- commands ---
 
-    def run(self, command: str, *, timeout: float = PATIENCE, check: bool = True) -> str:
+    def run(self, command: str, *, timeout: float = COMMAND_SECONDS, check: bool = True) -> str:
         """Run a shell command in L1 and return its output. With ``check``, a failure raises ``CommandFailed``."""
         code, output = self.attempt(command, timeout=timeout)
         if check and code != 0:
             raise CommandFailed(f"in L1, {command!r} ended with {code}: {output.strip()}")
         return output
 
-    def attempt(self, command: str, *, timeout: float = PATIENCE) -> tuple[int, str]:
+    def attempt(self, command: str, *, timeout: float = COMMAND_SECONDS) -> tuple[int, str]:
         """Run a shell command in L1 and return its exit code and output."""
         try:
-            return self._send(command, timeout).result(timeout + SLACK)
+            return self._send(command, timeout).result(timeout + GRACE_SECONDS)
         except TimeoutError:
             raise LabError(f"L1's agent doesn't answer to {command!r}") from None
 

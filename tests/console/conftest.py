@@ -39,13 +39,13 @@ def demo():
                 text += line
                 if line.rstrip().endswith("}"):
                     break
-            said = json.loads(text)
-            servers = httpx.get(f"{said['url']}/jetbridge/v1/servers", timeout=60).json()["servers"]
-            yield Demo(said["url"], Path(said["state_dir"]), {each["name"]: each for each in servers})
+            printed = json.loads(text)
+            servers = httpx.get(f"{printed['url']}/jetbridge/v1/servers", timeout=60).json()["servers"]
+            yield Demo(printed["url"], Path(printed["state_dir"]), {each["name"]: each for each in servers})
         finally:
             process.terminate()
     assert process.returncode == 0
-    assert not Path(said["state_dir"]).exists()
+    assert not Path(printed["state_dir"]).exists()
 
 
 @pytest.fixture(scope="session")

@@ -33,7 +33,7 @@ CONTEXT = RequestContext("u", "p", frozenset({"admin", "member"}), "req-1")
 WAIT = 30
 
 
-class Office:
+class RpcHarness:
     """A bus with two workers, which records its events and the messages that it receives."""
 
     def __init__(self, url: str | None, **arguments: Any) -> None:
@@ -61,84 +61,86 @@ class Office:
 
 
 @pytest.fixture(params=["inprocess", "rabbitmq"])
-def office(request: pytest.FixtureRequest) -> Iterator[Office]:
+def rpc(request: pytest.FixtureRequest) -> Iterator[RpcHarness]:
     if request.param == "inprocess":
-        made = Office(None)
+        made = RpcHarness(None)
         yield made
         made.close()
         return
     node: RabbitNode = request.getfixturevalue("rabbit")
-    made = Office(node.url)
+    made = RpcHarness(node.url)
     yield made
     made.close()
     node.forget("conductor", "scheduler", "compute.gpu001", "compute.gpu002")
 
 
-def cast(office: Office, method: str, payload: Payload | None = None, topic: str = "conductor", **more: Any) -> None:
-    office.bus.cast(CONTEXT, topic, method, payload or {}, source="api", **more)
+def cast(rpc: RpcHarness, method: str, payload: Payload | None = None, topic: str = "conductor", **more: Any) -> None:
+    rpc.bus.cast(CONTEXT, topic, method, payload or {}, source="api", **more)
 
 
-def call(office: Office, method: str, payload: Payload | None = None, topic: str = "conductor", **more: Any) -> Payload:
-    return office.bus.call(CONTEXT, topic, method, payload or {}, source="api", **more)
+def call(
+    rpc: RpcHarness, method: str, payload: Payload | None = None, topic: str = "conductor", **more: Any
+) -> Payload:
+    return rpc.bus.call(CONTEXT, topic, method, payload or {}, source="api", **more)
 
 
-def test_a_cast_arrives_with_its_context(office: Office) -> None:
-    office.bus.serve("conductor", {"build": office.note})
-    cast(office, "build", {"server_uuid": "s1"})
-    assert office.next() == (CONTEXT, {"server_uuid": "s1"})
+def test_a_cast_arrives_with_its_context(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note})
+    cast(rpc, "build", {"server_uuid": "s1"})
+    assert rpc.next() == (CONTEXT, {"server_uuid": "s1"})
 
 
-def test_a_call_returns_the_handlers_result(office: Office) -> None:
-    office.bus.serve("conductor", {"build": office.note, "nothing": lambda context, payload: None})
-    assert call(office, "build") == {"seen": True}
-    assert call(office, "nothing") == {}
+def test_a_call_returns_the_handlers_result(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note, "nothing": lambda context, payload: None})
+    assert call(rpc, "build") == {"seen": True}
+    assert call(rpc, "nothing") == {}
 
 
-def test_casts_to_one_host_arrive_in_order(office: Office) -> None:
+def test_casts_to_one_host_arrive_in_order(rpc: RpcHarness) -> None:
     first = threading.Event()
 
     def take(context: RequestContext, payload: Payload) -> None:
         if payload["number"] == 0:
             assert first.wait(WAIT)
-        office.note(context, payload)
+        rpc.note(context, payload)
 
-    office.bus.serve("compute", {"take": take}, server="gpu001")
+    rpc.bus.serve("compute", {"take": take}, server="gpu001")
     for number in range(3):
-        cast(office, "take", {"number": number}, topic="compute", server="gpu001")
-    assert [office.next()[1]["number"] for _ in range(2)] == [1, 2]  # the other worker continues
+        cast(rpc, "take", {"number": number}, topic="compute", server="gpu001")
+    assert [rpc.next()[1]["number"] for _ in range(2)] == [1, 2]  # the other worker continues
     first.set()
-    assert office.next()[1]["number"] == 0
+    assert rpc.next()[1]["number"] == 0
 
 
-def test_messages_find_the_one_host_they_name(office: Office) -> None:
+def test_messages_find_the_one_host_they_name(rpc: RpcHarness) -> None:
     for host in ("gpu001", "gpu002"):
-        office.bus.serve("compute", {"who": lambda context, payload, host=host: {"host": host}}, server=host)
-    assert call(office, "who", topic="compute", server="gpu001") == {"host": "gpu001"}
-    assert call(office, "who", topic="compute", server="gpu002") == {"host": "gpu002"}
-    office.bus.withdraw("compute", server="gpu002")
+        rpc.bus.serve("compute", {"who": lambda context, payload, host=host: {"host": host}}, server=host)
+    assert call(rpc, "who", topic="compute", server="gpu001") == {"host": "gpu001"}
+    assert call(rpc, "who", topic="compute", server="gpu002") == {"host": "gpu002"}
+    rpc.bus.withdraw("compute", server="gpu002")
     for send in (call, cast):
         for arguments in ({"server": "gpu002"}, {}):
             with pytest.raises(UnknownDestination, match="compute"):
-                send(office, "who", topic="compute", **arguments)
+                send(rpc, "who", topic="compute", **arguments)
     with pytest.raises(UnknownDestination, match="compute:gpu001 with a method when"):
-        call(office, "when", topic="compute", server="gpu001")
+        call(rpc, "when", topic="compute", server="gpu001")
 
 
-def test_serving_a_topic_again_replaces_its_handlers(office: Office) -> None:
-    office.bus.serve("compute", {"who": lambda context, payload: {"is": "old"}}, server="gpu001")
-    office.bus.serve("compute", {"who": lambda context, payload: {"is": "new"}}, server="gpu001")
-    assert call(office, "who", topic="compute", server="gpu001") == {"is": "new"}
-    office.bus.withdraw("compute", server="gpu001")
-    office.bus.serve("compute", {"who": lambda context, payload: {"is": "back"}}, server="gpu001")
-    assert call(office, "who", topic="compute", server="gpu001") == {"is": "back"}
+def test_serving_a_topic_again_replaces_its_handlers(rpc: RpcHarness) -> None:
+    rpc.bus.serve("compute", {"who": lambda context, payload: {"is": "old"}}, server="gpu001")
+    rpc.bus.serve("compute", {"who": lambda context, payload: {"is": "new"}}, server="gpu001")
+    assert call(rpc, "who", topic="compute", server="gpu001") == {"is": "new"}
+    rpc.bus.withdraw("compute", server="gpu001")
+    rpc.bus.serve("compute", {"who": lambda context, payload: {"is": "back"}}, server="gpu001")
+    assert call(rpc, "who", topic="compute", server="gpu001") == {"is": "back"}
 
 
-def test_every_message_is_an_event(office: Office) -> None:
-    office.bus.serve("compute", {"build": office.note}, server="gpu001")
-    office.bus.serve("scheduler", {"select": office.note})
-    cast(office, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
-    office.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
-    sent, asked = office.events
+def test_every_message_is_an_event(rpc: RpcHarness) -> None:
+    rpc.bus.serve("compute", {"build": rpc.note}, server="gpu001")
+    rpc.bus.serve("scheduler", {"select": rpc.note})
+    cast(rpc, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
+    rpc.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
+    sent, asked = rpc.events
     assert (sent.seam, sent.source, sent.target, sent.what) == (HopKind.CAST, "api", "compute:gpu001", "build")
     assert (sent.request_id, sent.server, sent.seconds) == ("req-1", "s1", None)
     assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
@@ -147,55 +149,55 @@ def test_every_message_is_an_event(office: Office) -> None:
     assert 0 <= asked.seconds < WAIT
 
 
-def test_a_handlers_error_reaches_the_caller_with_its_type_and_facts(office: Office) -> None:
+def test_a_handlers_error_reaches_the_caller_with_its_type_and_facts(rpc: RpcHarness) -> None:
     def fail(context: RequestContext, payload: Payload) -> None:
         raise NoValidHost(reason="3 hosts considered")
 
-    office.bus.serve("scheduler", {"fail": fail})
+    rpc.bus.serve("scheduler", {"fail": fail})
     with pytest.raises(NoValidHost) as caught:
-        call(office, "fail", topic="scheduler")
+        call(rpc, "fail", topic="scheduler")
     assert caught.value.message == "No valid host was found. 3 hosts considered"
     assert caught.value.facts == {"reason": "3 hosts considered"}
     assert caught.value.http_status == NoValidHost.http_status
-    assert office.events[-1].essentials == {"error": "NoValidHost"}
+    assert rpc.events[-1].essentials == {"error": "NoValidHost"}
 
 
-def test_an_unexpected_handler_error_is_wrapped_and_logged(office: Office, caplog: pytest.LogCaptureFixture) -> None:
-    office.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}})
+def test_an_unexpected_handler_error_is_wrapped_and_logged(rpc: RpcHarness, caplog: pytest.LogCaptureFixture) -> None:
+    rpc.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}})
     with pytest.raises(JetbridgeError, match="conductor failed in fail: ZeroDivisionError"):
-        call(office, "fail")
+        call(rpc, "fail")
     assert "req-1" in [getattr(record, "request_id", None) for record in caplog.records]
     assert "Traceback" in caplog.text
 
 
 def test_a_failed_cast_kills_no_worker_and_does_not_come_again(
-    office: Office, caplog: pytest.LogCaptureFixture
+    rpc: RpcHarness, caplog: pytest.LogCaptureFixture
 ) -> None:
     def fail(context: RequestContext, payload: Payload) -> None:
-        office.note(context, payload)
+        rpc.note(context, payload)
         raise ComputeResourcesUnavailable(reason="no memory")
 
-    office.bus.serve("conductor", {"fail": fail, "build": office.note})
+    rpc.bus.serve("conductor", {"fail": fail, "build": rpc.note})
     for _ in range(4):
-        cast(office, "fail", {"server_uuid": "s1"})
+        cast(rpc, "fail", {"server_uuid": "s1"})
     for _ in range(4):
-        assert office.next()[1] == {"server_uuid": "s1"}
-    cast(office, "build", {"server_uuid": "s2"})
-    assert office.next()[1] == {"server_uuid": "s2"}
-    assert office.arrived.empty()
+        assert rpc.next()[1] == {"server_uuid": "s1"}
+    cast(rpc, "build", {"server_uuid": "s2"})
+    assert rpc.next()[1] == {"server_uuid": "s2"}
+    assert rpc.arrived.empty()
     assert "fail of conductor failed" in caplog.text
 
 
-def test_a_slow_call_times_out(office: Office) -> None:
+def test_a_slow_call_times_out(rpc: RpcHarness) -> None:
     go = threading.Event()
 
     def slow(context: RequestContext, payload: Payload) -> Payload:
         go.wait(0.5)
         return {"too": "late"}
 
-    office.bus.serve("compute", {"slow": slow}, server="gpu001")
+    rpc.bus.serve("compute", {"slow": slow}, server="gpu001")
     with pytest.raises(MessageTimeout, match=r"No answer from compute:gpu001 to slow within 0.3 s"):
-        call(office, "slow", topic="compute", server="gpu001", timeout=0.3)
+        call(rpc, "slow", topic="compute", server="gpu001", timeout=0.3)
     go.set()
 
 
@@ -209,48 +211,48 @@ def test_a_slow_call_times_out(office: Office) -> None:
         ({"a": b"bytes"}, "bytes"),
     ],
 )
-def test_a_payload_that_is_not_json_is_refused(office: Office, payload: dict[str, Any], place: str) -> None:
-    office.bus.serve("conductor", {"build": office.note})
+def test_a_payload_that_is_not_json_is_refused(rpc: RpcHarness, payload: dict[str, Any], place: str) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note})
     for send in (cast, call):
         with pytest.raises(Invalid, match=place):
-            send(office, "build", payload)
-    assert office.arrived.empty()
+            send(rpc, "build", payload)
+    assert rpc.arrived.empty()
 
 
-def test_a_reply_that_is_not_json_is_refused(office: Office) -> None:
-    office.bus.serve("conductor", {"bad": lambda context, payload: {"x": object()}})
+def test_a_reply_that_is_not_json_is_refused(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"bad": lambda context, payload: {"x": object()}})
     with pytest.raises(Invalid, match=r"answer of conductor.bad\[x\]"):
-        call(office, "bad")
+        call(rpc, "bad")
 
 
-def test_what_arrives_is_a_copy_of_plain_values(office: Office) -> None:
-    office.bus.serve("conductor", {"take": office.note})
+def test_what_arrives_is_a_copy_of_plain_values(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"take": rpc.note})
     sent = {"state": TaskState.SPAWNING, "list": [1, 2.5, None, True], "deep": {"k": ["ü"]}}
-    call(office, "take", sent)
-    received = office.next()[1]
+    call(rpc, "take", sent)
+    received = rpc.next()[1]
     assert received == {"state": "spawning", "list": [1, 2.5, None, True], "deep": {"k": ["ü"]}}
     assert type(received["state"]) is str
     received["deep"]["k"].append("changed")
     assert sent["deep"] == {"k": ["ü"]}
 
 
-def test_a_stop_waits_for_a_running_handler_which_may_still_send(office: Office) -> None:
+def test_a_stop_waits_for_a_running_handler_which_may_still_send(rpc: RpcHarness) -> None:
     started, go = threading.Event(), threading.Event()
     ended: list[str] = []
 
     def build(context: RequestContext, payload: Payload) -> None:
         started.set()
         assert go.wait(WAIT)
-        cast(office, "note", {"from": "build"})
+        cast(rpc, "note", {"from": "build"})
         ended.append("sent")
 
-    office.bus.serve("conductor", {"build": build, "note": office.note})
-    cast(office, "build")
+    rpc.bus.serve("conductor", {"build": build, "note": rpc.note})
+    cast(rpc, "build")
     assert started.wait(WAIT)
-    stopper = threading.Thread(target=office.bus.stop)
+    stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
     end = time.monotonic() + WAIT
-    while not stopping(office):
+    while not stopping(rpc):
         assert time.monotonic() < end
         time.sleep(0.01)
     assert ended == []
@@ -260,9 +262,9 @@ def test_a_stop_waits_for_a_running_handler_which_may_still_send(office: Office)
     assert ended == ["sent"]
 
 
-def stopping(office: Office) -> bool:
+def stopping(rpc: RpcHarness) -> bool:
     try:
-        cast(office, "note")
+        cast(rpc, "note")
     except ServiceUnavailable as error:
         return "stopping" in error.message
     return False

@@ -152,30 +152,30 @@ def test_an_accelerator_port_keeps_its_device_profile_and_drops_its_request_on_r
 
 
 @pytest.fixture
-def elsewhere() -> Iterator[tuple[Neutron, NeutronPorts]]:
+def external_neutron() -> Iterator[tuple[Neutron, NeutronPorts]]:
     with neutron() as (service, url):
         yield service, NeutronPorts(Settings(neutron_endpoint_override=url))
 
 
-def test_the_first_segment_with_a_physical_network_counts(elsewhere: tuple[Neutron, NeutronPorts]) -> None:
-    service, ports = elsewhere
+def test_the_first_segment_with_a_physical_network_counts(external_neutron: tuple[Neutron, NeutronPorts]) -> None:
+    service, ports = external_neutron
     tunnel = {"provider:network_type": "geneve", "provider:physical_network": None, "provider:segmentation_id": 7}
     vlan = {"provider:network_type": "vlan", "provider:physical_network": "n2", "provider:segmentation_id": 8}
     network = ports.network(service.network("many", segments=[tunnel, vlan]))
     assert (network.physical_network, network.vlan) == ("n2", 8)
 
 
-def test_a_vnic_type_that_no_host_serves_is_refused(elsewhere: tuple[Neutron, NeutronPorts]) -> None:
-    service, ports = elsewhere
+def test_a_vnic_type_that_no_host_serves_is_refused(external_neutron: tuple[Neutron, NeutronPorts]) -> None:
+    service, ports = external_neutron
     port = service.port(service.network("n"), **{"binding:vnic_type": "baremetal"})
     with pytest.raises(NotSupported, match="baremetal"):
         ports.port(port["id"])
 
 
-def test_of_two_servers_that_want_a_port_one_gets_it(elsewhere: tuple[Neutron, NeutronPorts]) -> None:
-    service, ports = elsewhere
+def test_of_two_servers_that_want_a_port_one_gets_it(external_neutron: tuple[Neutron, NeutronPorts]) -> None:
+    service, ports = external_neutron
     port = service.port(service.network("n"), **{"binding:vnic_type": "direct"})
-    service.taken_after_a_look[port["id"]] = "s2"
+    service.taken_after_read[port["id"]] = "s2"
     with pytest.raises(PortInUse, match="s2"):
         ports.bind(port["id"], Binding("s1", "h1", VF))
     assert (port["device_id"], port["binding:profile"]) == ("s2", {})
@@ -185,10 +185,10 @@ def test_of_two_servers_that_want_a_port_one_gets_it(elsewhere: tuple[Neutron, N
     ("status", "error"), [(401, NetworkServiceFailed), (403, NetworkServiceFailed), (409, PortBindingFailed)]
 )
 def test_an_auth_error_is_a_service_failure_and_a_conflict_is_a_binding_failure(
-    elsewhere: tuple[Neutron, NeutronPorts], status: int, error: type[JetbridgeError]
+    external_neutron: tuple[Neutron, NeutronPorts], status: int, error: type[JetbridgeError]
 ) -> None:
     """An authentication error would recur on any other host."""
-    service, ports = elsewhere
+    service, ports = external_neutron
     port = service.port(service.network("n"), **{"binding:vnic_type": "direct"})
     ports.port(port["id"])
     service.refusing = status
@@ -196,8 +196,8 @@ def test_an_auth_error_is_a_service_failure_and_a_conflict_is_a_binding_failure(
         ports.bind(port["id"], Binding("s1", "h1", VF))
 
 
-def test_a_port_that_asks_for_bandwidth_is_refused(elsewhere: tuple[Neutron, NeutronPorts]) -> None:
-    service, ports = elsewhere
+def test_a_port_that_asks_for_bandwidth_is_refused(external_neutron: tuple[Neutron, NeutronPorts]) -> None:
+    service, ports = external_neutron
     port = service.port(service.network("n"), resource_request={"resources": {"NET_BW_EGR_KILOBIT_PER_SEC": 1000}})
     with pytest.raises(NotSupported, match=f"port {port['id']} asks for bandwidth"):
         choose(ports, CONTEXT, [NicRequest(port=port["id"])])
@@ -216,19 +216,19 @@ def test_incomplete_auth_options_fail_at_startup() -> None:
         )
 
 
-def test_a_revision_conflict_or_a_lost_response_is_retried_without_a_second_port(elsewhere):
-    service, ports = elsewhere
+def test_a_revision_conflict_or_a_lost_response_is_retried_without_a_second_port(external_neutron):
+    service, ports = external_neutron
     network = service.network("n")
     port = service.port(network)
-    service.taken_after_a_look[port["id"]] = ""
+    service.taken_after_read[port["id"]] = ""
     assert ports.bind(port["id"], Binding("s1", "h1")).device_id == "s1"
     service.lost_responses.add("POST")
     made = ports.make(NewPort(network, "p1", "fa:16:3e:00:01:01"), Binding("s2", "h1"))
     assert (list(service.ports), service.lost_responses) == ([port["id"], made.id], set())
 
 
-def test_a_port_that_neutron_stored_but_has_not_bound_yet_is_bound_by_the_retry(elsewhere):
-    service, ports = elsewhere
+def test_a_port_that_neutron_stored_but_has_not_bound_yet_is_bound_by_the_retry(external_neutron):
+    service, ports = external_neutron
     new, binding = NewPort(service.network("n"), "p1", "fa:16:3e:00:01:01"), Binding("s1", "h1")
     first = ports.make(new, binding)
     service.ports[first.id]["binding:vif_type"] = "unbound"

@@ -72,7 +72,7 @@ def processes(rabbit: RabbitNode) -> Iterator[Any]:
 
 
 @contextmanager
-def caught(receiver: Receiver) -> Iterator[None]:
+def blocked(receiver: Receiver) -> Iterator[None]:
     """Block the receiver's thread during the block."""
     go = threading.Event()
     receiver._tasks.put(lambda: go.wait(WAIT) and None)
@@ -232,9 +232,9 @@ def test_an_unreachable_broker_fails_the_start(caplog: pytest.LogCaptureFixture)
 def test_a_wrong_password_fails_the_start_without_being_shown(rabbit: RabbitNode) -> None:
     with ThreadPoolExecutor(1) as pool:
         bus = RabbitBus(rabbit.url.replace("guest:guest", "guest:wrong"), pool)
-        with pytest.raises(ServiceUnavailable, match="ACCESS_REFUSED") as caught:
+        with pytest.raises(ServiceUnavailable, match="ACCESS_REFUSED") as blocked:
             bus.start()
-        assert "wrong" not in caught.value.message.replace("wrong?", "")
+        assert "wrong" not in blocked.value.message.replace("wrong?", "")
 
 
 @pytest.mark.filterwarnings("ignore:ssl.PROTOCOL_TLS:DeprecationWarning")
@@ -265,7 +265,7 @@ def test_a_stop_right_after_a_start_ends(rabbit: RabbitNode) -> None:
         bus.start()
         serving = threading.Thread(target=bus.serve, args=("conductor", {}), daemon=True)
         stopping = threading.Thread(target=bus.stop, daemon=True)
-        with caught(bus._receiver):
+        with blocked(bus._receiver):
             for number, thread in enumerate((serving, stopping), start=1):
                 thread.start()
                 end = time.monotonic() + WAIT
@@ -282,7 +282,7 @@ def test_a_stop_ends_even_if_the_receiver_thread_is_blocked(
 ) -> None:
     receiver = Receiver(Broker(rabbit.url), lambda delivery: None, stop_seconds=0.3)
     receiver.start()
-    with caught(receiver):
+    with blocked(receiver):
         begun = time.monotonic()
         with pytest.raises(ServiceUnavailable, match=r"did not answer within 0\.3 s"):
             receiver.pause()
@@ -313,15 +313,15 @@ def test_with_a_version_and_without_a_ca_file_any_certificate_is_accepted(rabbit
 
 
 @pytest.mark.parametrize(
-    ("files", "told"),
+    ("files", "expected"),
     [
         ({"ca_file": "/none.pem"}, r"ssl_ca_file = /none.pem can't be used: .*No such file"),
         ({"cert_file": "/none.pem"}, r"ssl_cert_file = /none.pem .* can't be used: .*No such file"),
         ({"key_file": "/none.pem"}, r"ssl_key_file is set without .*ssl_cert_file"),
     ],
 )
-def test_files_for_tls_that_cannot_be_used_are_named(files: dict[str, str], told: str) -> None:
-    with ThreadPoolExecutor(1) as pool, pytest.raises(InvalidConfiguration, match=told):
+def test_files_for_tls_that_cannot_be_used_are_named(files: dict[str, str], expected: str) -> None:
+    with ThreadPoolExecutor(1) as pool, pytest.raises(InvalidConfiguration, match=expected):
         RabbitBus("rabbit://h/", pool, tls=Tls(**files))
 
 

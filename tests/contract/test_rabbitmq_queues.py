@@ -163,16 +163,18 @@ def test_a_changed_delivery_limit_is_reported_and_stops_nothing(processes, caplo
 
 
 @pytest.fixture(scope="module")
-def impatient_rabbit():
+def short_timeout_rabbit():
     with closing(RabbitNode("consumer_timeout = 3000\n", flags="-rabbit channel_tick_interval 200")) as node:
         node.start()
         yield node
 
 
 @pytest.mark.parametrize("options", [QueueOptions(), QueueOptions(True, delivery_limit=1)], ids=["classic", "quorum"])
-def test_handlers_that_outlast_the_consumer_timeout_run_once(processes, impatient_rabbit, monkeypatch, options, caplog):
+def test_handlers_that_outlast_the_consumer_timeout_run_once(
+    processes, short_timeout_rabbit, monkeypatch, options, caplog
+):
     monkeypatch.setattr(receiving, "HOLD_SECONDS", 0.5)
-    first, second = (processes(impatient_rabbit.url, queues=options) for _ in range(2))
+    first, second = (processes(short_timeout_rabbit.url, queues=options) for _ in range(2))
     started, go = queue.Queue(), threading.Event()
 
     def build(context, payload):
@@ -190,7 +192,7 @@ def test_handlers_that_outlast_the_consumer_timeout_run_once(processes, impatien
         process.close()
     assert started.empty()
     assert "reconnecting" not in caplog.text
-    assert impatient_rabbit.waiting("quorum.conductor" if options.quorum else "conductor") == 0
+    assert short_timeout_rabbit.waiting("quorum.conductor" if options.quorum else "conductor") == 0
 
 
 def test_a_long_handler_that_a_stop_cuts_off_is_queued_again(processes, monkeypatch):

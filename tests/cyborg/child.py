@@ -125,7 +125,7 @@ class Quiet(WSGIRequestHandler):
         pass
 
 
-class Doors:
+class Router:
     """Routes to Cyborg's API, or to the Placement version document that Cyborg's conductor requests at startup."""
 
     cyborg: Any = None
@@ -141,14 +141,14 @@ class Doors:
 
 def main() -> None:
     folder, database_url, compute_url = Path(sys.argv[1]), *sys.argv[2:]
-    doors = Doors()
-    server = make_server("127.0.0.1", 0, doors, server_class=Server, handler_class=Quiet)
+    router = Router()
+    server = make_server("127.0.0.1", 0, router, server_class=Server, handler_class=Quiet)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     configure(folder, database_url, compute_url, f"http://127.0.0.1:{server.server_port}/placement")
     make_tables()
     conductor = serve_conductor()
     providers = fake_devices()
-    doors.cyborg = application()
+    router.cyborg = application()
     print(json.dumps({"port": server.server_port, "providers": providers}), flush=True)
     select.select([sys.stdin], [], [])  # until the test closes it; a read would block every eventlet thread
     server.shutdown()

@@ -71,8 +71,8 @@ def cyborg(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cyborg]:
             assert child.stdout is not None
             line = child.stdout.readline()
             assert line, (folder / "log").read_text()[-3000:]
-            said = json.loads(line)
-            yield Cyborg(f"http://127.0.0.1:{said['port']}/v2", said["providers"][0], cloud)
+            printed = json.loads(line)
+            yield Cyborg(f"http://127.0.0.1:{printed['port']}/v2", printed["providers"][0], cloud)
         finally:
             child.kill()
             child.wait()

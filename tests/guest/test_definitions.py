@@ -43,15 +43,15 @@ def test_traits_include_firmware_tpm_and_features_implied_by_the_cpu_model(trait
     assert traits >= {SECURE_BOOT, "COMPUTE_SECURITY_TPM_2_0", "HW_CPU_X86_SSE2", "HW_CPU_X86_AESNI"}
 
 
-def random_parts(chance):
-    gpus = tuple(device(f"0000:8{index}:00.0", "r") for index in range(chance.randrange(4)))
+def random_parts(rng):
+    gpus = tuple(device(f"0000:8{index}:00.0", "r") for index in range(rng.randrange(4)))
     return {
         "requests": (request("r", len(gpus)),) if gpus else (),
         "devices": gpus,
-        "vgpus": chance.choice([(), (GuestVgpu(MDEVS[0]),), (GuestVgpu(MDEVS[0], display=True, ramfb=True),)]),
-        "nics": chance.sample([*NICS, *port_nics().values()], chance.randrange(4)),
-        "files": chance.choice([FILES, ALL_FILES, MANY_FILES]),
-        "options": replace(EMULATED, num_pcie_ports=chance.choice([0, 8]), vnc=chance.random() < 0.5, secure_boot=True),
+        "vgpus": rng.choice([(), (GuestVgpu(MDEVS[0]),), (GuestVgpu(MDEVS[0], display=True, ramfb=True),)]),
+        "nics": rng.sample([*NICS, *port_nics().values()], rng.randrange(4)),
+        "files": rng.choice([FILES, ALL_FILES, MANY_FILES]),
+        "options": replace(EMULATED, num_pcie_ports=rng.choice([0, 8]), vnc=rng.random() < 0.5, secure_boot=True),
     }
 
 
@@ -62,9 +62,9 @@ def pci_addresses(libvirt, name):
 
 def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt, traits, tmp_path):
     simulator, _ = opened(tmp_path, "vcpus: 4")
-    chance, defined, refusals = random.Random(27), 0, {}
+    rng, defined, refusals = random.Random(27), 0, {}
     while defined < 60:
-        written, parts = random_keys(chance, 12), random_parts(chance)
+        written, parts = random_keys(rng, 12), random_parts(rng)
         try:
             guest = guest_of(written, **parts)
         except NotSupported:

@@ -13,24 +13,24 @@ import pytest
 from jetbridge.conductor.accelerators import ACCELERATOR_STEPS
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.runtime import Moment
-from tests.system.child import SENT, Death, MortalCloud, dying
+from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.invariants import check_at_rest
 from tests.system.test_accelerators import HOSTS, Accelerators
 
-STEPS = [Death(step.name, moment) for step in ACCELERATOR_STEPS for moment in Moment]
-CALLS = [Death(f"{method} /accelerator_requests", SENT) for method in ("POST", "PATCH", "GET", "DELETE")]
+STEPS = [KillPoint(step.name, moment) for step in ACCELERATOR_STEPS for moment in Moment]
+CALLS = [KillPoint(f"{method} /accelerator_requests", SENT) for method in ("POST", "PATCH", "GET", "DELETE")]
 ON_THE_HOST = [
     # The second step with this name belongs to the delete.
-    Death(step, moment, spared)
-    for spared in (0, 1)
+    KillPoint(step, moment, skip)
+    for skip in (0, 1)
     for step in ("accelerators", "ports")
     for moment in Moment
 ]
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
-    made = MortalCloud(tmp_path)
+def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
+    made = KillableCloud(tmp_path)
     made.write_fleet(HOSTS)
     made.start()
     Accelerators(made).prepare()
@@ -38,7 +38,7 @@ def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
     made.stop()
 
 
-def make_port(cloud: MortalCloud) -> str:
+def make_port(cloud: KillableCloud) -> str:
     """Create a port that is backed by an accelerator."""
     network = {"name": "data", "provider:network_type": "flat", "provider:physical_network": "n1"}
     cloud.client.post(f"{cloud.url}/network/v2.0/networks", json={"network": network})
@@ -52,14 +52,14 @@ def make_port(cloud: MortalCloud) -> str:
     return str(answer.json()["port"]["id"])
 
 
-def name(death: Death) -> str:
-    return f"{death.step}-{death.moment}-{death.spared}".replace(" /", "-")
+def name(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}-{kill_point.skip}".replace(" /", "-")
 
 
-@pytest.mark.parametrize("death", [*STEPS, *CALLS, *ON_THE_HOST], ids=name)
-def test_a_killed_build_or_delete_releases_its_accelerators(cloud: MortalCloud, death: Death) -> None:
+@pytest.mark.parametrize("kill_point", [*STEPS, *CALLS, *ON_THE_HOST], ids=name)
+def test_a_killed_build_or_delete_releases_its_accelerators(cloud: KillableCloud, kill_point: KillPoint) -> None:
     cloud.stop()
-    with dying(cloud, death):
+    with killed_at(cloud, kill_point):
         server = Accelerators(cloud).boot("two", networks=[{"port": make_port(cloud)}])
         cloud.wait(server, "ACTIVE")
         cloud.delete(server)
@@ -83,10 +83,10 @@ def test_a_killed_build_or_delete_releases_its_accelerators(cloud: MortalCloud, 
 
 
 @pytest.mark.parametrize("moment", list(Moment))
-def test_a_card_can_be_shared_again_after_its_servers_delete_was_killed(cloud: MortalCloud, moment: Moment) -> None:
+def test_a_card_can_be_shared_again_after_its_servers_delete_was_killed(cloud: KillableCloud, moment: Moment) -> None:
     """The card is freed in a separate step, because the accelerator service also assigns parts of it."""
     cloud.stop()
-    with dying(cloud, Death("devices", moment)):
+    with killed_at(cloud, KillPoint("devices", moment)):
         server = cloud.boot(cloud.flavor("card", {"pci_passthrough:alias": "CARD:1"}))
         cloud.wait(server, "ACTIVE")
         cloud.delete(server)

@@ -13,20 +13,20 @@ import httpx
 import pytest
 
 from jetbridge.compute.operations.registry import FLOWS
-from tests.kill.steps import deaths, is_done, recorded
+from tests.kill.steps import is_done, kill_points, recorded
 from tests.system import points
-from tests.system.child import SENT, Death, MortalCloud, dying
+from tests.system.allocations import check_allocations
+from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_always, check_at_rest
-from tests.system.ledger import check_allocations
 
 FLEET = fleet(host("h1", [gpu(1), gpu(2)]))
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
-    made = MortalCloud(tmp_path)
+def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
+    made = KillableCloud(tmp_path)
     made.write_fleet(FLEET)
     yield made
     made.stop()
@@ -39,12 +39,12 @@ POINTS = [(flow, point) for flow, found in points.discovered().items() for point
     ("flow", "point"), POINTS, ids=[f"{flow}-{point.name}-{point.moment}" for flow, point in POINTS]
 )
 def test_a_flow_killed_outside_its_steps_ends_and_leaks_nothing(
-    cloud: MortalCloud, flow: str, point: points.Point
+    cloud: KillableCloud, flow: str, point: points.Point
 ) -> None:
     cloud.write_fleet(points.FLEET)
     journals = Journals(cloud)
-    with dying(cloud, Death(point.name, point.moment)):
-        points.go(cloud, flow, points.make_flavor(cloud, flow))
+    with killed_at(cloud, KillPoint(point.name, point.moment)):
+        points.run_flow(cloud, flow, points.make_flavor(cloud, flow))
     journals.killed()
     check_always(cloud)
     cloud.start()
@@ -59,8 +59,8 @@ def test_a_flow_killed_outside_its_steps_ends_and_leaks_nothing(
     check_allocations(cloud, ())
 
 
-def name(death: Death) -> str:
-    return f"{death.step}-{death.moment}"
+def name(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}"
 
 
 def test_every_flow_has_a_kill_test() -> None:
@@ -68,10 +68,10 @@ def test_every_flow_has_a_kill_test() -> None:
     assert set(FLOWS) == {"build", "delete", "attach", "detach"}  # the latter two in test_ports
 
 
-@pytest.mark.parametrize("death", deaths("build"), ids=name)
-def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: MortalCloud, death: Death) -> None:
+@pytest.mark.parametrize("kill_point", kill_points("build"), ids=name)
+def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
-    with dying(cloud, death):
+    with killed_at(cloud, kill_point):
         cloud.boot(cloud.flavor("g", GPU), config_drive=True)
     server_id = cloud.only_server()
     journals.killed()
@@ -79,11 +79,11 @@ def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: MortalCloud,
     cloud.start()
     check_at_rest(cloud)
     server = cloud.show(server_id)
-    if is_done(death):
+    if is_done(kill_point):
         assert server["status"] == "ACTIVE"
     else:
         assert server["status"] == "ERROR"
-        assert f"stopped in step {recorded(death)} " in server["fault"]["message"]
+        assert f"stopped in step {recorded(kill_point)} " in server["fault"]["message"]
         assert cloud.owned(server_id) == []
         assert cloud.domains("h1") == {}
     check_allocations(cloud, [server_id] if server["status"] == "ACTIVE" else [])
@@ -97,8 +97,8 @@ def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: MortalCloud,
 
 
 @pytest.mark.parametrize("message", ["build_servers", "select_destinations", "build_server", "define_domain"])
-def test_a_build_whose_process_dies_between_services_is_ended(cloud: MortalCloud, message: str) -> None:
-    with dying(cloud, Death(message, SENT)):
+def test_a_build_whose_process_dies_between_services_is_ended(cloud: KillableCloud, message: str) -> None:
+    with killed_at(cloud, KillPoint(message, SENT)):
         cloud.boot(cloud.flavor("g", GPU))
     cloud.start()
     check_at_rest(cloud)
@@ -108,8 +108,8 @@ def test_a_build_whose_process_dies_between_services_is_ended(cloud: MortalCloud
 
 
 @pytest.mark.parametrize("message", ["delete_server", "destroy_domain", "undefine_domain"])
-def test_a_delete_whose_process_dies_between_services_is_finished(cloud: MortalCloud, message: str) -> None:
-    with dying(cloud, Death(message, SENT)):
+def test_a_delete_whose_process_dies_between_services_is_finished(cloud: KillableCloud, message: str) -> None:
+    with killed_at(cloud, KillPoint(message, SENT)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
@@ -119,10 +119,10 @@ def test_a_delete_whose_process_dies_between_services_is_finished(cloud: MortalC
     assert cloud.statuses() == ["available", "available"]
 
 
-@pytest.mark.parametrize("death", deaths("delete"), ids=name)
-def test_a_killed_delete_completes_after_a_restart(cloud: MortalCloud, death: Death) -> None:
+@pytest.mark.parametrize("kill_point", kill_points("delete"), ids=name)
+def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
-    with dying(cloud, death):
+    with killed_at(cloud, kill_point):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
@@ -138,14 +138,14 @@ def test_a_killed_delete_completes_after_a_restart(cloud: MortalCloud, death: De
 
 
 @pytest.mark.parametrize("action", ["os-stop", "reboot"])
-def test_a_killed_stop_or_reboot_is_recorded_as_failed(cloud: MortalCloud, action: str) -> None:
+def test_a_killed_stop_or_reboot_is_recorded_as_failed(cloud: KillableCloud, action: str) -> None:
     cloud.start()
     server_id = cloud.boot(cloud.flavor("g", GPU))
     cloud.wait(server_id, "ACTIVE")
-    cloud.arm(Death("stop_server" if action == "os-stop" else "reboot_server", SENT))
+    cloud.arm(KillPoint("stop_server" if action == "os-stop" else "reboot_server", SENT))
     with suppress(httpx.TransportError):
         cloud.act(server_id, action, {"type": "HARD"} if action == "reboot" else None)
-    cloud.await_death()
+    cloud.wait_killed()
     cloud.start()
     check_at_rest(cloud)
     history = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"]

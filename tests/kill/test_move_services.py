@@ -9,8 +9,8 @@ import pytest
 
 from jetbridge.steps.runtime import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.kill.test_services import QUICK, MortalServices
-from tests.system.child import Death
+from tests.kill.test_services import QUICK, KillableServices
+from tests.system.child import KillPoint
 from tests.system.cloud import DEADLINE, fleet, gpu, host
 from tests.system.invariants import Journals
 from tests.system.moves import HOSTS, KINDS, Guest, delete_all, force_down
@@ -23,7 +23,7 @@ SOURCE, TARGET = "compute", "compute-2"
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, rabbit, database_server):
     settings = replace(QUICK, database_connection=database_server("postgresql").new_database())
-    made = MortalServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
+    made = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
     made.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
     made.make_schema()
     try:
@@ -38,30 +38,30 @@ def cloud(tmp_path_factory, rabbit, database_server):
 @pytest.fixture
 def guest(cloud):
     yield Guest.boot(cloud, KINDS["pci"])
-    for role, arguments in list(cloud.doomed.items()):
-        cloud.replace_doomed(role, arguments)
+    for role, arguments in list(cloud.armed.items()):
+        cloud.disarm(role, arguments)
     for name in HOSTS:
         force_down(cloud, name, False)
-    cloud.rests()
+    cloud.wait_at_rest()
     delete_all(cloud)
 
 
 @pytest.mark.parametrize(("role", "step"), [(SOURCE, "shut-down"), (TARGET, "spawn"), ("conductor", "allocate")])
 def test_a_move_continues_when_the_service_is_back(cloud, guest, role, step):
-    arguments = cloud.doom(role, Death(step, Moment.CHANGED))
+    arguments = cloud.arm(role, KillPoint(step, Moment.CHANGED))
     cloud.act(guest.id, "migrate")
-    cloud.resurrect(role, arguments, Journals(cloud))
+    cloud.restart_killed(role, arguments, Journals(cloud))
     assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
 
 
 def test_a_move_rolls_back_when_the_destination_dies_while_copying(cloud, guest):
-    cloud.doom(TARGET, Death("copy-disks", Moment.CHANGED))
+    cloud.arm(TARGET, KillPoint("copy-disks", Moment.CHANGED))
     assert (guest.attempt("migrate"), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)
     assert "Host h2 went down in step copy-disks" in guest.message
 
 
 def test_a_destination_that_may_run_the_guest_must_be_forced_down_first(cloud, guest):
-    cloud.doom(TARGET, Death("spawn", Moment.RECORDED))
+    cloud.arm(TARGET, KillPoint("spawn", Moment.RECORDED))
     cloud.act(guest.id, "migrate")
     cloud.processes[TARGET].wait(DEADLINE)
     time.sleep(QUICK.service_down_time + 2 * QUICK.update_resources_interval)

@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.runtime import Moment
-from tests.system.child import Death, MortalCloud
+from tests.system.child import KillableCloud, KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
 
@@ -49,7 +49,7 @@ def test_every_step_is_killed_at_every_site():
 
 @pytest.fixture
 def cloud(tmp_path):
-    made = MortalCloud(tmp_path)
+    made = KillableCloud(tmp_path)
     made.write_fleet(every_kind())
     made.start()
     prepare(made)
@@ -78,7 +78,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     if action == "recover":
         force_down(cloud, "h1", False)
         cloud.until(lambda: cloud.sql("SELECT id FROM claims WHERE role = 'retained'"), "the old disk is retained")
-    first, *rest = [Death(name, Moment.CHANGED) for name in path(case)]
+    first, *rest = [KillPoint(name, Moment.CHANGED) for name in path(case)]
     if failing:
         cloud.reload(every_kind(fail={failing: "start_domain"}))
         cloud.write_fleet(every_kind())
@@ -88,13 +88,13 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
             cloud.client.post(f"{cloud.url}/jetbridge/v1/disks/{old_folder}/recover", json={"to_host": "h2"})
         else:
             cloud.act(guest.id, action, argument(cloud, action))
-    for death in (Death(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
-        cloud.await_death()
+    for kill_point in (KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
+        cloud.wait_killed()
         journals.killed()
         check_always(cloud)
         assert len(guest.running_on) <= 1
         with suppress(EOFError):  # it may reach the step before it has finished starting
-            cloud.start(death=death)
+            cloud.start(kill_point=kill_point)
     assert (guest.settle(), guest.host) == result, guest.message
     force_down(cloud, "h1", False)
     check_agreement(cloud)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.system.child import SENT, Death, MortalCloud, dying
+from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.hardware.conftest import content
 from tests.system.hardware.test_nvlink import Board
 from tests.system.invariants import check_at_rest
@@ -10,9 +10,9 @@ from tests.system.invariants import check_at_rest
 
 @pytest.mark.parametrize("call", ["start_domain", "destroy_domain"])
 def test_a_restart_deactivates_the_partition(tmp_path, call, request):
-    board, cloud = Board(tmp_path / "fabric.json"), MortalCloud(tmp_path)
+    board, cloud = Board(tmp_path / "fabric.json"), KillableCloud(tmp_path)
     cloud.write_fleet(content("alias", {"name": "hgx", "hardware": ["h100x8"], "config": board.config}))
-    with dying(cloud, Death(call, SENT)):
+    with killed_at(cloud, KillPoint(call, SENT)):
         server = cloud.wait(cloud.boot(cloud.flavor("pair", {"pci_passthrough:alias": "h100:2"})), "ACTIVE")
         cloud.delete(server["id"])
     assert len(board.active) == 1

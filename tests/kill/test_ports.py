@@ -13,29 +13,29 @@ import pytest
 from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.runtime import Moment
-from tests.system.child import SENT, Death, MortalCloud
+from tests.system.child import SENT, KillableCloud, KillPoint
 from tests.system.cloud import VF_CARD, VF_SPEC, host
 from tests.system.invariants import Journals, check_at_rest
 
 FLEET = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": VF_SPEC}}}
 MOMENTS = {
-    flow: [Death(step.name, moment) for step in FLOWS[flow] for moment in Moment] for flow in ("attach", "detach")
+    flow: [KillPoint(step.name, moment) for step in FLOWS[flow] for moment in Moment] for flow in ("attach", "detach")
 }
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
-    made = MortalCloud(tmp_path)
+def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
+    made = KillableCloud(tmp_path)
     made.write_fleet(FLEET)
     yield made
     made.stop()
 
 
-def name(death: Death) -> str:
-    return f"{death.step}-{death.moment}"
+def name(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}"
 
 
-def make_port(cloud: MortalCloud) -> str:
+def make_port(cloud: KillableCloud) -> str:
     data = {"name": "data", "provider:network_type": "flat", "provider:physical_network": "n1"}
     cloud.client.post(f"{cloud.url}/network/v2.0/networks", json={"network": data})
     port = {"network_id": network_id("data"), "binding:vnic_type": "direct"}
@@ -44,12 +44,12 @@ def make_port(cloud: MortalCloud) -> str:
     return str(answer.json()["port"]["id"])
 
 
-def port_of(cloud: MortalCloud, port_id: str) -> dict[str, Any]:
+def port_of(cloud: KillableCloud, port_id: str) -> dict[str, Any]:
     shown: dict[str, Any] = cloud.client.get(f"{cloud.url}/network/v2.0/ports/{port_id}").json()["port"]
     return shown
 
 
-def check(cloud: MortalCloud, server_id: str, port_id: str, *, there: bool) -> None:
+def check(cloud: KillableCloud, server_id: str, port_id: str, *, there: bool) -> None:
     check_at_rest(cloud)
     assert cloud.show(server_id)["status"] == "ACTIVE"
     assert (port_of(cloud, port_id)["device_id"] == server_id) is there
@@ -63,19 +63,19 @@ def check(cloud: MortalCloud, server_id: str, port_id: str, *, there: bool) -> N
     assert cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)]
 
 
-@pytest.mark.parametrize("death", MOMENTS["attach"], ids=name)
-def test_a_killed_attach_is_undone_or_done(cloud: MortalCloud, death: Death) -> None:
+@pytest.mark.parametrize("kill_point", MOMENTS["attach"], ids=name)
+def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
     server_id, port_id = cloud.boot(cloud.flavor("f", {})), make_port(cloud)
     cloud.wait(server_id, "ACTIVE")
-    cloud.arm(death)
+    cloud.arm(kill_point)
     with suppress(httpx.TransportError):
         cloud.client.post(f"/servers/{server_id}/os-interface", json={"interfaceAttachment": {"port_id": port_id}})
-    cloud.await_death()
+    cloud.wait_killed()
     journals.killed()
     cloud.start()
-    check(cloud, server_id, port_id, there=death == Death("keep", Moment.CHANGED))
+    check(cloud, server_id, port_id, there=kill_point == KillPoint("keep", Moment.CHANGED))
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     check_at_rest(cloud)
@@ -83,33 +83,33 @@ def test_a_killed_attach_is_undone_or_done(cloud: MortalCloud, death: Death) -> 
     journals.check()
 
 
-def test_a_detach_killed_before_it_reaches_the_host_is_recorded_as_failed(cloud: MortalCloud) -> None:
+def test_a_detach_killed_before_it_reaches_the_host_is_recorded_as_failed(cloud: KillableCloud) -> None:
     """Such a detach has no task state and no step record, but its request must still end."""
     cloud.start()
     port_id = make_port(cloud)
     server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port_id}])
     cloud.wait(server_id, "ACTIVE")
-    cloud.arm(Death("detach_interface", SENT))
+    cloud.arm(KillPoint("detach_interface", SENT))
     with suppress(httpx.TransportError):
         cloud.client.delete(f"/servers/{server_id}/os-interface/{port_id}")
-    cloud.await_death()
+    cloud.wait_killed()
     cloud.start()
     check(cloud, server_id, port_id, there=True)
     [detach, _] = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"]
     assert (detach["action"], detach["message"]) == ("detach_interface", "Error")
 
 
-@pytest.mark.parametrize("death", MOMENTS["detach"], ids=name)
-def test_a_killed_detach_is_finished(cloud: MortalCloud, death: Death) -> None:
+@pytest.mark.parametrize("kill_point", MOMENTS["detach"], ids=name)
+def test_a_killed_detach_is_finished(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
     flavor, port_id = cloud.flavor("f", {}), make_port(cloud)
     server_id = cloud.boot(flavor, networks=[{"port": port_id}])
     cloud.wait(server_id, "ACTIVE")
-    cloud.arm(death)
+    cloud.arm(kill_point)
     with suppress(httpx.TransportError):
         cloud.client.delete(f"/servers/{server_id}/os-interface/{port_id}")
-    cloud.await_death()
+    cloud.wait_killed()
     journals.killed()
     cloud.start()
     check(cloud, server_id, port_id, there=False)
@@ -117,13 +117,13 @@ def test_a_killed_detach_is_finished(cloud: MortalCloud, death: Death) -> None:
 
 
 @pytest.mark.parametrize("moment", list(Moment))
-def test_a_build_that_is_killed_while_it_binds_ports_releases_them(cloud: MortalCloud, moment: Moment) -> None:
+def test_a_build_that_is_killed_while_it_binds_ports_releases_them(cloud: KillableCloud, moment: Moment) -> None:
     cloud.start()
     flavor, port_id = cloud.flavor("f", {}), make_port(cloud)
-    cloud.arm(Death("ports", moment))
+    cloud.arm(KillPoint("ports", moment))
     with suppress(httpx.TransportError):
         cloud.boot(flavor, networks=[{"port": port_id}, {"uuid": network_id("default")}])
-    cloud.await_death()
+    cloud.wait_killed()
     cloud.start()
     check_at_rest(cloud)
     assert port_of(cloud, port_id)["device_id"] == ""

@@ -17,13 +17,13 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
-from tests.kill.steps import deaths, is_done
+from tests.kill.steps import is_done, kill_points
 from tests.servers.rabbitmq import RabbitNode
 from tests.system import points
-from tests.system.child import SENT, Death
+from tests.system.allocations import check_allocations
+from tests.system.child import SENT, KillPoint
 from tests.system.cloud import DEADLINE
 from tests.system.invariants import Journals, check_always, check_at_rest
-from tests.system.ledger import check_allocations
 from tests.system.separate import SeparateCloud
 
 QUICK = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
@@ -31,36 +31,36 @@ QUICK = Settings(service_down_time=6, report_interval=1, update_resources_interv
 pytestmark = pytest.mark.xdist_group("services")
 
 
-class MortalServices(SeparateCloud):
-    """Separate services that can kill themselves. ``doomed`` maps each such role to its command line."""
+class KillableServices(SeparateCloud):
+    """Separate services that can kill themselves. ``armed`` maps each such role to its command line."""
 
     flavors: dict[str, str]
 
     def __init__(self, folder: Path, rabbit: RabbitNode, settings: Settings) -> None:
         super().__init__(folder, rabbit, settings)
-        self.doomed: dict[str, list[str]] = {}
+        self.armed: dict[str, list[str]] = {}
 
-    def doom(self, role: str, death: Death) -> list[str]:
-        """Restart the role's service so that it kills itself at ``death``, and return its command line."""
+    def arm(self, role: str, kill_point: KillPoint) -> list[str]:
+        """Restart the role's service so that it kills itself at ``kill_point``, and return its command line."""
         arguments = self.kill(role)
-        self.doomed[role] = arguments
-        self.begin(role, arguments, "tests.kill.mortal", death.step, death.moment, str(death.spared))
+        self.armed[role] = arguments
+        self.begin(role, arguments, "tests.kill.self_kill", kill_point.step, kill_point.moment, str(kill_point.skip))
         self.ready(role)
         if role == "api":
             self.client.base_url = httpx.URL(f"{self.url}/compute/v2.1")
         return arguments
 
-    def resurrect(self, role: str, arguments: list[str], journals: Journals) -> None:
+    def restart_killed(self, role: str, arguments: list[str], journals: Journals) -> None:
         process = self.processes[role]
         assert process.wait(DEADLINE) == -signal.SIGKILL
         if role.startswith("compute"):  # its hypervisor died with it
             journals.killed()
-        self.replace_doomed(role, arguments)
+        self.disarm(role, arguments)
 
-    def replace_doomed(self, role: str, arguments: list[str]) -> None:
+    def disarm(self, role: str, arguments: list[str]) -> None:
         """Replace a self-killing service with a normal one."""
         self.kill(role)
-        del self.doomed[role]
+        del self.armed[role]
         self.begin(role, arguments)
         self.ready(role)
         if role == "api":
@@ -73,7 +73,7 @@ class MortalServices(SeparateCloud):
         answer = self.client.get(f"/servers/{server_id}")
         return answer.status_code == 404 or answer.json()["server"]["OS-EXT-STS:task_state"] is None
 
-    def rests(self) -> None:
+    def wait_at_rest(self) -> None:
         """Wait until the cloud is at rest, checking the invariants meanwhile."""
         end = time.monotonic() + DEADLINE
         while True:
@@ -89,15 +89,15 @@ class MortalServices(SeparateCloud):
 @pytest.fixture(scope="module")
 def cloud(
     tmp_path_factory: pytest.TempPathFactory, rabbit: RabbitNode, database_server: DatabaseServers
-) -> Iterator[MortalServices]:
+) -> Iterator[KillableServices]:
     """Start one cloud for the module. Each test begins and ends with no servers."""
     url = database_server("postgresql").new_database()
-    made = MortalServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
+    made = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
     made.write_fleet(points.FLEET)
     made.make_schema()
     try:
         made.start()
-        for role in ("conductor-2", "scheduler-2"):  # so that the doomed instance gets every message
+        for role in ("conductor-2", "scheduler-2"):  # so that the armed instance gets every message
             made.processes[role].send_signal(signal.SIGTERM)
             made.processes.pop(role).wait(DEADLINE)
         made.flavors = {flow: points.make_flavor(made, flow) for flow in points.FLOWS}
@@ -107,69 +107,73 @@ def cloud(
 
 
 @pytest.fixture
-def journals(cloud: MortalServices) -> Iterator[Journals]:
+def journals(cloud: KillableServices) -> Iterator[Journals]:
     known = Journals(cloud)
     known.check()
     yield known
-    for role, arguments in list(cloud.doomed.items()):  # after a failure, restore the services and delete the servers
-        cloud.replace_doomed(role, arguments)
-        empty_again(cloud)
+    for role, arguments in list(cloud.armed.items()):  # after a failure, restore the services and delete the servers
+        cloud.disarm(role, arguments)
+        delete_all_servers(cloud)
 
 
-def name(death: Death) -> str:
-    return f"{death.step}-{death.moment}"
+def name(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}"
 
 
-def empty_again(cloud: MortalServices) -> None:
+def delete_all_servers(cloud: KillableServices) -> None:
     for server in cloud.client.get("/servers").json()["servers"]:
         cloud.delete(server["id"])
         cloud.wait_gone(server["id"])
-    cloud.rests()
+    cloud.wait_at_rest()
     assert cloud.statuses() == ["available"] * 3
     assert cloud.domains("h1") == cloud.domains("h2") == {}
     check_allocations(cloud, ())
 
 
-BUILDS = [("compute", death) for death in deaths("build")]
-BUILDS += [("conductor", Death(message, SENT)) for message in ("select_destinations", "build_server")]
-BUILDS += [("api", Death("build_servers", SENT))]
-DELETES = [("compute", death) for death in deaths("delete")]
-DELETES += [("conductor", Death("delete_server", SENT)), ("api", Death("delete_server", SENT))]
+BUILDS = [("compute", kill_point) for kill_point in kill_points("build")]
+BUILDS += [("conductor", KillPoint(message, SENT)) for message in ("select_destinations", "build_server")]
+BUILDS += [("api", KillPoint("build_servers", SENT))]
+DELETES = [("compute", kill_point) for kill_point in kill_points("delete")]
+DELETES += [("conductor", KillPoint("delete_server", SENT)), ("api", KillPoint("delete_server", SENT))]
 
 
-@pytest.mark.parametrize(("role", "death"), BUILDS, ids=lambda value: value if isinstance(value, str) else name(value))
+@pytest.mark.parametrize(
+    ("role", "kill_point"), BUILDS, ids=lambda value: value if isinstance(value, str) else name(value)
+)
 def test_a_build_ends_after_a_service_is_killed(
-    cloud: MortalServices, journals: Journals, role: str, death: Death
+    cloud: KillableServices, journals: Journals, role: str, kill_point: KillPoint
 ) -> None:
-    arguments = cloud.doom(role, death)
+    arguments = cloud.arm(role, kill_point)
     with suppress(httpx.TransportError):  # the API may die before it answers
         cloud.boot(cloud.flavors["build"], config_drive=True)
-    cloud.resurrect(role, arguments, journals)
+    cloud.restart_killed(role, arguments, journals)
     check_always(cloud)
     [server] = cloud.client.get("/servers/detail").json()["servers"]
     ended = cloud.wait(server["id"], "ACTIVE", "ERROR")
     if role == "compute":
-        done = is_done(death)
+        done = is_done(kill_point)
         assert ended["status"] == ("ACTIVE" if done else "ERROR")
         assert done or "stopped in step" in ended["fault"]["message"]
-    cloud.rests()
-    empty_again(cloud)
+    cloud.wait_at_rest()
+    delete_all_servers(cloud)
     journals.check()
 
 
-@pytest.mark.parametrize(("role", "death"), DELETES, ids=lambda value: value if isinstance(value, str) else name(value))
+@pytest.mark.parametrize(
+    ("role", "kill_point"), DELETES, ids=lambda value: value if isinstance(value, str) else name(value)
+)
 def test_a_delete_ends_after_a_service_is_killed(
-    cloud: MortalServices, journals: Journals, role: str, death: Death
+    cloud: KillableServices, journals: Journals, role: str, kill_point: KillPoint
 ) -> None:
-    arguments = cloud.doom(role, death)
+    arguments = cloud.arm(role, kill_point)
     server_id = cloud.boot(cloud.flavors["build"])
     cloud.wait(server_id, "ACTIVE")
     with suppress(httpx.TransportError):
         cloud.delete(server_id)
-    cloud.resurrect(role, arguments, journals)
+    cloud.restart_killed(role, arguments, journals)
     check_always(cloud)
     cloud.wait_gone(server_id)
-    empty_again(cloud)
+    delete_all_servers(cloud)
     journals.check()
 
 
@@ -184,17 +188,17 @@ def test_every_service_is_killed() -> None:
     ("flow", "point"), POINTS, ids=[f"{flow}-{point.name}-{point.moment}" for flow, point in POINTS]
 )
 def test_a_flow_ends_after_a_service_is_killed_outside_its_steps(
-    cloud: MortalServices, journals: Journals, flow: str, point: points.Point
+    cloud: KillableServices, journals: Journals, flow: str, point: points.Point
 ) -> None:
     role = "compute-2" if point.role == "compute" and flow == "failed" else point.role
-    arguments = cloud.doom(role, Death(point.name, point.moment))
+    arguments = cloud.arm(role, KillPoint(point.name, point.moment))
     server_id = None
     with suppress(httpx.TransportError):  # the API may die before it answers
         server_id = cloud.boot(cloud.flavors[flow], config_drive=True)
         if flow == "delete":
             cloud.wait(server_id, "ACTIVE")
             cloud.delete(server_id)
-    cloud.resurrect(role, arguments, journals)
+    cloud.restart_killed(role, arguments, journals)
     check_always(cloud)
     for server in cloud.client.get("/servers").json()["servers"]:
         if flow == "delete":
@@ -203,6 +207,6 @@ def test_a_flow_ends_after_a_service_is_killed_outside_its_steps(
         else:
             ended = cloud.wait(server["id"], "ACTIVE", "ERROR")
             assert flow == "build" or ended["status"] == "ERROR"
-    cloud.rests()
-    empty_again(cloud)
+    cloud.wait_at_rest()
+    delete_all_servers(cloud)
     journals.check()

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.steps.runtime import Moment
-from tests.system.child import SENT, Death, MortalCloud, dying
+from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import host, simulated
 from tests.system.invariants import check_at_rest
 
@@ -28,26 +28,26 @@ HOST = host(
     },
 )
 BOTH = {"resources1:VGPU": "1", "resources2:CUSTOM_VENDOR": "1", "group_policy": "none"}
-BUILD = [Death("claim", Moment.CHANGED), *(Death("vgpus", moment) for moment in Moment)] + [
-    Death(call, SENT) for call in ("create_mdev", "set_vgpu_type", "define_domain")
+BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for moment in Moment)] + [
+    KillPoint(call, SENT) for call in ("create_mdev", "set_vgpu_type", "define_domain")
 ]
-DELETE = [*(Death("vgpus", moment, spared=1) for moment in Moment), Death("clear_vgpu_type", SENT)]
+DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in Moment), KillPoint("clear_vgpu_type", SENT)]
 """``spared=1`` skips the build's step of the same name."""
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
-    made = MortalCloud(tmp_path)
+def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
+    made = KillableCloud(tmp_path)
     made.write_fleet({"hosts": [HOST]})
     yield made
     made.stop()
 
 
-def name(death: Death) -> str:
-    return f"{death.step}-{death.moment}"
+def name(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}"
 
 
-def check_nobody_has_any(cloud: MortalCloud) -> None:
+def check_no_vgpu_is_owned(cloud: KillableCloud) -> None:
     rows = cloud.sql("SELECT uuid, kind, instance_uuid FROM vgpus")
     assert {row[2] for row in rows} <= {None}
     state = simulated(cloud.state, "h1")
@@ -57,7 +57,7 @@ def check_nobody_has_any(cloud: MortalCloud) -> None:
     assert cloud.domains("h1") == {}
 
 
-def boot(cloud: MortalCloud) -> str:
+def boot(cloud: KillableCloud) -> str:
     """Boot a server once both cards are in Placement."""
     flavor_id = cloud.flavor("g", BOTH)
     cloud.until(
@@ -66,28 +66,28 @@ def boot(cloud: MortalCloud) -> str:
     return cloud.boot(flavor_id)
 
 
-@pytest.mark.parametrize("death", BUILD, ids=name)
-def test_a_killed_build_leaves_no_vgpu_assigned(cloud: MortalCloud, death: Death) -> None:
-    with dying(cloud, death):
+@pytest.mark.parametrize("kill_point", BUILD, ids=name)
+def test_a_killed_build_leaves_no_vgpu_assigned(cloud: KillableCloud, kill_point: KillPoint) -> None:
+    with killed_at(cloud, kill_point):
         boot(cloud)
     server_id = cloud.only_server()
     cloud.start()
     check_at_rest(cloud)
     assert cloud.show(server_id)["status"] == "ERROR"
-    check_nobody_has_any(cloud)
+    check_no_vgpu_is_owned(cloud)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     again = cloud.boot(cloud.sql("SELECT flavorid FROM flavors WHERE name = 'g'")[0][0])
     assert cloud.wait(again, "ACTIVE", "ERROR")["status"] == "ACTIVE"
 
 
-@pytest.mark.parametrize("death", DELETE, ids=name)
-def test_a_killed_delete_is_finished(cloud: MortalCloud, death: Death) -> None:
-    with dying(cloud, death):
+@pytest.mark.parametrize("kill_point", DELETE, ids=name)
+def test_a_killed_delete_is_finished(cloud: KillableCloud, kill_point: KillPoint) -> None:
+    with killed_at(cloud, kill_point):
         server_id = boot(cloud)
         assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
         cloud.delete(server_id)
     cloud.start()
     check_at_rest(cloud)
     assert cloud.client.get(f"/servers/{server_id}").status_code == 404
-    check_nobody_has_any(cloud)
+    check_no_vgpu_is_owned(cloud)

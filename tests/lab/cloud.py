@@ -26,25 +26,25 @@ from jetbridge.steps.runtime import Moment
 from lab.cache import PROJECT
 from lab.machine import SERVICE_PORT, Machine
 from tests.lab.console import READY, Report, read_report
+from tests.lab.fork_server import REQUEST_FIFO
 from tests.lab.setups import USERS, Setup
-from tests.lab.warm import DOOR
 
 T = TypeVar("T")
 BIN = Path(sys.executable).parent
 CONFIG = "/etc/jetbridge/jetbridge.conf"
 OUTPUT = "/var/log/jetbridge.out"
 PASSWORD = "lab"
-WARM = "tests.lab.warm"
+FORK_SERVER = "tests.lab.fork_server"
 SECONDS = 900
 """Default timeout. It is long because guests run in nested emulation, on a machine that may be busy."""
 
 
-def wait_for(what: str, look: Callable[[], T | None], seconds: float = SECONDS, pause: float = 1) -> T:
-    """Poll ``look`` and return its first result other than None. On timeout, fail with ``what`` in the message."""
+def wait_for(what: str, poll: Callable[[], T | None], seconds: float = SECONDS, pause: float = 1) -> T:
+    """Poll ``poll`` and return its first result other than None. On timeout, fail with ``what`` in the message."""
     deadline = time.monotonic() + seconds
     while True:
         began = time.monotonic()
-        found = look()
+        found = poll()
         if found is not None:
             return found
         assert time.monotonic() < deadline, f"not within {seconds:g} s: {what}"
@@ -64,10 +64,10 @@ def refresh(machine: Machine) -> None:
     stop_service(machine)
     nine_p = "trans=virtio,version=9p2000.L,msize=512000,cache=loose,ro"
     machine.run(
-        f"pkill -f '[-]m {WARM}'; while pgrep -f '[-]m {WARM}'; do sleep 0.2; done; rm -f {DOOR}*; cd {PROJECT}/..;"
+        f"pkill -f '[-]m {FORK_SERVER}'; while pgrep -f '[-]m {FORK_SERVER}'; do sleep 0.2; done; rm -f {REQUEST_FIFO}*; cd {PROJECT}/..;"
         f" for folder in jetbridge tests .venv; do umount {PROJECT}/$folder; done; umount {PROJECT};"
         f" mount -t 9p -o {nine_p} project {PROJECT} && mount --bind /image/venv {PROJECT}/.venv && cd {PROJECT} &&"
-        f" setsid {BIN}/python -m {WARM} >/run/early.out 2>&1 </dev/null &"
+        f" setsid {BIN}/python -m {FORK_SERVER} >/run/early.out 2>&1 </dev/null &"
     )
 
 
@@ -101,41 +101,41 @@ class Cloud:
             "JETBRIDGE_PASSWORD": PASSWORD,
             "COLUMNS": "200",
         }
-        self.death: tuple[str, Moment] | None = None
+        self.kill_point: tuple[str, Moment] | None = None
         self._sdk: Connection | None = None
 
     # --- the service ---
 
-    def start(self, death: tuple[str, Moment] | None = None, *, cold: bool = False) -> None:
+    def start(self, kill_point: tuple[str, Moment] | None = None, *, cold: bool = False) -> None:
         """Start the service on the existing state folder and wait until it is ready.
 
-        ``death`` is the step and moment of a build or delete at which the service kills itself. ``cold`` runs the real
+        ``kill_point`` is the step and moment of a build or delete at which the service kills itself. ``cold`` runs the real
         command instead of using the fork server.
         """
-        self.death = death
+        self.kill_point = kill_point
         words = [*self._arguments, "--listen", "0.0.0.0", "--port", str(SERVICE_PORT)]
         self.machine.run(f"rm -f {OUTPUT} {self._pid_file}")
         if cold:
-            assert death is None
+            assert kill_point is None
             program = shlex.join([f"{BIN}/jetbridge", *words])
             self.machine.run(
                 f"cd {PROJECT}; setsid nohup {program} >{OUTPUT} 2>&1 </dev/null & echo $! >{self._pid_file}"
             )
         else:
-            order = {"words": words, "output": OUTPUT, "pid_file": self._pid_file, "death": death}
+            order = {"words": words, "output": OUTPUT, "pid_file": self._pid_file, "kill_point": kill_point}
             self.machine.run(
-                f"until [ -p {DOOR} ]; do pgrep -f '[-]m {WARM}' >/dev/null || {{ cat /run/early.out; exit 1; }}; sleep 2; done;"
-                f" echo {shlex.quote(json.dumps(order))} >{DOOR};"
+                f"until [ -p {REQUEST_FIFO} ]; do pgrep -f '[-]m {FORK_SERVER}' >/dev/null || {{ cat /run/early.out; exit 1; }}; sleep 2; done;"
+                f" echo {shlex.quote(json.dumps(order))} >{REQUEST_FIFO};"
                 f" until [ -s {self._pid_file} ]; do sleep 0.2; done",
                 timeout=SECONDS,
             )
 
         def ready() -> bool | None:
             # Check liveness before reading the output, so that the output includes a dead process's last lines.
-            code, said = self.machine.attempt(f"kill -0 $(cat {self._pid_file}); code=$?; cat {OUTPUT}; exit $code")
-            if re.search("^ready http", said, re.MULTILINE):
+            code, printed = self.machine.attempt(f"kill -0 $(cat {self._pid_file}); code=$?; cat {OUTPUT}; exit $code")
+            if re.search("^ready http", printed, re.MULTILINE):
                 return True
-            assert code == 0, f"jetbridge up ended: {said}"
+            assert code == 0, f"jetbridge up ended: {printed}"
             return None
 
         wait_for("jetbridge up is ready", ready, pause=2)
@@ -150,9 +150,9 @@ class Cloud:
         """Kill the service with SIGKILL, so that it cannot clean up."""
         if process := self.process:
             self.machine.run(f"kill -9 {process}")
-            self.await_death()
+            self.wait_killed()
 
-    def await_death(self) -> None:
+    def wait_killed(self) -> None:
         wait_for("the service is dead", lambda: None if self.process else True, pause=1)
 
     def install(self) -> None:
@@ -190,12 +190,12 @@ class Cloud:
     def wait_reported(self) -> None:
         """Wait until the host's providers are in Placement. The host accepts no servers before that."""
 
-        def look() -> bool | None:
+        def poll() -> bool | None:
             with closing(Client(self.url, "admin", PASSWORD)) as client:
                 hosts = client.get("/jetbridge/v1/hosts")["hosts"]
             return True if hosts and all(host["reported"] for host in hosts) else None
 
-        wait_for("the host is reported to Placement", look, pause=2)
+        wait_for("the host is reported to Placement", poll, pause=2)
 
     def log_has(self, *texts: str) -> bool | None:
         """Return True if one log line contains all the texts, otherwise None."""
@@ -239,11 +239,11 @@ class Cloud:
             return {device["address"]: device for device in client.get("/jetbridge/v1/devices")["devices"]}
 
     def device_is(self, address: str, status: str, condition: str = "ok") -> Mapping[str, Any]:
-        def look() -> Mapping[str, Any] | None:
+        def poll() -> Mapping[str, Any] | None:
             device = self.devices().get(address)
             return device if device and (device["status"], device["condition"]) == (status, condition) else None
 
-        return wait_for(f"{address} is {status}, {condition}", look)
+        return wait_for(f"{address} is {status}, {condition}", poll)
 
     # --- servers ---
 
@@ -279,18 +279,18 @@ class Cloud:
     def settled(self, server_id: str) -> Any:
         """Wait until the server has left BUILD and has no task state, and return it."""
 
-        def look() -> Any:
+        def poll() -> Any:
             server = self.sdk.compute.get_server(server_id)
             return server if server.status != "BUILD" and not server.task_state else None
 
-        return wait_for(f"server {server_id} is built or failed", look)
+        return wait_for(f"server {server_id} is built or failed", poll)
 
     def state_is(self, server_id: str, status: str) -> None:
-        def look() -> bool | None:
+        def poll() -> bool | None:
             server = self.sdk.compute.get_server(server_id)
             return True if server.status == status and not server.task_state else None
 
-        wait_for(f"server {server_id} is {status}", look)
+        wait_for(f"server {server_id} is {status}", poll)
 
     def delete(self, server_id: str) -> None:
         """Delete the server, if it exists, and wait until it is gone."""

@@ -13,7 +13,7 @@ from lab.cache import LabError
 from lab.guest import guest_kernel
 from lab.hardware import ALL
 from lab.machine import Machine, attach, start
-from tests.lab.cloud import WARM, Cloud, Guest, compile_project, refresh
+from tests.lab.cloud import FORK_SERVER, Cloud, Guest, compile_project, refresh
 from tests.lab.setups import COMMON, Setup
 
 
@@ -62,7 +62,7 @@ def machine(request: pytest.FixtureRequest) -> Iterator[Machine]:
     """Start L1, or reuse one that `python -m lab start` left running. A reused L1 is not stopped."""
     compile_project()
     found = attach()
-    machine = found or start(early=WARM)
+    machine = found or start(early=FORK_SERVER)
     if found and not request.config.getoption("--same-service"):
         refresh(machine)
     yield machine
@@ -127,7 +127,7 @@ def boot(cloud: Cloud) -> Iterator[Callable[[str], Guest]]:
 
 
 @pytest.fixture(autouse=True)
-def everything_is_given_back(cloud: Cloud, request: pytest.FixtureRequest) -> Iterator[None]:
+def check_everything_released(cloud: Cloud, request: pytest.FixtureRequest) -> Iterator[None]:
     """Check after each scenario that no domain is left and each device is available and on its original driver."""
     yield
     if request.session.shouldstop:

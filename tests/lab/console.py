@@ -25,9 +25,9 @@ class Proof:
     dma: bool | None
 
     def __str__(self) -> str:
-        told = " ".join(f"{name} {value}" for name, value in self.facts.items())
+        details = " ".join(f"{name} {value}" for name, value in self.facts.items())
         dma = {True: " dma ok", False: " dma FAILED", None: ""}[self.dma]
-        return f"{self.kind} {self.ids} {told}{dma}"
+        return f"{self.kind} {self.ids} {details}{dma}"
 
 
 @dataclass(frozen=True)

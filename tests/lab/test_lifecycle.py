@@ -16,21 +16,21 @@ from tests.lab.cloud import Cloud, Guest, wait_for
 from tests.lab.conftest import Scenario
 
 Boot = Callable[[str], Guest]
-Doom = Callable[[str], None]
+Arm = Callable[[str], None]
 UNANSWERED = (SDKException, ClientException)
 """The service may die before it responds to the request that kills it."""
 
 
 @pytest.fixture
-def doom(cloud: Cloud) -> Iterator[Doom]:
+def arm(cloud: Cloud) -> Iterator[Arm]:
     """Yield a function that restarts the service so that it kills itself after the given build or delete step."""
 
     def start(step: str) -> None:
         cloud.kill()
-        cloud.start(death=(step, Moment.CHANGED))
+        cloud.start(kill_point=(step, Moment.CHANGED))
 
     yield start
-    if cloud.death is not None:  # the next scenario needs a service that does not kill itself
+    if cloud.kill_point is not None:  # the next scenario needs a service that does not kill itself
         cloud.kill()
         cloud.start()
 
@@ -99,13 +99,13 @@ def test_libvirtd_restarts_under_a_guest(cloud: Cloud, boot: Boot, scenario: Sce
     ],
 )
 def test_service_killed_during_a_build(
-    cloud: Cloud, boot: Boot, doom: Doom, scenario: Scenario, step: str, flavor: str, domains: int
+    cloud: Cloud, boot: Boot, arm: Arm, scenario: Scenario, step: str, flavor: str, domains: int
 ) -> None:
     """kill -9 during a build: the restart rolls it back, and the device can be used again"""
-    doom(step)
+    arm(step)
     with suppress(*UNANSWERED):
         cloud.create(flavor, "killed")
-    cloud.await_death()
+    cloud.wait_killed()
     assert len(cloud.machine.run("virsh -q list --name").split()) == domains
     cloud.start()
     server_id = cloud.sdk.compute.find_server("killed", ignore_missing=False).id
@@ -122,16 +122,16 @@ def test_service_killed_during_a_build(
     scenario.seen.append(str(proof))
 
 
-def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, doom: Doom, scenario: Scenario) -> None:
+def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, arm: Arm, scenario: Scenario) -> None:
     """kill -9 during a delete, with the guest stopped but defined: the restart finishes the delete"""
     scenario.device = NIC0.name
-    doom("stop")
+    arm("stop")
     guest = boot("near-nic")
     domain = guest.domain
     (given,) = hostdevs_of(guest.xml())
     with suppress(*UNANSWERED):
         cloud.sdk.compute.delete_server(guest.id)
-    cloud.await_death()
+    cloud.wait_killed()
     assert cloud.machine.run(f"virsh domstate {domain}").strip() == "shut off"
     cloud.start(cold=True)
     wait_for("the delete is finished", lambda: None if guest.id in set(cloud.servers()) else True)

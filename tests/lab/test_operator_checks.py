@@ -28,8 +28,8 @@ class TwoMachines:
         if exported is None:
             return self._run(command)
         name = exported[1]
-        *said, value = self._run(f"{command}; echo ${name}").splitlines() or [""]
-        assert not said, said
+        *printed, value = self._run(f"{command}; echo ${name}").splitlines() or [""]
+        assert not printed, printed
         self._exported[name] = value
         return ""
 

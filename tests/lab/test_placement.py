@@ -123,21 +123,21 @@ def provider_of(cloud: Cloud, address: str) -> dict[str, Any]:
     uuid = cloud.devices()[address]["rp_uuid"]
     path = f"/resource_providers/{uuid}"
     return {
-        "name": asked(cloud, path)["name"],
-        "inventories": asked(cloud, f"{path}/inventories")["inventories"],
-        "traits": asked(cloud, f"{path}/traits")["traits"],
-        "allocations": asked(cloud, f"{path}/allocations")["allocations"],
+        "name": placement_get(cloud, path)["name"],
+        "inventories": placement_get(cloud, f"{path}/inventories")["inventories"],
+        "traits": placement_get(cloud, f"{path}/traits")["traits"],
+        "allocations": placement_get(cloud, f"{path}/allocations")["allocations"],
     }
 
 
 def reserved(cloud: Cloud, address: str) -> int:
     uuid = cloud.devices()[address]["rp_uuid"]
-    (inventory,) = asked(cloud, f"/resource_providers/{uuid}/inventories")["inventories"].values()
+    (inventory,) = placement_get(cloud, f"/resource_providers/{uuid}/inventories")["inventories"].values()
     amount: int = inventory["reserved"]
     return amount
 
 
-def asked(cloud: Cloud, path: str) -> Any:
+def placement_get(cloud: Cloud, path: str) -> Any:
     """GET a path from Placement and return the JSON body."""
     answer = cloud.sdk.placement.get(path, microversion="1.29")
     assert answer.status_code == 200, answer.text

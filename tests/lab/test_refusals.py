@@ -18,9 +18,9 @@ def test_libvirt_gives_the_same_errors_as_the_simulator(cloud: Cloud, scenario: 
     for case in CASES:
         if "held" in case:
             machine.run(_create(guest("other", {}, *case["held"], kernel=kernel)))
-        code, said = machine.attempt(_create(guest("refused", case, *case.get("wanted", ()), kernel=kernel)))
-        if code == 0 or not says(case, said):
-            different.append(f"{case['name']}: {said}")
+        code, printed = machine.attempt(_create(guest("refused", case, *case.get("wanted", ()), kernel=kernel)))
+        if code == 0 or not says(case, printed):
+            different.append(f"{case['name']}: {printed}")
         machine.run("virsh destroy other; virsh destroy refused", check=False)
     assert not different, "\n".join(different)
     scenario.seen.append("no guest: every refusal has the words we know")

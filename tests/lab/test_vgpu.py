@@ -25,7 +25,7 @@ def vgpus(cloud: Cloud) -> list[dict[str, Any]]:
     return found
 
 
-def there(machine: Machine) -> set[str]:
+def mdev_uuids(machine: Machine) -> set[str]:
     """Return the UUIDs of the kernel's mediated devices."""
     return set(machine.run("ls /sys/bus/mdev/devices").split())
 
@@ -44,7 +44,7 @@ def test_a_vgpu_is_created_and_assigned(cloud: Cloud, boot: Boot, scenario: Scen
     assert proof.facts["echo"] == "56"
     scenario.seen += map(str, report.proofs)
     (uuid,) = mdevs_of(guest.xml())
-    assert uuid in there(cloud.machine) & defined(cloud.machine)
+    assert uuid in mdev_uuids(cloud.machine) & defined(cloud.machine)
     name = f"mdev_{uuid.replace('-', '_')}_0000_42_00_0"
     assert "Autostart:      yes" in cloud.machine.run(f"virsh nodedev-info {name}")
     assert name in cloud.machine.run("virsh nodedev-list --cap mdev").split()
@@ -59,7 +59,7 @@ def test_a_vgpu_is_kept_and_used_again(cloud: Cloud, boot: Boot, scenario: Scena
     guest = boot("vgpu")
     (uuid,) = mdevs_of(guest.xml())
     cloud.delete(guest.id)
-    assert uuid in there(cloud.machine)
+    assert uuid in mdev_uuids(cloud.machine)
     again = boot("vgpu")
     assert mdevs_of(again.xml()) == (uuid,)
     (proof,) = again.report().of("serial")
@@ -77,7 +77,7 @@ def test_two_vgpus_of_two_parents_in_one_guest(cloud: Cloud, boot: Boot, scenari
     scenario.seen += map(str, report.proofs)
     mine = {one["parent"]: one["type"] for one in vgpus(cloud) if one["instance_uuid"] == guest.id}
     assert mine == {"pci_0000_42_00_0": "labvgpu-1", "mtty_mtty": "mtty-2"}
-    assert set(mdevs_of(guest.xml())) <= there(cloud.machine)
+    assert set(mdevs_of(guest.xml())) <= mdev_uuids(cloud.machine)
 
 
 def test_a_foreign_mdev_is_kept_and_reduces_capacity(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
@@ -94,7 +94,7 @@ def test_a_foreign_mdev_is_kept_and_reduces_capacity(cloud: Cloud, boot: Boot, s
         guest = boot("vgpu")
         assert FOREIGN not in mdevs_of(guest.xml())
         cloud.delete(guest.id)
-        assert FOREIGN in there(machine)
+        assert FOREIGN in mdev_uuids(machine)
     finally:
         machine.run(f"mdevctl stop -u {FOREIGN}; udevadm settle")
 
@@ -109,7 +109,7 @@ def test_a_lost_mdev_is_recreated_after_libvirtd_restarts(cloud: Cloud, boot: Bo
     cloud.state_is(guest.id, "SHUTOFF")
     machine.run(f"mdevctl stop -u {uuid}; udevadm settle")
     machine.run("pkill -x libvirtd; while pgrep -x libvirtd; do sleep 0.2; done; libvirtd -d")
-    wait_for("the device is there again", lambda: uuid in there(machine) or None)
+    wait_for("the device is there again", lambda: uuid in mdev_uuids(machine) or None)
     assert uuid in defined(machine)
     scenario.seen.append("started again under its UUID")
     machine.run(f"mdevctl stop -u {uuid}; mdevctl undefine -u {uuid}; udevadm settle")

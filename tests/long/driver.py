@@ -15,10 +15,10 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import PlacementUnavailable
 from tests.long.admin import Admin
 from tests.long.operations import (
-    BLIND,
+    DISCOVERY_FAULTS,
     FLAVORS,
     HOSTS,
-    PASSING,
+    TEMPORARY_FAULTS,
     Act,
     Backup,
     Boot,
@@ -33,7 +33,7 @@ from tests.long.operations import (
     Settle,
     content,
 )
-from tests.system.child import MortalCloud
+from tests.system.child import KillableCloud
 from tests.system.invariants import HOLDING, Journals, check_always, check_at_rest
 from tests.system.markers import Markers
 from tests.system.moves import force_down
@@ -46,7 +46,7 @@ class Driver:
     """Runs one cloud. ``counts`` tallies the operations and the resulting server statuses."""
 
     def __init__(self, folder: Path) -> None:
-        self.cloud = MortalCloud(folder, QUICK)
+        self.cloud = KillableCloud(folder, QUICK)
         self.hardware = dict.fromkeys(HOSTS, "whole")
         self.counts: Counter[str] = Counter()
         self._journals = Journals(self.cloud, cleaner=True)
@@ -70,7 +70,7 @@ class Driver:
         try:
             self._do(operation)
         except (httpx.TransportError, PlacementUnavailable):
-            self._revive()  # a kill point was reached; _revive raises if the process is still running
+            self._restart_killed()  # a kill point was reached; _revive raises if the process is still running
         self._journals.check()
         check_always(self.cloud)
         self.counts["markers read"], self.counts["cleaned"] = self._markers.found, self._journals.cleaned
@@ -97,13 +97,13 @@ class Driver:
                         self.cloud.fail_writes(host)
             case Kill(None):
                 self.cloud.process.kill()
-                self._revive()
-            case Kill(death):
-                assert death is not None
+                self._restart_killed()
+            case Kill(kill_point):
+                assert kill_point is not None
                 try:
-                    self.cloud.arm(death)
+                    self.cloud.arm(kill_point)
                 except (EOFError, OSError):
-                    self._revive()  # an earlier kill point was reached
+                    self._restart_killed()  # an earlier kill point was reached
             case Restart():
                 self._stop()
                 self.cloud.start()
@@ -163,8 +163,10 @@ class Driver:
         return content(self.hardware, self._admin.cleaner)
 
     def _settle(self) -> None:
-        if any(hardware in PASSING for hardware in self.hardware.values()):
-            self.hardware = {name: "whole" if kind in PASSING else kind for name, kind in self.hardware.items()}
+        if any(hardware in TEMPORARY_FAULTS for hardware in self.hardware.values()):
+            self.hardware = {
+                name: "whole" if kind in TEMPORARY_FAULTS else kind for name, kind in self.hardware.items()
+            }
             self._reload()
         self._eventually(lambda: check_at_rest(self.cloud))
         self._admin.repair_cleaners()
@@ -217,14 +219,14 @@ class Driver:
         except (AssertionError, EOFError, OSError):
             if self.cloud.process is None:
                 raise  # the service was not killed: it hung or exited with an error
-            self._revive()  # a kill point was reached
+            self._restart_killed()  # a kill point was reached
             self.cloud.stop()
         self._journals.check()
         check_always(self.cloud)
 
-    def _revive(self) -> None:
+    def _restart_killed(self) -> None:
         """Check the invariants after a kill, restart the service, and wait until interrupted operations have ended."""
-        self.cloud.await_death()
+        self.cloud.wait_killed()
         self.counts["died"] += 1
         self._journals.killed()
         running = [
@@ -234,7 +236,7 @@ class Driver:
         self.cloud.change("UPDATE services SET forced_down = false")
         check_always(self.cloud)
         self.cloud.start()
-        if not any(hardware in BLIND for hardware in self.hardware.values()):
+        if not any(hardware in DISCOVERY_FAULTS for hardware in self.hardware.values()):
             self._eventually(lambda: check_at_rest(self.cloud))
 
     def _eventually(self, check: Callable[[], None]) -> None:

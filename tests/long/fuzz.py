@@ -144,7 +144,7 @@ class Fuzzer:
     """Feeds inputs to each of ``TARGETS`` in turn. ``accepted`` counts the inputs that each target accepted."""
 
     def __init__(self, seed: int) -> None:
-        self.chance = random.Random(seed)
+        self.rng = random.Random(seed)
         self.accepted: dict[str, int] = dict.fromkeys(TARGETS, 0)
         self.findings: list[Finding] = []
 
@@ -153,7 +153,7 @@ class Fuzzer:
             for number in range(inputs):
                 name = list(TARGETS)[number % len(TARGETS)]
                 make, use = TARGETS[name]
-                given = make(self.chance)
+                given = make(self.rng)
                 try:
                     use(given, Path(folder))
                     self.accepted[name] += 1
@@ -167,11 +167,11 @@ class Fuzzer:
 # --- mutations ---
 
 
-def mangled(chance: random.Random, text: str) -> str:
-    for _ in range(chance.choice((1, 1, 2, 3, 8))):
-        at = chance.randrange(len(text) + 1)
-        end = min(len(text), at + chance.choice((0, 1, 1, 2, 5, 20)))
-        match chance.randrange(5):
+def mangled(rng: random.Random, text: str) -> str:
+    for _ in range(rng.choice((1, 1, 2, 3, 8))):
+        at = rng.randrange(len(text) + 1)
+        end = min(len(text), at + rng.choice((0, 1, 1, 2, 5, 20)))
+        match rng.randrange(5):
             case 0:
                 text = text[:at] + text[end:]
             case 1:
@@ -179,46 +179,46 @@ def mangled(chance: random.Random, text: str) -> str:
             case 2:
                 text = text[:at]
             case _:
-                text = text[:at] + chance.choice(WORDS) + text[end:]
+                text = text[:at] + rng.choice(WORDS) + text[end:]
     return text
 
 
-def changed(chance: random.Random, value: Any) -> Any:
+def changed(rng: random.Random, value: Any) -> Any:
     """Return the value with one random mutation, at any depth."""
-    if isinstance(value, Mapping) and value and chance.random() < 0.85:
+    if isinstance(value, Mapping) and value and rng.random() < 0.85:
         fields = dict(value)
-        key = chance.choice(sorted(fields, key=str))
-        match chance.randrange(6):
+        key = rng.choice(sorted(fields, key=str))
+        match rng.randrange(6):
             case 0:
                 del fields[key]
             case 1:
-                fields[mangled(chance, str(key))] = fields.pop(key)
+                fields[mangled(rng, str(key))] = fields.pop(key)
             case _:
-                fields[key] = changed(chance, fields[key])
+                fields[key] = changed(rng, fields[key])
         return fields
-    if isinstance(value, list) and value and chance.random() < 0.85:
+    if isinstance(value, list) and value and rng.random() < 0.85:
         items = list(value)
-        at = chance.randrange(len(items))
-        items[at] = changed(chance, items[at])
-        return items if chance.random() < 0.8 else items * 2
-    if isinstance(value, str) and chance.random() < 0.6:
-        return mangled(chance, value)
-    return chance.choice(VALUES)
+        at = rng.randrange(len(items))
+        items[at] = changed(rng, items[at])
+        return items if rng.random() < 0.8 else items * 2
+    if isinstance(value, str) and rng.random() < 0.6:
+        return mangled(rng, value)
+    return rng.choice(VALUES)
 
 
-def _json(chance: random.Random, examples: Iterable[Any]) -> str:
-    value = chance.choice(list(examples))
-    for _ in range(chance.choice((0, 1, 1, 2, 3))):
-        value = changed(chance, value)
-    text = json.dumps(value, ensure_ascii=chance.random() < 0.5)
-    return mangled(chance, text) if chance.random() < 0.4 else text
+def _json(rng: random.Random, examples: Iterable[Any]) -> str:
+    value = rng.choice(list(examples))
+    for _ in range(rng.choice((0, 1, 1, 2, 3))):
+        value = changed(rng, value)
+    text = json.dumps(value, ensure_ascii=rng.random() < 0.5)
+    return mangled(rng, text) if rng.random() < 0.4 else text
 
 
 # --- targets ---
 
 
-def _device_spec(chance: random.Random) -> list[str]:
-    return [_json(chance, LINES) for _ in range(chance.choice((1, 1, 2, 3)))]
+def _device_spec(rng: random.Random) -> list[str]:
+    return [_json(rng, LINES) for _ in range(rng.choice((1, 1, 2, 3)))]
 
 
 def _use_device_spec(values: list[str], folder: Path) -> None:
@@ -233,8 +233,8 @@ def _use_device_spec(values: list[str], folder: Path) -> None:
     assert {device.address for device in result.created} == matched - set(result.skipped)
 
 
-def _alias(chance: random.Random) -> tuple[list[str], bool]:
-    return [_json(chance, ALIASES) for _ in range(chance.choice((1, 1, 2)))], chance.random() < 0.5
+def _alias(rng: random.Random) -> tuple[list[str], bool]:
+    return [_json(rng, ALIASES) for _ in range(rng.choice((1, 1, 2)))], rng.random() < 0.5
 
 
 def _use_alias(given: tuple[list[str], bool], folder: Path) -> None:
@@ -245,17 +245,17 @@ def _use_alias(given: tuple[list[str], bool], folder: Path) -> None:
         assert alias.properties
 
 
-def _flavor(chance: random.Random) -> tuple[dict[str, str], dict[str, str]]:
+def _flavor(rng: random.Random) -> tuple[dict[str, str], dict[str, str]]:
     specs: dict[str, str] = {}
-    for _ in range(chance.choice((1, 1, 2))):
-        specs |= chance.choice(FLAVORS)
-    properties = dict(chance.choice(PROPERTIES))
+    for _ in range(rng.choice((1, 1, 2))):
+        specs |= rng.choice(FLAVORS)
+    properties = dict(rng.choice(PROPERTIES))
     for fields in (specs, properties):
         for key in sorted(fields):
-            if chance.random() < 0.4:
-                fields[key] = mangled(chance, fields[key])
-            if chance.random() < 0.05:
-                fields[mangled(chance, key)] = fields.pop(key)
+            if rng.random() < 0.4:
+                fields[key] = mangled(rng, fields[key])
+            if rng.random() < 0.05:
+                fields[mangled(rng, key)] = fields.pop(key)
     return specs, properties
 
 
@@ -273,15 +273,15 @@ def _use_flavor(given: tuple[dict[str, str], dict[str, str]], folder: Path) -> N
         assert sum(cell.memory_mb for cell in guest.cells) == 1024
 
 
-def _groups(chance: random.Random) -> dict[str, str]:
+def _groups(rng: random.Random) -> dict[str, str]:
     specs: dict[str, str] = {}
-    for _ in range(chance.choice((1, 1, 2))):
-        specs |= chance.choice(GROUPS)
+    for _ in range(rng.choice((1, 1, 2))):
+        specs |= rng.choice(GROUPS)
     for key in sorted(specs):
-        if chance.random() < 0.3:
-            specs[key] = mangled(chance, specs[key])
-        if chance.random() < 0.3:
-            specs[mangled(chance, key)] = specs.pop(key)
+        if rng.random() < 0.3:
+            specs[key] = mangled(rng, specs[key])
+        if rng.random() < 0.3:
+            specs[mangled(rng, key)] = specs.pop(key)
     return specs
 
 
@@ -298,31 +298,31 @@ def _use_groups(specs: dict[str, str], folder: Path) -> None:
     check_extra_specs(specs, MAXIMUM)
 
 
-def _node_devices(chance: random.Random) -> list[str]:
+def _node_devices(rng: random.Random) -> list[str]:
     documents, _ = machine()
     found = list(documents)
-    for _ in range(chance.choice((1, 1, 2))):
-        at = chance.randrange(len(found))
-        found[at] = _other_xml(chance, found[at])
-    if chance.random() < 0.1:
-        found.append(chance.choice(found))
+    for _ in range(rng.choice((1, 1, 2))):
+        at = rng.randrange(len(found))
+        found[at] = _other_xml(rng, found[at])
+    if rng.random() < 0.1:
+        found.append(rng.choice(found))
     return found
 
 
-def _other_xml(chance: random.Random, text: str) -> str:
-    if chance.random() < 0.5:
-        return mangled(chance, text)
+def _other_xml(rng: random.Random, text: str) -> str:
+    if rng.random() < 0.5:
+        return mangled(rng, text)
     lines = text.splitlines() or [""]
-    at = chance.randrange(len(lines))
-    match chance.randrange(4):
+    at = rng.randrange(len(lines))
+    match rng.randrange(4):
         case 0:
             del lines[at]
         case 1:
-            lines.insert(at, chance.choice(lines))
+            lines.insert(at, rng.choice(lines))
         case 2:
-            lines[at] = mangled(chance, lines[at])
+            lines[at] = mangled(rng, lines[at])
         case _:  # change the numbers
-            lines[at] = lines[at].replace("0", chance.choice(("", "-1", "0x", "ffffffff", "9" * 30, "٣")))
+            lines[at] = lines[at].replace("0", rng.choice(("", "-1", "0x", "ffffffff", "9" * 30, "٣")))
     return "\n".join(lines)
 
 
@@ -338,12 +338,12 @@ def _use_node_devices(documents: list[str], folder: Path) -> None:
     scan(documents, files)
 
 
-def _fleet(chance: random.Random) -> str:
-    if chance.random() < 0.5:
-        return mangled(chance, FLEET)
+def _fleet(rng: random.Random) -> str:
+    if rng.random() < 0.5:
+        return mangled(rng, FLEET)
     value = yaml.safe_load(FLEET)
-    for _ in range(chance.choice((1, 1, 2, 3))):
-        value = changed(chance, value)
+    for _ in range(rng.choice((1, 1, 2, 3))):
+        value = changed(rng, value)
     return yaml.safe_dump(value, allow_unicode=True)
 
 
@@ -388,7 +388,7 @@ TARGETS: dict[str, tuple[Callable[[random.Random], Any], Callable[[Any, Path], N
 }
 
 
-def told(fuzzer: Fuzzer, seed: int) -> str:
+def summary(fuzzer: Fuzzer, seed: int) -> str:
     """Summarise the findings, with the shortest input for each kind of failure."""
     kinds: dict[tuple[str, str, str], list[Finding]] = {}
     for finding in fuzzer.findings:

@@ -14,7 +14,7 @@ from typing import Any
 from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.runtime import Moment
-from tests.system.child import SENT, Death
+from tests.system.child import SENT, KillPoint
 from tests.system.cloud import gpu, host
 
 HOSTS = ("h1", "h2", "h3")
@@ -28,8 +28,8 @@ LINES = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
 MESSAGES = ("build_servers", "select_destinations", "build_server", "delete_server", "define_domain", "destroy_domain")
 MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "evacuate", "pause")
 _DECISIONS = ("confirmResize", "revertResize")
-SEQUELS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
-CROWD = 12
+FOLLOW_UPS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
+TARGET_SERVERS = 12
 """Above this number of servers, deletes become more likely. The hosts have capacity for most of them."""
 
 _CARD = {
@@ -49,19 +49,22 @@ HARDWARE: dict[str, dict[str, Any]] = {
     "no network card": {"devices": _GPUS},
     "another card": {"devices": [{**_GPUS[0], "product_id": "1db6"}, *_GPUS[1:], _CARD]},
     "one more": {"devices": [*_GPUS, gpu(4), _CARD]},
-    "no start": {"devices": [*_GPUS, _CARD], "simulate": {"fail": {"start_domain": {"times": 2, "error": "no luck"}}}},
+    "no start": {
+        "devices": [*_GPUS, _CARD],
+        "simulate": {"fail": {"start_domain": {"times": 2, "error": "injected failure"}}},
+    },
     "no undefine": {
         "devices": [*_GPUS, _CARD],
-        "simulate": {"fail": {"undefine_domain": {"times": 2, "error": "no luck"}}},
+        "simulate": {"fail": {"undefine_domain": {"times": 2, "error": "injected failure"}}},
     },
     "slow": {"devices": [*_GPUS, _CARD], "simulate": {"delay": {"start_domain": 0.05, "create_root_disk": 0.02}}},
     "blind": {"devices": [*_GPUS, _CARD], "simulate": {"discovery": "raise"}},
     "half blind": {"devices": [*_GPUS, _CARD], "simulate": {"discovery": "half"}},
     "full disk": {"devices": [*_GPUS, _CARD], "simulate": {"fail": dict.fromkeys(_WRITES, _NO_SPACE)}},
 }
-BLIND = ("blind", "half blind")
+DISCOVERY_FAULTS = ("blind", "half blind")
 """Discovery faults. A host releases no devices while its discovery fails."""
-PASSING = (*BLIND, "full disk")
+TEMPORARY_FAULTS = (*DISCOVERY_FAULTS, "full disk")
 """Faults that a ``Settle`` ends."""
 
 
@@ -92,7 +95,7 @@ class Change:
 class Kill:
     """Send SIGKILL now, or when the service reaches the given kill point."""
 
-    death: Death | None = None
+    kill_point: KillPoint | None = None
 
 
 @dataclass(frozen=True)
@@ -140,49 +143,49 @@ Operation = Boot | Act | Change | Kill | Restart | Settle | Image | Backup | Res
 
 def operations(seed: int, count: int) -> Iterator[Operation]:
     """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     living: list[str] = []
-    sequels: list[Act] = []
+    follow_ups: list[Act] = []
     backed_up = False
     for number in range(count):
-        match "kill" if number == count // 2 else _kind(chance, len(living), backed_up):
+        match "kill" if number == count // 2 else _kind(rng, len(living), backed_up):
             case "boot":
                 name = f"s{number:05}"
                 living.append(name)
-                yield Boot(name, chance.choice(sorted(FLAVORS)))
+                yield Boot(name, rng.choice(sorted(FLAVORS)))
             case "delete":
-                yield Act(living.pop(chance.randrange(len(living))), "delete")
+                yield Act(living.pop(rng.randrange(len(living))), "delete")
             case "power":
-                yield Act(chance.choice(living), chance.choice(("os-stop", "os-start", "reboot")))
+                yield Act(rng.choice(living), rng.choice(("os-stop", "os-start", "reboot")))
             case "move":
-                name, what = chance.choice(living), chance.choice(MOVES)
-                if what in SEQUELS:
-                    sequels.append(Act(name, chance.choice(SEQUELS[what])))
-                yield Act(name, what, chance.choice(sorted(FLAVORS)))
-            case "sequel":
-                yield sequels.pop(0) if sequels else Settle()
+                name, what = rng.choice(living), rng.choice(MOVES)
+                if what in FOLLOW_UPS:
+                    follow_ups.append(Act(name, rng.choice(FOLLOW_UPS[what])))
+                yield Act(name, what, rng.choice(sorted(FLAVORS)))
+            case "follow-up":
+                yield follow_ups.pop(0) if follow_ups else Settle()
             case "change":
-                yield Change(chance.choice(HOSTS), chance.choice(sorted(HARDWARE)))
+                yield Change(rng.choice(HOSTS), rng.choice(sorted(HARDWARE)))
             case "kill":
                 yield Kill()
             case "arm":
-                yield Kill(_death(chance))
+                yield Kill(_kill_point(rng))
             case "restart":
                 yield Restart()
             case "settle":
                 yield Settle()
             case "image":
-                yield Image(chance.choice(("upload", "edit", "delete", "delete", "delete")), chance.randrange(1000))
+                yield Image(rng.choice(("upload", "edit", "delete", "delete", "delete")), rng.randrange(1000))
             case "backup":
                 backed_up = True
-                yield Backup(chance.random() < 0.5)
+                yield Backup(rng.random() < 0.5)
             case "restore":
                 backed_up = False
                 yield Restore()
             case "rename":
-                yield Rename(chance.choice(HOSTS))
+                yield Rename(rng.choice(HOSTS))
             case "cleaner":
-                yield BreakCleaner(chance.choice(HOSTS))
+                yield BreakCleaner(rng.choice(HOSTS))
     yield Settle()
 
 
@@ -194,18 +197,18 @@ def content(hardware: dict[str, str], cleaner: Path | None = None) -> dict[str, 
     return {"hosts": hosts, "config": {"pci": {"device_spec": LINES, "alias": ALIASES}}}
 
 
-def _kind(chance: random.Random, living: int, backed_up: bool) -> str:
+def _kind(rng: random.Random, living: int, backed_up: bool) -> str:
     weights = {"boot": 30, "change": 6, "kill": 0.7, "arm": 0.7, "restart": 0.3, "settle": 3}
     weights |= {"image": 10, "cleaner": 1, "rename": 0.2, **({"restore": 3} if backed_up else {"backup": 0.8})}
     if living:
-        weights |= {"delete": 30 if living > CROWD else 15, "power": 25, "move": 40, "sequel": 22}
-    return chance.choices(list(weights), list(weights.values()))[0]
+        weights |= {"delete": 30 if living > TARGET_SERVERS else 15, "power": 25, "move": 40, "follow-up": 22}
+    return rng.choices(list(weights), list(weights.values()))[0]
 
 
-def _death(chance: random.Random) -> Death:
-    spared = chance.randrange(4)
-    if chance.random() < 0.3:
-        return Death(chance.choice(MESSAGES), SENT, spared)
+def _kill_point(rng: random.Random) -> KillPoint:
+    skip = rng.randrange(4)
+    if rng.random() < 0.3:
+        return KillPoint(rng.choice(MESSAGES), SENT, skip)
     steps = [step.name for flow in FLOWS.values() for step in flow]
     steps += sorted({name for workflow in WORKFLOWS.values() for name in workflow.steps})
-    return Death(chance.choice(steps), chance.choice(list(Moment)), spared)
+    return KillPoint(rng.choice(steps), rng.choice(list(Moment)), skip)

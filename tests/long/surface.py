@@ -30,20 +30,20 @@ class Surface:
     found: list[str] = field(default_factory=list)
     answers: Counter[int] = field(default_factory=Counter)
 
-    def explore(self, examples: int, chance: int) -> None:
+    def explore(self, examples: int, start_seed: int) -> None:
         """Send each operation ``examples`` valid requests, and as many with an invalid body."""
         schema = schemathesis.openapi.from_url(f"{self.cloud.url}/openapi.json")
         for number, operation in enumerate(_operations(schema)):
-            self._explore(operation, GenerationMode.POSITIVE, examples, chance + number)
+            self._explore(operation, GenerationMode.POSITIVE, examples, start_seed + number)
             if operation.body:  # any text is valid in a path or a query, so only a body can be invalid
-                self._explore(operation, GenerationMode.NEGATIVE, examples, chance + number)
+                self._explore(operation, GenerationMode.NEGATIVE, examples, start_seed + number)
 
     def _explore(
-        self, operation: APIOperation[Any, Any, Any], mode: GenerationMode, examples: int, chance: int
+        self, operation: APIOperation[Any, Any, Any], mode: GenerationMode, examples: int, start_seed: int
     ) -> None:
         known = self._known()
 
-        @seed(chance)
+        @seed(start_seed)
         @settings(
             max_examples=examples,
             deadline=None,

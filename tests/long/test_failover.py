@@ -9,9 +9,9 @@ import pytest
 from jetbridge.config.settings import Settings
 from tests.servers.databases import PgBouncer, Postgres
 from tests.servers.rabbitmq import RabbitCluster
+from tests.system.allocations import check_allocations
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_always, check_at_rest, holdings
-from tests.system.ledger import check_allocations
 from tests.system.separate import SeparateCloud
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]

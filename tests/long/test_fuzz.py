@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from tests.long.fuzz import Fuzzer, told
+from tests.long.fuzz import Fuzzer, summary
 
 INPUTS = 100_000
 
@@ -23,4 +23,4 @@ def test_every_input_gives_a_clear_error_or_a_correct_result(
     fuzzer.run(INPUTS)
     with capsys.disabled():
         print(f"accepted: {fuzzer.accepted}", flush=True)
-    assert not fuzzer.findings, told(fuzzer, seed)
+    assert not fuzzer.findings, summary(fuzzer, seed)

@@ -11,10 +11,10 @@ import pytest
 from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
 from tests.servers.rabbitmq import RabbitNode
+from tests.system.allocations import check_allocations, providers
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import ALL_IN_ONE, SEPARATE, SQLITE, Launch
 from tests.system.invariants import Journals, check_always, check_at_rest, holdings
-from tests.system.ledger import check_allocations, providers
 
 WANTED, HOSTS, DEVICES_PER_HOST = 200, 20, 5
 GIVEN = HOSTS * DEVICES_PER_HOST
@@ -77,7 +77,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
         assert cloud.statuses() == ["allocated"] * GIVEN
         check_at_rest(cloud)
         journals.check()
-        assert journals.given == GIVEN, "no guest was started in vain"
+        assert journals.given == GIVEN, "no guest was started twice"
         assert sum(len(journals.holders(f"h{number:02}")) for number in range(HOSTS)) == GIVEN
         check_allocations(cloud, [server["id"] for server in ended if server["status"] == "ACTIVE"])
         list(pool.map(cloud.delete, ids))

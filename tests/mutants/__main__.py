@@ -28,7 +28,7 @@ from rich.table import Table
 from tests.mutants.changes import Change, changes
 
 ROOT = Path(__file__).parents[2]
-ROOMS = ("pci", "numa", "mdev")
+PACKAGES = ("pci", "numa", "mdev")
 EQUIVALENT = Path(__file__).with_name("equivalent.yaml")
 NEEDED = ("jetbridge", "tests/__init__.py", "tests/unit/__init__.py", "tests/cases")
 TESTED_WITH = {
@@ -61,7 +61,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser = _parser()
     options = parser.parse_args(arguments)
     seed = random.SystemRandom().randrange(10**6) if options.seed is None else options.seed
-    every = [change for change in _all_changes(options.rooms) if not options.files or change.file in options.files]
+    every = [change for change in _all_changes(options.packages) if not options.files or change.file in options.files]
     if unknown := sorted(set(options.files or ()) - {change.file for change in every}):
         parser.error(f"--files: nothing to change in {', '.join(unknown)}: give paths such as jetbridge/numa/fit.py")
     excluded = _equivalent(every)
@@ -74,11 +74,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     )
     with tempfile.TemporaryDirectory(prefix="mutants-") as folder:
         copies = [_copy(Path(folder, str(number))) for number in range(options.jobs)]
-        unharmed = _run_tests(copies[0], [f"tests/unit/{room}" for room in ROOMS])
-        if unharmed != "survived":
+        baseline = _run_tests(copies[0], [f"tests/unit/{package}" for package in PACKAGES])
+        if baseline != "survived":
             console.print("the tests fail without any fault: mend them first")
             return 2
-        results = _plant_all(picked, copies, console if options.all else None)
+        results = _test_mutants(picked, copies, console if options.all else None)
     table = Table("file", "line", "change", "noticed", box=None)
     for change, outcome in results:
         noticed = "NO" if outcome == "survived" else outcome
@@ -98,13 +98,13 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--count", type=int, default=20, help="how many faults (20)")
     parser.add_argument("--all", action="store_true", help="every fault there is: takes long")
     parser.add_argument("--jobs", type=int, default=min(4, os.cpu_count() or 1), help="how many at once")
-    parser.add_argument("--rooms", nargs="+", choices=ROOMS, default=list(ROOMS))
+    parser.add_argument("--packages", "--rooms", nargs="+", choices=PACKAGES, default=list(PACKAGES))
     parser.add_argument("--files", nargs="+", help="only these, such as jetbridge/numa/fit.py")
     return parser
 
 
-def _all_changes(rooms: Sequence[str]) -> list[Change]:
-    files = [file for room in rooms for file in sorted((ROOT / "jetbridge" / room).rglob("*.py"))]
+def _all_changes(packages: Sequence[str]) -> list[Change]:
+    files = [file for package in packages for file in sorted((ROOT / "jetbridge" / package).rglob("*.py"))]
     return [
         change
         for file in files
@@ -128,7 +128,7 @@ def _equivalent(every: Sequence[Change]) -> set[tuple[str, str, str]]:
 
 
 def _copy(folder: Path) -> Path:
-    for name in (*NEEDED, *(f"tests/unit/{room}" for room in ROOMS)):
+    for name in (*NEEDED, *(f"tests/unit/{package}" for package in PACKAGES)):
         source, target = ROOT / name, folder / name
         target.parent.mkdir(parents=True, exist_ok=True)
         if source.is_dir():
@@ -139,15 +139,17 @@ def _copy(folder: Path) -> Path:
     return folder
 
 
-def _plant_all(picked: Sequence[Change], copies: Sequence[Path], progress: Console | None) -> list[tuple[Change, str]]:
+def _test_mutants(
+    picked: Sequence[Change], copies: Sequence[Path], progress: Console | None
+) -> list[tuple[Change, str]]:
     free: SimpleQueue[Path] = SimpleQueue()
     for copy in copies:
         free.put(copy)
 
-    def plant(change: Change) -> tuple[Change, str]:
+    def test_one(change: Change) -> tuple[Change, str]:
         copy = free.get()
         try:
-            outcome = _plant(copy, change)
+            outcome = _test_mutant(copy, change)
         finally:
             free.put(copy)
         if progress and outcome == "survived":
@@ -155,10 +157,10 @@ def _plant_all(picked: Sequence[Change], copies: Sequence[Path], progress: Conso
         return change, outcome
 
     with ThreadPoolExecutor(max_workers=len(copies)) as pool:
-        return list(pool.map(plant, picked))
+        return list(pool.map(test_one, picked))
 
 
-def _plant(copy: Path, change: Change) -> str:
+def _test_mutant(copy: Path, change: Change) -> str:
     target = copy / change.file
     original = target.read_text(encoding="utf-8")
     try:
@@ -170,10 +172,10 @@ def _plant(copy: Path, change: Change) -> str:
 
 def _stages(copy: Path, file: str) -> list[str]:
     """Return the test paths, likeliest to fail first: the module's tests, its package's, then the other packages'."""
-    _, room, module = Path(file).with_suffix("").parts
-    own = f"tests/unit/{room}/test_{TESTED_WITH.get(file, module)}.py"
-    rooms = [f"tests/unit/{name}" for name in sorted(ROOMS, key=lambda name: name != room)]
-    return [stage for stage in (own, *rooms) if (copy / stage).exists()]
+    _, package, module = Path(file).with_suffix("").parts
+    own = f"tests/unit/{package}/test_{TESTED_WITH.get(file, module)}.py"
+    packages = [f"tests/unit/{name}" for name in sorted(PACKAGES, key=lambda name: name != package)]
+    return [stage for stage in (own, *packages) if (copy / stage).exists()]
 
 
 def _run_tests(copy: Path, stages: Sequence[str]) -> str:

@@ -65,14 +65,14 @@ def changes(file: str, source: str) -> list[Change]:
     tree = ast.parse(source)
     lines = source.splitlines()
     found = []
-    for path, what, replacement in _planted(tree):
+    for path, what, replacement in _mutations(tree):
         number = _line_of(tree, path)
         line = lines[number - 1].strip()
         found.append(Change(file, number, line, what, tree, path, replacement))
     return found
 
 
-def _planted(tree: ast.AST) -> Iterator[tuple[Path, str, ast.AST]]:
+def _mutations(tree: ast.AST) -> Iterator[tuple[Path, str, ast.AST]]:
     for path, node in _walk(tree, ()):
         for what, replacement in _variants(node):
             yield path, what, replacement
@@ -83,15 +83,15 @@ def _walk(node: ast.AST, path: Path) -> Iterator[tuple[Path, ast.AST]]:
     for name, value in ast.iter_fields(node):
         if name in ("annotation", "returns", "type_comment", "decorator_list", "type_params"):
             continue
-        if isinstance(value, ast.AST) and not _left_alone(node, name, value):
+        if isinstance(value, ast.AST) and not _is_skipped(node, name, value):
             yield from _walk(value, (*path, (name, None)))
         elif isinstance(value, list):
             for index, item in enumerate(value):
-                if isinstance(item, ast.AST) and not _left_alone(node, name, item):
+                if isinstance(item, ast.AST) and not _is_skipped(node, name, item):
                     yield from _walk(item, (*path, (name, index)))
 
 
-def _left_alone(parent: ast.AST, name: str, node: ast.AST) -> bool:
+def _is_skipped(parent: ast.AST, name: str, node: ast.AST) -> bool:
     if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
         return True  # docstrings, and the dots of a protocol
     if isinstance(node, ast.Import | ast.ImportFrom | ast.JoinedStr):

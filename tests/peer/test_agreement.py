@@ -45,7 +45,7 @@ def requests_of(wanted: list[dict[str, Any]]) -> tuple[PciRequest, ...]:
     return requests_from_json({"requests": wanted})
 
 
-def told(question: object) -> str:
+def as_json(question: object) -> str:
     return json.dumps(question, indent=1)
 
 
@@ -66,7 +66,7 @@ def test_device_specs_match_the_same_devices_with_the_same_tags(nova: Peer) -> N
             ours = [None if spec is None else dict(spec.tags) for spec in found]
         except JetbridgeError:
             ours = "refused"
-        assert ours == theirs, told({"seed": seed, "lines": lines, "devices": devices, "ours": ours, "nova": theirs})
+        assert ours == theirs, as_json({"seed": seed, "lines": lines, "devices": devices, "ours": ours, "nova": theirs})
         seen.update(["refused"] if ours == "refused" else ["no" if tags is None else "yes" for tags in ours])
     assert min(seen["yes"], seen["no"]) > QUESTIONS // 4, seen
 
@@ -112,12 +112,12 @@ def test_aliases_produce_the_same_requests(nova: Peer) -> None:
             ours = [[one.alias_name, one.count, [dict(each) for each in one.spec], one.policy.value] for one in wanted]
         except JetbridgeError:
             ours = "refused"
-        assert ours == theirs, told({"seed": seed, "aliases": aliases, "term": term, "ours": ours, "nova": theirs})
+        assert ours == theirs, as_json({"seed": seed, "aliases": aliases, "term": term, "ours": ours, "nova": theirs})
         seen["refused" if ours == "refused" else "taken"] += 1
     assert min(seen["refused"], seen["taken"]) > QUESTIONS // 20, seen
 
 
-def judges_numa_too_early(devices: list[PciDevice], request: PciRequest) -> bool:
+def applies_numa_too_early(devices: list[PciDevice], request: PciRequest) -> bool:
     """Detect an intended difference: Nova applies the NUMA policy before it drops ineligible device types."""
     alone = acceptable(pools_of(devices), PciRequest(**{**vars(request), "count": 1}))
     kept = {pool_key(pool) for pool in alone or ()}
@@ -162,7 +162,7 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             if cells is None
             else AffinityCells(frozenset(cells), {cell["id"]: cell["socket"] for cell in topology})
         )
-        if mixes_a_card(devices, requests) or (near and any(judges_numa_too_early(devices, one) for one in requests)):
+        if mixes_a_card(devices, requests) or (near and any(applies_numa_too_early(devices, one) for one in requests)):
             seen["may differ"] += 1
             continue
         theirs = nova.ask("ask_fit", specs=lines, devices=rows, requests=wanted, cells=cells, topology=topology)
@@ -184,16 +184,16 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             "nova": theirs,
         }
         # For an unsatisfiable request, Nova returns None or an empty list.
-        assert [each or None for each in alone] == [each or None for each in theirs["alone"]], told(question)
+        assert [each or None for each in alone] == [each or None for each in theirs["alone"]], as_json(question)
         ours = isinstance(answer, Choice)
         if ours and not theirs["fits"]:
             # An intended difference: Nova assigns devices greedily, ignoring later requests.
-            assert len(requests) > 1, told(question)
+            assert len(requests) > 1, as_json(question)
             given = [one.address for each in pick_devices(devices, answer).values() for one in each]
-            assert len(given) == len(set(given)) == sum(request.count for request in requests), told(question)
+            assert len(given) == len(set(given)) == sum(request.count for request in requests), as_json(question)
             seen["only ours"] += 1
             continue
-        assert ours == theirs["fits"], told(question)
+        assert ours == theirs["fits"], as_json(question)
         seen["yes" if ours else "no"] += 1
     assert min(seen["yes"], seen["no"]) > QUESTIONS // 10, seen
     assert seen["only ours"] < QUESTIONS // 20, seen
@@ -255,7 +255,7 @@ def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
         )
         ours = isinstance(answer, ServerFit)
         question = {"seed": seed, "host": host, "guest": guest, "devices": rows, "requests": wanted, "limits": limits}
-        assert ours == theirs, told({**question, "ours": str(answer), "nova": theirs})
+        assert ours == theirs, as_json({**question, "ours": str(answer), "nova": theirs})
         seen["yes" if ours else "no"] += 1
     assert min(seen["yes"], seen["no"]) > QUESTIONS // 10, seen
 

@@ -25,10 +25,10 @@ def test_the_table_has_every_key_and_value_of_nova(nova):
 
 
 def test_guests_get_the_values_that_nova_derives(nova):
-    chance, compared = random.Random(27), 0
+    rng, compared = random.Random(27), 0
     keys = [key for key in GUEST_KEYS if COMPARED.match(key.name)]
     while compared < 500:
-        written, vcpus = random_keys(chance, 4, keys), chance.choice([4, 8, 12, 16])
+        written, vcpus = random_keys(rng, 4, keys), rng.choice([4, 8, 12, 16])
         flavor, image = split(written)
         try:
             guest = guest_of(written, vcpus)

@@ -16,7 +16,7 @@ class Collector:
     def __init__(self) -> None:
         received: queue.Queue[tuple[str, ExportTraceServiceRequest]] = queue.Queue()
 
-        class Door(BaseHTTPRequestHandler):
+        class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers["Content-Length"]))
                 if self.headers.get("Content-Encoding") == "gzip":
@@ -29,7 +29,7 @@ class Collector:
                 pass
 
         self.received = received
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), Door)
+        self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self._thread = threading.Thread(target=self._server.serve_forever)
         self._thread.start()
 

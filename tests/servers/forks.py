@@ -71,12 +71,12 @@ def be_command(
     code = 1
     exit_at_once = os._exit
 
-    def told(code: int) -> NoReturn:
+    def report_exit(code: int) -> NoReturn:
         with contextlib.suppress(OSError):  # the client has disconnected
             connection.sendall(LENGTH.pack(code))
         exit_at_once(code)
 
-    os._exit = told
+    os._exit = report_exit
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     faulthandler.register(WHERE, file=2)  # fd 2 is redirected below
     try:

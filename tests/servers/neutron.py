@@ -18,7 +18,7 @@ OVS = {"bridge_name": "br-int", "connectivity": "l2"}
 class Neutron:
     """A fake Neutron that stores ``networks`` and ``ports``.
 
-    Binding fails on hosts in ``dead``. ``taken_after_a_look`` maps a port to the server that takes it right after the
+    Binding fails on hosts in ``dead``. ``taken_after_read`` maps a port to the server that takes it right after the
     next GET. If ``refusing`` is set, every response has that status.
     """
 
@@ -28,7 +28,7 @@ class Neutron:
         self.dead: set[str] = set()
         self.lost_responses: set[str] = set()  # methods whose next request takes effect but returns a 502
         self.asked: list[str] = []
-        self.taken_after_a_look: dict[str, str] = {}
+        self.taken_after_read: dict[str, str] = {}
         self.refusing: int | None = None
 
     def network(self, name: str, **more: Any) -> str:
@@ -111,8 +111,8 @@ class Neutron:
         def port(key: str) -> Any:
             found = of(self.ports, key)
             seen = dict(found)
-            if key in self.taken_after_a_look:
-                found["device_id"] = self.taken_after_a_look.pop(key)
+            if key in self.taken_after_read:
+                found["device_id"] = self.taken_after_read.pop(key)
                 found["revision_number"] += 1
             return {"port": seen}
 

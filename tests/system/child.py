@@ -34,13 +34,13 @@ _FORKS.set_forkserver_preload(["tests.system.child"])
 
 SENT = "sent"
 
-SECONDS_OF_DYING = 10.0
+EXIT_SECONDS = 10.0
 """How long to wait for an unresponsive process to exit."""
 
 
 @dataclass(frozen=True)
-class Death:
-    """A kill point: the process kills itself at ``moment`` of ``step``, after passing it ``spared`` times.
+class KillPoint:
+    """A kill point: the process kills itself at ``moment`` of ``step``, after passing it ``skip`` times.
 
     With the moment SENT, ``step`` is a message that was just sent or a call that just returned. With one of
     ``points.MOMENTS``, it is the name of a ``points.Point``.
@@ -48,7 +48,7 @@ class Death:
 
     step: str
     moment: Moment | str
-    spared: int = 0
+    skip: int = 0
 
 
 @dataclass(frozen=True)
@@ -58,18 +58,18 @@ class FailedWrites:
     host: str
 
 
-class MortalCloud(Cloud):
+class KillableCloud(Cloud):
     """The all-in-one service in a child process. The state folder survives a kill."""
 
     process: Any = None
     _pipe: Connection
 
-    def start(self, observe: Observer = nobody, death: Death | None = None) -> None:
-        assert observe is nobody, "nobody can look into another process: give a Death"
+    def start(self, observe: Observer = nobody, kill_point: KillPoint | None = None) -> None:
+        assert observe is nobody, "an observer cannot run in another process: pass a KillPoint"
         if not self.state.exists():
             self.add_foreign_guests()
         self._pipe, theirs = _FORKS.Pipe()
-        arguments = (theirs, self.settings, str(self.fleet_file), str(self.state), death, forks())
+        arguments = (theirs, self.settings, str(self.fleet_file), str(self.state), kill_point, forks())
         self.process = _FORKS.Process(target=_serve, args=arguments, daemon=True)
         self.process.start()
         theirs.close()
@@ -78,9 +78,9 @@ class MortalCloud(Cloud):
             base_url=f"{self.url}/compute/v2.1", headers={"OpenStack-API-Version": "compute 2.96"}, timeout=DEADLINE
         )
 
-    def arm(self, death: Death) -> None:
+    def arm(self, kill_point: KillPoint) -> None:
         """Set the kill point of the running process."""
-        self._ask(death)
+        self._ask(kill_point)
 
     def update_resources(self, host_name: str) -> None:
         self._ask(host_name)
@@ -91,9 +91,9 @@ class MortalCloud(Cloud):
     def kill(self) -> None:
         """Kill the process with SIGKILL."""
         self.process.kill()
-        self.await_death()
+        self.wait_killed()
 
-    def await_death(self) -> None:
+    def wait_killed(self) -> None:
         self.process.join(DEADLINE)
         assert self.process.exitcode == -signal.SIGKILL, f"it lives, or ended by itself: {self.process.exitcode}"
         self._gone()
@@ -106,7 +106,7 @@ class MortalCloud(Cloud):
     def stop(self) -> None:
         """Stop the process gracefully.
 
-        If it reached its ``Death`` meanwhile, this raises an unspecific error and the caller can use ``await_death``.
+        If it reached its ``KillPoint`` meanwhile, this raises an unspecific error and the caller can use ``wait_killed``.
         """
         if self.process is None:
             return
@@ -115,7 +115,7 @@ class MortalCloud(Cloud):
             self.process.join(DEADLINE)
             assert self.process.exitcode == 0, f"ended with {self.process.exitcode}:\n{self.log()[-3000:]}"
         except BaseException:
-            self.process.join(SECONDS_OF_DYING)
+            self.process.join(EXIT_SECONDS)
             if self.process.exitcode != -signal.SIGKILL:
                 self.process.kill()
                 self._gone()
@@ -140,29 +140,31 @@ class MortalCloud(Cloud):
 
 
 @contextmanager
-def dying(cloud: MortalCloud, death: Death) -> Iterator[None]:
-    """Start the cloud with a kill point, and wait for its death after the block. Connection errors are ignored."""
-    cloud.start(death=death)
+def killed_at(cloud: KillableCloud, kill_point: KillPoint) -> Iterator[None]:
+    """Start the cloud with a kill point, and wait until it is killed after the block. Connection errors are ignored."""
+    cloud.start(kill_point=kill_point)
     try:
         with suppress(httpx.TransportError):
             yield
-        cloud.await_death()
+        cloud.wait_killed()
     finally:
         if cloud.process is not None:
             cloud.kill()
 
 
-def _serve(pipe: Connection, settings: Settings, fleet: str, state: str, death: Death | None, spawn: Fork) -> None:
-    deaths = [] if death is None else [death]
+def _serve(
+    pipe: Connection, settings: Settings, fleet: str, state: str, kill_point: KillPoint | None, spawn: Fork
+) -> None:
+    kill_points = [] if kill_point is None else [kill_point]
     seen: dict[tuple[str, str], int] = {}
 
     def observe(step: str, moment: str) -> None:
         seen[step, moment] = seen.get((step, moment), 0) + 1
-        for each in deaths:
-            if (each.step, each.moment) == (step, moment) and seen[step, moment] > each.spared:
+        for each in kill_points:
+            if (each.step, each.moment) == (step, moment) and seen[step, moment] > each.skip:
                 os.kill(os.getpid(), signal.SIGKILL)
 
-    if death is not None and death.moment in points.MOMENTS:
+    if kill_point is not None and kill_point.moment in points.MOMENTS:
         points.watch(observe)
     try:
         service = AllInOne(
@@ -184,9 +186,9 @@ def _serve(pipe: Connection, settings: Settings, fleet: str, state: str, death: 
         except EOFError:  # the test process has exited
             os.kill(os.getpid(), signal.SIGKILL)
         match command:
-            case Death():
+            case KillPoint():
                 seen.clear()
-                deaths[:] = [command]
+                kill_points[:] = [command]
                 pipe.send("armed")
             case FailedWrites(host):
                 connection = service.agents[host].host.connection

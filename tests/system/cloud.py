@@ -50,7 +50,7 @@ VF_CARD = {
 }
 """A network card with two VFs."""
 
-LEDGERS = (
+RESOURCE_TABLES = (
     *("pci_devices", "vgpus", "vgpu_cards", "accelerators", "attach_handles", "accelerator_requests", "server_arqs"),
     *("instances", "instance_extra", "request_specs", "builds", "verdicts", "virtual_interfaces", "ports", "networks"),
     *("compute_nodes", "placement_providers", "placement_consumers", "device_cleanings", "services"),
@@ -120,7 +120,7 @@ class Cloud:
         """Call before the first start. The shared invariants then check that these guests never change."""
         make_state_dir(self.state)
         for each in load_fleet(self.fleet_file).hosts:
-            self.foreign[each.name] = foreign.plant(self.state / "sim" / each.name)
+            self.foreign[each.name] = foreign.add_guests(self.state / "sim" / each.name)
 
     def start(self, observe: Observer = nobody, port: int = 0) -> None:
         if not self.state.exists() and self.settings.database_connection is None:
@@ -259,10 +259,10 @@ class Cloud:
         held: dict[str, dict[str, Any]] = simulated(self.state, host_name)["domains"]
         return {name: each for name, each in held.items() if name not in self.foreign.get(host_name, ())}
 
-    def ledgers(self) -> dict[str, Any]:
+    def resource_snapshot(self) -> dict[str, Any]:
         """Return a snapshot of the resource tables and hypervisors, to check that a request changed nothing."""
         self.reported()
-        rows: dict[str, Any] = {name: sorted(map(repr, self.sql(f"SELECT * FROM {name}"))) for name in LEDGERS}
+        rows: dict[str, Any] = {name: sorted(map(repr, self.sql(f"SELECT * FROM {name}"))) for name in RESOURCE_TABLES}
         rows["services"] = self.sql("SELECT host, disabled, forced_down FROM services ORDER BY id")
         for path in sorted((self.state / "sim").glob("*/state.json")):
             rows[str(path)] = simulated(self.state, path.parent.name)

@@ -8,7 +8,7 @@ GUESTS = {"instance-00000001": "running", "instance-00000002": "shutoff"}
 FOLDERS = (*GUESTS, "instance-00000003")  # the last has no domain
 
 
-def plant(folder):
+def add_guests(folder):
     """Add the guests to the simulated host in ``folder``, before its agent starts. Return their snapshot."""
     store = Store(folder.name, folder)
     memory = store.load()

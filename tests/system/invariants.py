@@ -13,8 +13,8 @@ import sqlalchemy as sa
 
 from jetbridge.model.server import PowerState
 from tests.system import foreign
+from tests.system.allocations import disagreements
 from tests.system.cloud import Cloud
-from tests.system.ledger import disagreements
 
 Row = Mapping[str, Any]
 
@@ -79,7 +79,7 @@ def check_always(cloud: Cloud) -> Tables:
     tables = tables_of(cloud)
     servers = {row["uuid"]: row for row in tables.servers}
     building = {row["instance_uuid"] for row in tables.builds}
-    wanted = {row["instance_uuid"]: _wanted(row["pci_requests"]) for row in tables.extra}
+    wanted = {row["instance_uuid"]: _requested_count(row["pci_requests"]) for row in tables.extra}
     claims = {row["uuid"]: row for row in tables.claims}
     current = {
         uuid: row for uuid, row in claims.items() if row["role"] == "current" and row["instance_uuid"] in servers
@@ -111,7 +111,7 @@ def check_always(cloud: Cloud) -> Tables:
     owners = Counter(
         row["instance_uuid"]
         for row in tables.devices
-        if row["claim_uuid"] in current and not _came_along(row, requests[row["instance_uuid"]])
+        if row["claim_uuid"] in current and not _is_companion(row, requests[row["instance_uuid"]])
     )
     for uuid, server in servers.items():
         expected = 0 if server["compute_node_id"] is None else wanted.get(uuid, 0)
@@ -129,7 +129,7 @@ def _check_groups(tables: Tables) -> None:
     assert not {place: each for place, each in owners.items() if len(each) > 1}, "a group has several owners"
 
 
-def _came_along(device: Row, requests: str) -> bool:
+def _is_companion(device: Row, requests: str) -> bool:
     """Return whether this is a GPU's companion function or an NVSwitch that no request names."""
     companion = json.loads(device["wiring"] or "{}").get("primary")
     nvswitch = json.loads(device["extra_info"]).get("class") == "0x068000"
@@ -141,7 +141,7 @@ def check_at_rest(cloud: Cloud) -> None:
     tables = check_always(cloud)
     assert tables.builds == []
     assert [row for row in tables.devices if row["status"] == "claimed"] == []
-    assert tables.actions == [], f"requests without an answer: {_about(tables)}"
+    assert tables.actions == [], f"requests without an answer: {_describe_unfinished(tables)}"
     faults = {row["instance_uuid"] for row in tables.faults}
     for server in tables.servers:
         assert server["task_state"] is None, server
@@ -287,20 +287,20 @@ def _folders(cloud: Cloud) -> list[Path]:
     return sorted(path for path in (cloud.state / "sim").glob("*") if path.is_dir())
 
 
-def _about(tables: Tables) -> str:
+def _describe_unfinished(tables: Tables) -> str:
     """Describe each unfinished request with its server's state, for a failure message."""
     servers = {row["uuid"]: row for row in tables.servers}
     lines = []
     for row in tables.actions:
         server = servers.get(row["instance_uuid"], {"vm_state": "deleted"})
-        told = {name: row[name] for name in ("instance_uuid", "action", "request_id", "start_time")}
+        action = {name: row[name] for name in ("instance_uuid", "action", "request_id", "start_time")}
         lines.append(
-            str(told | {name: server.get(name) for name in ("display_name", "host", "vm_state", "task_state")})
+            str(action | {name: server.get(name) for name in ("display_name", "host", "vm_state", "task_state")})
         )
     return "\n".join(lines)
 
 
-def _wanted(pci_requests: str | None) -> int:
+def _requested_count(pci_requests: str | None) -> int:
     content = json.loads(pci_requests) if pci_requests else {}
     requests = content.get("requests", []) if isinstance(content, dict) else content
     return sum(request["count"] for request in requests)

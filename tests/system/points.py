@@ -106,13 +106,13 @@ def _serving(serve: Any, observe: Observe) -> Any:
 
 def _writing(write: Any, observe: Observe) -> Any:
     def writes(self: Any, fn: Any) -> Any:
-        room, _, function = fn.__module__.removeprefix("jetbridge.").partition(".")
-        of_api = room == "api" and role_of() is None
+        package, _, function = fn.__module__.removeprefix("jetbridge.").partition(".")
+        of_api = package == "api" and role_of() is None
         if not (of_api or role_of()) or _in_step():
             return write(self, fn)
         if of_api:
             _here.__dict__.setdefault("roles", []).append("api")
-        name = f"{room}.{function}.{fn.__qualname__.partition('.<locals>')[0]}"
+        name = f"{package}.{function}.{fn.__qualname__.partition('.<locals>')[0]}"
         try:
             observe(name, WRITES)
             answer = write(self, fn)
@@ -146,7 +146,7 @@ def discovered() -> dict[str, tuple[Point, ...]]:
             flavors = {flow: make_flavor(cloud, flow) for flow in FLOWS}
             for flow in FLOWS:
                 now[0] = found[flow] = set()
-                go(cloud, flow, flavors[flow])
+                run_flow(cloud, flow, flavors[flow])
                 cloud.until(lambda: bus._accepted == 0, "the last handler ended")
         finally:
             cloud.stop()
@@ -161,7 +161,7 @@ def make_flavor(cloud: Cloud, flow: str) -> str:
     return cloud.flavor(flow, {"pci_passthrough:alias": FLOWS[flow]})
 
 
-def go(cloud: Cloud, flow: str, flavor: str) -> None:
+def run_flow(cloud: Cloud, flow: str, flavor: str) -> None:
     """Run one server through ``flow``."""
     server_id = cloud.boot(flavor, config_drive=True)
     cloud.wait(server_id, "ACTIVE", "ERROR")

@@ -56,7 +56,7 @@ PROFILES = {
     "two": '[{"resources:CUSTOM_NIC": "2"}]',
     "gpu": '[{"resources:PGPU": "1"}]',
 }
-LEDGERS = {
+RESOURCE_TABLES = {
     "requests": "SELECT uuid, state FROM accelerator_requests",
     "known": "SELECT instance_uuid, arq_uuid FROM server_arqs",
     "handles": "SELECT address FROM attach_handles WHERE arq_uuid IS NOT NULL",
@@ -98,7 +98,7 @@ def leaves_nothing(cloud: Cloud) -> Iterator[None]:
         cloud.wait_gone(server_id)
 
     def left() -> dict[str, Any]:
-        found = {name: cloud.sql(query) for name, query in LEDGERS.items()}
+        found = {name: cloud.sql(query) for name, query in RESOURCE_TABLES.items()}
         return {name: rows for name, rows in found.items() if rows}
 
     cloud.until(lambda: not left(), "nothing is left", left)
@@ -224,17 +224,17 @@ def test_a_passthrough_pf_and_its_accelerator_vfs_exclude_each_other(openstack: 
 
 
 @pytest.mark.parametrize(
-    ("profile", "said"),
+    ("profile", "message"),
     [
         ("elsewhere", "0000:d1:00.1 on physical network n2, and network data is on n1"),
         ("nowhere", "has no physical_network, which a port needs"),
     ],
 )
 def test_a_device_that_the_port_s_network_does_not_reach_is_not_given(
-    openstack: OpenStack, cloud: Cloud, profile: str, said: str
+    openstack: OpenStack, cloud: Cloud, profile: str, message: str
 ) -> None:
     port = make_port(openstack, profile)
-    assert said in refused(openstack, cloud, port["id"])
+    assert message in refused(openstack, cloud, port["id"])
     assert openstack.json("accelerator", "arq", "list") == []
     assert openstack.json("port", "show", port["id"])["device_id"] == ""
     assert cloud.domains("net1") == {}
@@ -252,21 +252,21 @@ def test_a_build_that_fails_after_its_ports_are_bound_gives_all_back(openstack: 
 
 
 def test_ports_without_a_profile_of_one_device_are_refused_at_once(openstack: OpenStack, cloud: Cloud) -> None:
-    for profile, said in ((None, "set device_profile"), ("two", "asks for 2 devices"), ("missing", "got nothing")):
+    for profile, message in ((None, "set device_profile"), ("two", "asks for 2 devices"), ("missing", "got nothing")):
         port = make_port(openstack, profile)
         words = ("--flavor", "plain", "--image", cloud.image(), "--port", port["id"], "s")
-        told = openstack.refused("server", "create", *words)
-        assert "400" in told
-        assert said in told
+        output = openstack.refused("server", "create", *words)
+        assert "400" in output
+        assert message in output
 
 
 def test_unsupported_operations_on_an_accelerator_port_are_refused(openstack: OpenStack, cloud: Cloud) -> None:
     port, other = make_port(openstack, "nic"), make_port(openstack, "nic")
     server = boot(openstack, cloud, "--port", port["id"])
     for words in (("add", "port", server["id"], other["id"]), ("remove", "port", server["id"], port["id"])):
-        told = openstack.refused("server", *words)
-        assert "400" in told
-        assert "accelerator" in told
+        output = openstack.refused("server", *words)
+        assert "400" in output
+        assert "accelerator" in output
     for action, argument in (("suspend", None), ("os-migrateLive", None)):
         answer = cloud.client.post(f"/servers/{server['id']}/action", json={action: argument})
         assert answer.status_code == 400, action

@@ -13,7 +13,7 @@ from jetbridge.cli.main import run
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
-from tests.unit.api.doors import PasswordFile
+from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.slow
 
@@ -21,15 +21,15 @@ FLEET = fleet(host("gpu1", [gpu(0x10), gpu(0x11)]))
 
 
 @pytest.fixture
-def people(tmp_path):
-    people = PasswordFile(tmp_path / "users", ["# our staff"])
-    people.add("root", "pw", "ops", "admin")
-    return people
+def accounts(tmp_path):
+    accounts = PasswordFile(tmp_path / "users", ["# our staff"])
+    accounts.add("root", "pw", "ops", "admin")
+    return accounts
 
 
 @pytest.fixture
-def cloud(tmp_path, people):
-    with running(tmp_path, FLEET, people.settings) as cloud:
+def cloud(tmp_path, accounts):
+    with running(tmp_path, FLEET, accounts.settings) as cloud:
         yield cloud
 
 
@@ -55,8 +55,8 @@ def status(cloud, url="/flavors", **credentials):
     return cloud.client.get(url, **credentials).status_code
 
 
-def test_user_changes_apply_without_a_restart(cloud, people, jetbridge):
-    before, providers = people.path.read_text(), f"{cloud.placement_url}/resource_providers"
+def test_user_changes_apply_without_a_restart(cloud, accounts, jetbridge):
+    before, providers = accounts.path.read_text(), f"{cloud.placement_url}/resource_providers"
     jetbridge("user", "add", "zoë", "--role", "admin", typed="first\n")
     assert [user["name"] for user in json.loads(jetbridge("user", "list", "--json"))] == ["root", "zoë"]
     token = log_in(cloud, "zoë", "first")
@@ -73,7 +73,7 @@ def test_user_changes_apply_without_a_restart(cloud, people, jetbridge):
     assert "colons" in jetbridge("user", "add", "a:b", typed="x", code=1)
     assert "1 to 72 bytes" in jetbridge("user", "add", "ann", code=1)
     assert "did you mean member" in jetbridge("user", "add", "ann", "--role", "memebr", typed="x", code=1)
-    assert people.path.read_text() == before
+    assert accounts.path.read_text() == before
 
 
 def test_tokens_survive_a_restart(cloud):
@@ -83,7 +83,7 @@ def test_tokens_survive_a_restart(cloud):
     assert status(cloud, headers=token) == 200
 
 
-def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, people, jetbridge, tmp_path):
+def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, accounts, jetbridge, tmp_path):
     archive, damaged = tmp_path / "backup.tar.gz", tmp_path / "damaged.tar.gz"
     cloud.client.headers.update(token := log_in(cloud, "root", "pw"))
     flavor, image = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}), cloud.state / "images" / cloud.image()
@@ -99,7 +99,7 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
     assert "Nothing was restored" in jetbridge("restore", damaged, "--yes", code=1)
     assert "add --yes" in jetbridge("restore", archive, code=2)
     assert cloud.owned(later)
-    people.path.unlink()
+    accounts.path.unlink()
     image.unlink()
     assert "the previous one is in" in jetbridge("restore", archive, "--yes")
     cloud.start()
@@ -120,14 +120,14 @@ def test_the_built_in_image_returns_after_a_restore_without_images(cloud):
     assert file.read_bytes() == content
 
 
-def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(people, tmp_path, monkeypatch, capsys):
+def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(accounts, tmp_path, monkeypatch, capsys):
     auth = {"auth_url": "http://127.0.0.1:1/identity/v3", "username": "root", "password": "pw"}
     (tmp_path / "clouds.yaml").write_text(json.dumps({"clouds": {"jetbridge": {"auth": auth}}}))
     monkeypatch.setenv("OS_USERNAME", "bob")
     assert connect(None, tmp_path).user == "root"
     assert "OS_USERNAME is ignored" in capsys.readouterr().err
     monkeypatch.setattr(sys, "stdin", io.StringIO("new"))
-    assert run(["user", "passwd", "root", "--file", str(people.path)]) == 0
+    assert run(["user", "passwd", "root", "--file", str(accounts.path)]) == 0
     assert "clouds.yaml still has the old password" in capsys.readouterr().err
 
 
@@ -142,11 +142,11 @@ def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp
     assert "wrote" in jetbridge("backup", archive, "--force")
 
 
-def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, people, jetbridge, request):
+def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, accounts, jetbridge, request):
     cloud, files, config = Cloud(tmp_path), Certificates(tmp_path), tmp_path / "jetbridge.conf"
     cloud.write_fleet(FLEET)
     config.write_text(
-        f"[api]\nauth_strategy = http_basic\nhttp_basic_auth_user_file = {people.path}\n"
+        f"[api]\nauth_strategy = http_basic\nhttp_basic_auth_user_file = {accounts.path}\n"
         f"ssl_cert_file = {files.cert_file}\nssl_key_file = {files.key_file}\nssl_ca_file = {files.ca_file}\n"
     )
     options = ["--fleet", cloud.fleet_file, "--config-file", config, "--state-dir", cloud.state, "--port", "0"]

@@ -68,7 +68,7 @@ class Api(RuleBasedStateMachine):
         before = holdings(self.cloud)
         server_id = self.cloud.boot(self.flavors[flavor], config_drive=True)
         if self._ended(server_id, flavor):
-            assert holdings(self.cloud) == before, "a refused or failed build leaves every ledger as it was"
+            assert holdings(self.cloud) == before, "a refused or failed build changes no resource"
 
     @rule(flavors=st.lists(st.sampled_from(sorted(FLAVORS)), min_size=2, max_size=4))
     def boot_at_once(self, flavors: list[str]) -> None:
@@ -123,12 +123,12 @@ class Api(RuleBasedStateMachine):
 
     @rule()
     def restart(self) -> None:
-        before = self._ledgers_of_servers()
+        before = self._server_states()
         self.cloud.stop()
         self.cloud.start()
-        assert self._ledgers_of_servers() == before
+        assert self._server_states() == before
 
-    def _ledgers_of_servers(self) -> dict[str, Any]:
+    def _server_states(self) -> dict[str, Any]:
         return {
             server_id: (self.cloud.owned(server_id), self.cloud.show(server_id)["status"]) for server_id in self.servers
         }
@@ -142,7 +142,7 @@ class Api(RuleBasedStateMachine):
             self.journals.check()
 
     @invariant()
-    def nobody_waits_and_the_hypervisors_hold_what_the_tables_say(self) -> None:
+    def no_request_is_pending_and_the_hypervisors_match_the_database(self) -> None:
         seen = not any(self.hardware[name] in BLIND for name in HOSTS)
         if self.cloud.service is not None and seen:
             check_at_rest(self.cloud)

@@ -18,7 +18,7 @@ FAILS = {"simulate": {"fail": {"start_domain": {"error": "internal error: qemu u
 FAILS_ONCE = {"simulate": {"fail": {"start_domain": {"times": 1, "error": "internal error: out of luck"}}}}
 
 
-def why(server: dict[str, Any]) -> str:
+def fault_text(server: dict[str, Any]) -> str:
     """Return the whole fault text. A long message is truncated, and the details then hold all of it."""
     fault: dict[str, str] = server["fault"]
     return fault.get("details") or fault["message"]
@@ -44,7 +44,7 @@ def test_a_spawn_that_fails_everywhere_says_so_and_leaves_nothing(launch: Launch
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ACTIVE", "ERROR")
     assert server["status"] == "ERROR"
     assert "Exceeded max scheduling attempts 3" in server["fault"]["message"]
-    assert "closed the monitor" in why(server)
+    assert "closed the monitor" in fault_text(server)
     assert cloud.statuses() == ["available"] * 4
     assert cloud.sql("SELECT host, compute_node_id FROM instances") == [(None, None)]
     assert len(cloud.sql("SELECT id FROM builds WHERE state = 'failed' AND attempts = 2")) == 1
@@ -124,8 +124,8 @@ def test_a_build_whose_guest_can_not_be_stopped_is_sent_to_no_other_host_and_say
     cloud.start(observe)
     try:
         server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ACTIVE", "ERROR")
-        assert "out of luck (step start). Its guest can't be stopped" in why(server)
-        assert "Device or resource busy" in why(server)
+        assert "out of luck (step start). Its guest can't be stopped" in fault_text(server)
+        assert "Device or resource busy" in fault_text(server)
         assert cloud.sql("SELECT attempts FROM builds") == [(0,)]
         (domain,) = cloud.domains(server["OS-EXT-SRV-ATTR:host"]).values()
         assert (domain["state"], domain["held"]) == ("running", cloud.owned(server["id"]))
@@ -165,7 +165,7 @@ def test_a_card_is_free_whole_and_in_parts_as_soon_as_its_guest_leaves(launch: L
     assert cloud.wait(leaving, "ACTIVE", "ERROR")["status"] == "ACTIVE"
     cloud.delete(leaving)
     server = cloud.wait(cloud.boot(flavors[1]), "ACTIVE", "ERROR")
-    assert server["status"] == "ACTIVE", why(server)
+    assert server["status"] == "ACTIVE", fault_text(server)
 
 
 def test_devices_are_claimed_while_the_build_runs_and_allocated_once_the_guest_does(launch: Launch) -> None:
@@ -183,7 +183,7 @@ def test_a_failed_spawn_is_tried_again_on_an_alternate_only_once_per_host(launch
     cloud = launch(fleet(host("h1", [gpu(1)], **FAILS_ONCE)))
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ACTIVE", "ERROR")
     assert server["status"] == "ERROR"
-    assert "out of luck" in why(server)
+    assert "out of luck" in fault_text(server)
 
 
 def test_a_device_without_numa_node_is_warned_about_under_legacy(launch: Launch) -> None:
@@ -218,7 +218,7 @@ def test_unviable_iommu_group_is_refused_and_names_its_members(launch: Launch) -
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ERROR")
     message = server["fault"]["message"]  # what a user sees: 255 characters
     assert "IOMMU group 7 of 0000:01:00.0 is not viable: it also holds 0000:01:00.1" in message
-    assert "[10de:10f0] on driver snd_hda_intel" in why(server)
+    assert "[10de:10f0] on driver snd_hda_intel" in fault_text(server)
     assert cloud.statuses() == ["available"]
 
 
@@ -239,7 +239,7 @@ def test_a_pf_whose_vfs_stay_is_refused_with_the_reason_and_the_next_host_is_tri
         "0000:82:00.0 has 2 VFs, and vfio-pci takes a physical function only without any" in second["fault"]["message"]
     )
     assert "echo 0 >/sys/bus/pci/devices/0000:82:00.0/sriov_numvfs" in second["fault"]["message"]
-    assert "Path '/dev/vfio/13' is not accessible" in why(second)
+    assert "Path '/dev/vfio/13' is not accessible" in fault_text(second)
     assert set(cloud.statuses("h1")) == {"available"}
 
 

@@ -217,8 +217,8 @@ def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
 def test_a_host_that_leaves_with_servers_is_down_and_returns_with_them(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)]), host("h2", [])))
     server_id = boot(cloud)
-    told = cloud.reload(fleet(host("h2", [])))
-    assert (told["removed"], told["kept"]) == (["h1"], ["h1"])
+    result = cloud.reload(fleet(host("h2", [])))
+    assert (result["removed"], result["kept"]) == (["h1"], ["h1"])
     status = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
     assert (status["devices"], status["devices_of_down_hosts"]) == ({}, 1)
     refused = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ERROR")
@@ -231,14 +231,14 @@ def test_a_host_that_leaves_with_servers_is_down_and_returns_with_them(launch: L
 
 def test_a_wrong_fleet_file_changes_nothing(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
-    before = cloud.ledgers()
+    before = cloud.resource_snapshot()
     cloud.fleet_file.write_text(
         "hosts: [{name: h1, devices: [{address: nonsense, vendor_id: 10de, product_id: 1eb8}]}]"
     )
     answer = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
     assert answer.status_code == 400
     assert "nonsense" in answer.text
-    assert cloud.ledgers() == before
+    assert cloud.resource_snapshot() == before
 
 
 def test_reload_applies_the_options_of_a_host(launch: Launch) -> None:
@@ -267,8 +267,8 @@ def test_guests_without_devices_avoid_the_cell_of_the_gpus(launch: Launch) -> No
 def test_read_only_routes_change_nothing(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     boot(cloud)
-    before = cloud.ledgers()
+    before = cloud.resource_snapshot()
     for path in ("devices", "pools", "hosts", "servers", "scan?host=h1", "status"):
         answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/{path}")
         assert answer.status_code == 200, f"{path}: {answer.text}"
-    assert cloud.ledgers() == before
+    assert cloud.resource_snapshot() == before

@@ -15,7 +15,7 @@ from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.steps.runtime import Moment
-from tests.system.child import SENT, Death, MortalCloud, dying
+from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_at_rest
 
@@ -25,8 +25,8 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
-    made = MortalCloud(tmp_path)
+def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
+    made = KillableCloud(tmp_path)
     made.write_fleet(fleet(host("h1", [gpu(1), gpu(2)])))
     yield made
     made.stop()
@@ -35,9 +35,9 @@ def cloud(tmp_path: Path) -> Iterator[MortalCloud]:
 @pytest.mark.parametrize(
     ("step", "moment"), [("claim", Moment.CHANGED), ("start", Moment.RECORDED), ("start", Moment.CHANGED)]
 )
-def test_a_killed_build_is_rolled_back_with_a_fault(cloud: MortalCloud, step: str, moment: Moment) -> None:
+def test_a_killed_build_is_rolled_back_with_a_fault(cloud: KillableCloud, step: str, moment: Moment) -> None:
     journals = Journals(cloud)
-    with dying(cloud, Death(step, moment)):
+    with killed_at(cloud, KillPoint(step, moment)):
         cloud.boot(cloud.flavor("g", GPU))
     server_id = cloud.only_server()
     journals.killed()
@@ -55,8 +55,8 @@ def test_a_killed_build_is_rolled_back_with_a_fault(cloud: MortalCloud, step: st
     journals.check()
 
 
-def test_a_build_that_is_done_is_not_undone(cloud: MortalCloud) -> None:
-    with dying(cloud, Death("activate", Moment.CHANGED)):
+def test_a_build_that_is_done_is_not_undone(cloud: KillableCloud) -> None:
+    with killed_at(cloud, KillPoint("activate", Moment.CHANGED)):
         cloud.boot(cloud.flavor("g", GPU))
     server_id = cloud.only_server()
     cloud.start()
@@ -66,9 +66,9 @@ def test_a_build_that_is_done_is_not_undone(cloud: MortalCloud) -> None:
 
 
 @pytest.mark.parametrize(("step", "moment"), [("stop", Moment.BEFORE_RECORD), ("leave", Moment.CHANGED)])
-def test_a_killed_delete_completes_after_a_restart(cloud: MortalCloud, step: str, moment: Moment) -> None:
+def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, step: str, moment: Moment) -> None:
     """Cover both edges: a kill before the delete's first record, and a kill after its last step."""
-    with dying(cloud, Death(step, moment)):
+    with killed_at(cloud, KillPoint(step, moment)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
@@ -79,9 +79,9 @@ def test_a_killed_delete_completes_after_a_restart(cloud: MortalCloud, step: str
     assert cloud.domains("h1") == {}
 
 
-def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished(cloud: MortalCloud) -> None:
+def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished(cloud: KillableCloud) -> None:
     """The domain and the server are already gone, so only the files remain to be found."""
-    with dying(cloud, Death("undefine", Moment.CHANGED)):
+    with killed_at(cloud, KillPoint("undefine", Moment.CHANGED)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
@@ -96,7 +96,7 @@ def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished
     assert cloud.statuses() == ["available", "available"]
 
 
-def history(cloud: MortalCloud, server_id: str) -> list[tuple[str, str | None, list[str]]]:
+def history(cloud: KillableCloud, server_id: str) -> list[tuple[str, str | None, list[str]]]:
     """Return the server's actions, newest first, each with its message and event names."""
     path = f"/servers/{server_id}/os-instance-actions"
     answers = []
@@ -109,12 +109,12 @@ def history(cloud: MortalCloud, server_id: str) -> list[tuple[str, str | None, l
 
 @pytest.mark.parametrize(("point", "moment"), [("delete_server", SENT), ("stop", Moment.BEFORE_RECORD)])
 def test_a_killed_delete_that_fails_on_resume_records_its_error(
-    cloud: MortalCloud, point: str, moment: Moment | str
+    cloud: KillableCloud, point: str, moment: Moment | str
 ) -> None:
     """The error belongs to the delete action, not to the create action."""
     failing = {"fail": {"undefine_domain": {"times": 1, "error": "internal error: not now"}}}
     cloud.write_fleet(fleet(host("h1", [gpu(1), gpu(2)], simulate=failing)))
-    with dying(cloud, Death(point, moment)):
+    with killed_at(cloud, KillPoint(point, moment)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.delete(server_id)
@@ -130,9 +130,9 @@ def test_a_killed_delete_that_fails_on_resume_records_its_error(
     assert cloud.statuses() == ["available", "available"]
 
 
-def test_a_killed_request_without_a_task_state_is_recorded_as_failed(cloud: MortalCloud) -> None:
+def test_a_killed_request_without_a_task_state_is_recorded_as_failed(cloud: KillableCloud) -> None:
     """This happens when a request waits behind another on the same server, and the other clears the task state."""
-    with dying(cloud, Death("reboot_server", SENT)):
+    with killed_at(cloud, KillPoint("reboot_server", SENT)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
         cloud.act(server_id, "reboot", {"type": "HARD"})

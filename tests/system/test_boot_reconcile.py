@@ -183,13 +183,13 @@ def test_a_guest_that_runs_without_its_device_is_logged_and_keeps_owning_it(laun
     assert any(" ERROR " in line and "runs without it" in line for line in cloud.log().splitlines())
 
 
-class Broken(BaseException):
+class ThreadCrash(BaseException):
     """An exception that no handler catches, which simulates the death of its thread."""
 
 
 @pytest.mark.parametrize(("step", "recorded"), [("claim", "claim"), ("define", "define"), ("start", "start")])
 def test_a_build_whose_handler_dies_is_failed_by_a_periodic_pass(tmp_path: Path, step: str, recorded: str) -> None:
-    cloud = dying_handler(tmp_path, step)
+    cloud = crashing_handler(tmp_path, step)
     try:
         server = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ACTIVE", "ERROR")
         assert f"stopped in step {recorded} " in server["fault"]["message"]
@@ -200,7 +200,7 @@ def test_a_build_whose_handler_dies_is_failed_by_a_periodic_pass(tmp_path: Path,
 
 
 def test_a_delete_whose_handler_dies_is_finished_by_a_periodic_pass(tmp_path: Path) -> None:
-    cloud = dying_handler(tmp_path, "undefine")
+    cloud = crashing_handler(tmp_path, "undefine")
     try:
         server_id = boot(cloud)
         cloud.delete(server_id)
@@ -212,14 +212,14 @@ def test_a_delete_whose_handler_dies_is_finished_by_a_periodic_pass(tmp_path: Pa
         cloud.stop()
 
 
-def dying_handler(folder: Path, step: str) -> Cloud:
+def crashing_handler(folder: Path, step: str) -> Cloud:
     """Start a cloud in which the first handler to complete ``step`` dies. The process and its heartbeat continue."""
     died = []
 
     def observe(name: str, moment: Moment) -> None:
         if name == step and moment is Moment.CHANGED and not died:
             died.append(name)
-            raise Broken
+            raise ThreadCrash
 
     cloud = Cloud(folder, Settings(service_down_time=600, report_interval=1, update_resources_interval=1))
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
@@ -396,11 +396,11 @@ def test_a_process_whose_workers_are_all_busy_counts_as_alive(launch: Launch) ->
     silent = []
     for _ in range(18):
         time.sleep(0.5)
-        silent.append(since_the_last_sign(cloud))
+        silent.append(heartbeat_age(cloud))
     assert max(silent) < 5
 
 
-def since_the_last_sign(cloud: Cloud) -> float:
+def heartbeat_age(cloud: Cloud) -> float:
     """Return the age in seconds of the oldest service heartbeat."""
     [(seen,)] = cloud.sql("SELECT MIN(last_seen_up) FROM services WHERE deleted = 0")
     return (utcnow() - datetime.fromisoformat(seen)).total_seconds()

@@ -37,10 +37,10 @@ def test_exactly_as_many_servers_boot_as_are_said_to_fit(launch, in_placement):
         "large": (cloud.flavor("large", {}, ram=100_000), 4),
     }
     cloud.flavor("typo", {"pci_passthrough:alias": "GUP:1"})
-    before = cloud.ledgers()["instances"]
+    before = cloud.resource_snapshot()["instances"]
     assert capacity(cloud)["pair"]["devices"] == {"Tesla T4": 2}
     assert "GUP" in capacity(cloud)["typo"]["reason"]
-    assert cloud.ledgers()["instances"] == before
+    assert cloud.resource_snapshot()["instances"] == before
 
     for name, (flavor, fits) in cases.items():
         for left in range(fits, 0, -1):

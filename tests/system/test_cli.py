@@ -18,10 +18,10 @@ import pytest
 import yaml
 
 from jetbridge.cli.main import run
+from tests.system.allocations import placement_snapshot
 from tests.system.cloud import T4_ALIAS, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.forked_services import ForkedService
-from tests.system.ledger import books
 
 pytestmark = pytest.mark.slow
 
@@ -102,7 +102,7 @@ def test_a_device_whose_server_was_deleted_while_its_host_is_away_says_so(
     assert "deleted" not in " ".join(lines(capsys, "devices"))
 
 
-LOOKS = {
+READ_ONLY_CALLS = {
     "capabilities",
     "console_log",
     "domain_capabilities",
@@ -126,7 +126,7 @@ def test_read_only_commands_change_nothing(cloud: Cloud, capsys: pytest.CaptureF
     def asked() -> list[list[str]]:
         return [[json.loads(line)["call"] for line in journal.read_text().splitlines()] for journal in journals]
 
-    before, placed, calls = cloud.ledgers(), books(cloud), asked()
+    before, placed, calls = cloud.resource_snapshot(), placement_snapshot(cloud), asked()
     for command in (
         ["scan", "--host", "h1"], ["pools"], ["devices"], ["hosts"], ["servers"], ["status"], ["explain", server],
         ["explain", refused], ["journey", server], ["xml", server], ["vgpu", "types"], ["vgpu", "list"], ["audit"],
@@ -134,10 +134,10 @@ def test_read_only_commands_change_nothing(cloud: Cloud, capsys: pytest.CaptureF
     ):  # fmt: skip
         assert run(command) == 0, capsys.readouterr().err
         capsys.readouterr()
-    assert cloud.ledgers() == before
-    assert books(cloud) == placed
+    assert cloud.resource_snapshot() == before
+    assert placement_snapshot(cloud) == placed
     since = {call for now, then in zip(asked(), calls, strict=True) for call in now[len(then) :]}
-    assert since <= LOOKS
+    assert since <= READ_ONLY_CALLS
     assert "node_devices" in since
 
 
@@ -181,9 +181,9 @@ def test_a_server_that_no_host_took_has_no_xml_but_an_explanation(
     cloud.wait(server, "ERROR")
     assert run(["xml", "big"]) == 1
     assert "jetbridge explain" in capsys.readouterr().err
-    told = "\n".join(lines(capsys, "explain", "big"))
-    assert "refused by PciPassthroughFilter" in told
-    assert "fault: " in told
+    output = "\n".join(lines(capsys, "explain", "big"))
+    assert "refused by PciPassthroughFilter" in output
+    assert "fault: " in output
 
 
 def test_scan_of_a_host_prints_lines_that_work(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
@@ -210,7 +210,7 @@ STOPPED = "note: the web console is at {}/ui/\nnote: stopping\nnote: stopped\n"
 """The stderr of a service that stops with no work in progress."""
 
 
-def outside() -> dict[str, str]:
+def clean_environment() -> dict[str, str]:
     """Return the environment without the JETBRIDGE_ variables."""
     return {key: value for key, value in os.environ.items() if not key.startswith("JETBRIDGE_")}
 
@@ -223,7 +223,7 @@ class Up:
         folder.mkdir(exist_ok=True)
         self.errors = folder / f"{uuid.uuid4()}.stderr"
         words = ["up", "--state-dir", str(self.state), *arguments]
-        self.process = ForkedService(words, outside(), Path.cwd(), self.errors)
+        self.process = ForkedService(words, clean_environment(), Path.cwd(), self.errors)
 
     def ready(self) -> tuple[str, str]:
         """Wait for startup, and return the export line and the URL."""
@@ -299,12 +299,12 @@ def test_sql_finds_the_database_through_the_services_config_file(
     ups.append(up)
     up.ready()
     code = run(["sql", "SELECT host FROM compute_nodes", "--state-dir", str(up.state)])
-    said = capsys.readouterr()
+    printed = capsys.readouterr()
     if overruled:
-        assert (code, said.out) == (3, "")
-        assert f"keeps its data in sqlite:///{tmp_path}/other.sqlite3" in said.err
+        assert (code, printed.out) == (3, "")
+        assert f"keeps its data in sqlite:///{tmp_path}/other.sqlite3" in printed.err
     else:
-        assert (code, said.out.splitlines()[-1]) == (0, "h1")
+        assert (code, printed.out.splitlines()[-1]) == (0, "h1")
 
 
 def test_two_services_do_not_share_a_state_folder(tmp_path: Path, small_fleet: Path, ups: list[Up]) -> None:
@@ -371,7 +371,7 @@ def test_up_refuses_to_start_with_one_line_that_says_why(
 def demo(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     """Run `jetbridge demo` in a forked process. One test below runs it in a new interpreter."""
     errors = folder / "demo.stderr"
-    process = ForkedService(["demo", *arguments], outside(), Path.cwd(), errors)
+    process = ForkedService(["demo", *arguments], clean_environment(), Path.cwd(), errors)
     out = process.stdout.read()
     code = process.wait(SECONDS)
     return subprocess.CompletedProcess(arguments, code, out, errors.read_text())

@@ -10,9 +10,9 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.steps.runtime import Moment
 from tests.system import points
+from tests.system.allocations import client_of, consumers
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.ledger import client_of, consumers
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 

@@ -32,7 +32,7 @@ def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, 
         return cloud.sql("SELECT host, disabled_reason FROM services WHERE disabled")
 
     assert drain("nowhere")[0] == 3
-    before = cloud.ledgers()
+    before = cloud.resource_snapshot()
     code, output = drain("h1", "--dry-run", "--json")
     plan = json.loads(output.out)["servers"]
     assert [(each["id"], each["destination"], each["restarts"]) for each in plan] == [
@@ -43,7 +43,7 @@ def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, 
     assert "GPU" in plan[1]["reason"]
     assert "the server is leaving it" in plan[1]["reason"]
     assert "No host offers" not in plan[1]["reason"]
-    assert (code, cloud.ledgers()) == (1, before)
+    assert (code, cloud.resource_snapshot()) == (1, before)
 
     code, output = drain("h1", "--reason", "new fan")
     assert (code, disabled()) == (1, [("h1", "new fan")])

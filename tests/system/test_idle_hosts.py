@@ -35,7 +35,7 @@ def agent_of(bench: Bench, name: str) -> ComputeAgent:
     return bench.cloud.service.agents[name]
 
 
-def pass_over(bench: Bench, name: str) -> list[str]:
+def run_periodic(bench: Bench, name: str) -> list[str]:
     """Run one periodic pass to its end, and return its Placement requests."""
     bench.cloud.events.clear()
     agent = agent_of(bench, name)
@@ -50,12 +50,12 @@ def idle(bench: Bench, name: str, *, report: bool = True) -> None:
     """Add a host and run passes until it is idle. ``report`` puts its devices into Placement."""
     bench.host(name, [gpu(0x17), gpu(0x18)], [T4], report=report)
     for _ in range(3):
-        pass_over(bench, name)
+        run_periodic(bench, name)
 
 
 def test_a_pass_over_an_idle_host_makes_two_reads_in_placement(bench: Bench) -> None:
     idle(bench, "quiet")
-    assert [request.split()[0] for request in pass_over(bench, "quiet")] == ["GET", "GET"]
+    assert [request.split()[0] for request in run_periodic(bench, "quiet")] == ["GET", "GET"]
 
 
 def test_a_root_inventory_deleted_after_a_boot_and_delete_is_restored_by_the_next_pass(bench: Bench) -> None:
@@ -64,7 +64,7 @@ def test_a_root_inventory_deleted_after_a_boot_and_delete_is_restored_by_the_nex
     root = bench.providers.tree("both")["both"]
     before = bench.providers.inventory(root)
     bench.providers.ok("resource", "provider", "inventory", "delete", root)
-    pass_over(bench, "both")
+    run_periodic(bench, "both")
     assert bench.providers.inventory(root) == before != {}
 
 
@@ -73,14 +73,14 @@ def test_a_deleted_device_inventory_is_restored_by_the_next_pass(bench: Bench) -
     provider = bench.providers.tree("changed")["changed_0000:17:00.0"]
     bench.providers.ok("resource", "provider", "inventory", "delete", provider)
     assert bench.providers.inventory(provider) == {}
-    pass_over(bench, "changed")
+    run_periodic(bench, "changed")
     assert bench.providers.inventory(provider) == {T4_CLASS: (1, 0)}
 
 
 def test_a_deleted_provider_is_recreated_by_the_next_pass(bench: Bench) -> None:
     idle(bench, "gone")
     bench.providers.ok("resource", "provider", "delete", bench.providers.tree("gone")["gone_0000:18:00.0"])
-    pass_over(bench, "gone")
+    run_periodic(bench, "gone")
     assert bench.totals("gone") == {f"gone_0000:{bus}:00.0": {T4_CLASS: 1} for bus in (17, 18)}
 
 
@@ -92,12 +92,12 @@ def test_an_orphaned_allocation_is_deleted_by_the_next_pass(bench: Bench, of_roo
     stale = stored_allocation(bench, server)
     bench.delete(server)
     for _ in range(3):
-        pass_over(bench, name)
-    assert len(pass_over(bench, name)) == 2
+        run_periodic(bench, name)
+    assert len(run_periodic(bench, name)) == 2
     if not of_root:
         del stale["allocations"][bench.providers.tree(name)[name]]
     write_allocation(bench, server, {**stale, "consumer_generation": None})
-    pass_over(bench, name)
+    run_periodic(bench, name)
     assert bench.providers.allocation(server) == {}
     assert audit(bench, name) == []
 
@@ -109,7 +109,7 @@ def test_devices_come_and_go_with_the_next_pass(bench: Bench) -> None:
     bench.hosts["hands"]["devices"] = [gpu(0x18), gpu(0x19)]
     bench.cloud.reload(bench.content())
     agent._retired = False
-    pass_over(bench, "hands")
+    run_periodic(bench, "hands")
     assert bench.totals("hands") == {f"hands_0000:{bus}:00.0": {T4_CLASS: 1} for bus in (18, 19)}
 
 
@@ -121,7 +121,7 @@ def test_a_claimed_device_without_a_build_is_freed_by_the_next_pass(bench: Bench
         id="11111111-2222-3333-4444-555555555555",
     )
     assert "claimed" in bench.cloud.statuses("claimed")
-    pass_over(bench, "claimed")
+    run_periodic(bench, "claimed")
     assert bench.cloud.statuses("claimed") == ["available", "available"]
 
 
@@ -129,7 +129,7 @@ def test_the_next_pass_clears_a_failed_placement_report(bench: Bench) -> None:
     idle(bench, "away")
     agent = agent_of(bench, "away")
     agent.providers.record_failure("Placement is away")
-    assert len(pass_over(bench, "away")) == 2
+    assert len(run_periodic(bench, "away")) == 2
     assert bench.cloud.sql("SELECT count(*) FROM provider_reports WHERE error IS NOT NULL") == [(0,)]
 
 
@@ -152,4 +152,4 @@ def test_a_host_with_an_unknown_consumer_is_checked_in_every_pass(bench: Bench) 
     )
     assert answer.status_code == 204, answer.text
     for _ in range(3):
-        assert len(pass_over(bench, "unknown")) >= 2
+        assert len(run_periodic(bench, "unknown")) >= 2

@@ -28,7 +28,7 @@ def requests_of(cloud: Cloud, server: str) -> list[dict[str, Any]]:
     return found
 
 
-def way_to(cloud: Cloud, server: str, *awaited: str) -> Spans:
+def wait_for_spans(cloud: Cloud, server: str, *awaited: str) -> Spans:
     """Wait until the latest request has all ``awaited`` spans, and return its spans.
 
     Each process stores its spans within a second or two.
@@ -62,7 +62,7 @@ def test_a_boot_is_one_trace_from_the_api_to_the_hypervisor(launch: Launch) -> N
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     server = cloud.boot(flavor)
     cloud.wait(server, "ACTIVE")
-    spans = way_to(cloud, server, "start_domain", f"PUT /allocations/{server}")
+    spans = wait_for_spans(cloud, server, "start_domain", f"PUT /allocations/{server}")
     assert len({span["trace_id"] for span in spans}) == 1
     assert [shown(span) for span in spans if span["seam"] != "LIBRARY"] == [
         ("REST", "client", "api", "POST /compute/v2.1/servers"),
@@ -83,7 +83,7 @@ def test_a_boot_is_one_trace_from_the_api_to_the_hypervisor(launch: Launch) -> N
 
     cloud.delete(server)
     cloud.wait_gone(server)
-    spans = way_to(cloud, server, "undefine_domain")
+    spans = wait_for_spans(cloud, server, "undefine_domain")
     assert shown(spans[0]) == ("REST", "client", "api", "DELETE /compute/v2.1/servers/{server_id}")
     assert parents(spans)["undefine_domain"] == "delete_server"
     assert len(requests_of(cloud, server)) == 2
@@ -99,7 +99,7 @@ def test_every_server_of_one_request_has_its_own_journey(launch: Launch) -> None
     hosts = {server: cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:host"] for server in ids}
     assert set(hosts.values()) == {"h1", "h2"}
     for server in ids:
-        spans = way_to(cloud, server, "start_domain")
+        spans = wait_for_spans(cloud, server, "start_domain")
         assert [span["to"] for span in spans if span["what"] == "build_server"] == [f"compute:{hosts[server]}"]
         assert {span["server"] for span in spans if span["seam"] == "LIBRARY"} == {server}
 
@@ -108,7 +108,7 @@ def test_a_boot_that_no_host_takes_says_where_it_failed(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [])))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server, "ERROR")
-    (select,) = [span for span in way_to(cloud, server, "select_destinations") if span["seam"] == "CALL"]
+    (select,) = [span for span in wait_for_spans(cloud, server, "select_destinations") if span["seam"] == "CALL"]
     assert select["error"].startswith("NoValidHost: ")
 
 
@@ -135,7 +135,7 @@ def test_a_collector_gets_the_whole_boot(launch: Launch) -> None:
         cloud = launch(fleet(host("h1", [gpu(1)])), Settings(otlp_endpoint=collector.url))
         server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}))
         cloud.wait(server, "ACTIVE")
-        stored = {span["span_id"] for span in way_to(cloud, server, "start_domain")}
+        stored = {span["span_id"] for span in wait_for_spans(cloud, server, "start_domain")}
         cloud.stop()
         sent: set[str] = set()
         while not collector.received.empty():
@@ -151,7 +151,7 @@ def test_an_unreachable_collector_does_not_affect_a_boot(launch: Launch) -> None
     cloud = launch(fleet(host("h1", [gpu(1)])), Settings(otlp_endpoint="http://127.0.0.1:1"))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server, "ACTIVE")
-    assert way_to(cloud, server, "start_domain")
+    assert wait_for_spans(cloud, server, "start_domain")
     cloud.stop()
     assert "127.0.0.1" in cloud.log()  # the export error is logged
 
@@ -161,7 +161,7 @@ def test_spans_are_kept_as_long_as_explanations(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [])), Settings(keep_days=2))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server, "ERROR")
-    assert way_to(cloud, server, "select_destinations")
+    assert wait_for_spans(cloud, server, "select_destinations")
     for days, left in ((1, True), (3, False)):
         cloud.change("UPDATE spans SET started_at = :then", then=utcnow() - timedelta(days=days))
         assert cloud.service is not None
@@ -183,7 +183,7 @@ def test_the_journey_command_prints_a_tree(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}), name="mine")
     cloud.wait(server, "ACTIVE")
-    spans = way_to(cloud, server, "start_domain")
+    spans = wait_for_spans(cloud, server, "start_domain")
 
     def run(*arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
@@ -194,9 +194,9 @@ def test_the_journey_command_prints_a_tree(launch: Launch) -> None:
             env={**os.environ, "JETBRIDGE_DEBUG": ""},
         )
 
-    told = run("mine")
-    assert told.returncode == 0, told.stderr
-    lines = told.stdout.splitlines()
+    output = run("mine")
+    assert output.returncode == 0, output.stderr
+    lines = output.stdout.splitlines()
     assert lines[0] == f"mine ({server})"
     assert any("CAST         conductor -> compute:h1" in line and "build_server" in line for line in lines)
     assert any(

@@ -29,7 +29,7 @@ def restarted(cloud: Cloud, content: dict[str, Any]) -> None:
     cloud.start()
 
 
-def left_of(cloud: Cloud, name: str) -> list[Any]:
+def leftovers(cloud: Cloud, name: str) -> list[Any]:
     """Return a host's remaining database rows and Placement providers."""
     node = f"(SELECT id FROM compute_nodes WHERE host = '{name}')"
     return [
@@ -58,14 +58,14 @@ def test_a_host_of_another_fleet_is_named_at_start_and_goes_when_its_service_is_
         assert removed(cloud, "b1").status_code == 409  # it is up
         refused = removed(cloud, "a2")
         assert (refused.status_code, server_id in refused.text) == (409, True)
-        assert left_of(cloud, "a2")
+        assert leftovers(cloud, "a2")
         assert removed(cloud, "a1").status_code == 204
-        cloud.until(lambda: not left_of(cloud, "a1"), "nothing is left of a1", lambda: left_of(cloud, "a1"))
+        cloud.until(lambda: not leftovers(cloud, "a1"), "nothing is left of a1", lambda: leftovers(cloud, "a1"))
 
         cloud.delete(server_id)
         cloud.wait_gone(server_id)
         assert removed(cloud, "a2").status_code == 204
-        cloud.until(lambda: not left_of(cloud, "a2"), "nothing is left of a2", lambda: left_of(cloud, "a2"))
+        cloud.until(lambda: not leftovers(cloud, "a2"), "nothing is left of a2", lambda: leftovers(cloud, "a2"))
 
         restarted(cloud, FIRST)  # back again, as new hosts
         cloud.until(lambda: "a2_0000:02:00.0" in str(provider_names(cloud)).lower(), "a2 is reported again")
@@ -78,7 +78,7 @@ def test_providers_of_a_removed_host_go_with_its_service(tmp_path: Any) -> None:
         cloud.until(lambda: "a1" in provider_names(cloud), "a1 is reported")
         restarted(cloud, SECOND)
         assert removed(cloud, "a1").status_code == 204
-        cloud.until(lambda: not left_of(cloud, "a1"), "nothing is left of a1", lambda: left_of(cloud, "a1"))
+        cloud.until(lambda: not leftovers(cloud, "a1"), "nothing is left of a1", lambda: leftovers(cloud, "a1"))
 
 
 def test_a_periodic_pass_deletes_the_leftover_providers_of_a_removed_host(tmp_path: Any) -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.virt.simulated.disks import read_data
-from tests.system import ledger
+from tests.system import allocations
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.moves import (
     EVERYTHING,
@@ -48,7 +48,7 @@ def cloud(shared):
     delete_all(shared)
 
 
-def tour(guest, specs, count):
+def check_every_operation(guest, specs, count):
     """Run every operation. After each, the guest runs once, with its devices and its data."""
     cloud = guest.cloud
 
@@ -80,7 +80,7 @@ def tour(guest, specs, count):
     assert guest.do("confirmResize") == "ACTIVE"
     check("h2", "moved")
     assert guest.do("shelve") == "SHELVED_OFFLOADED"
-    assert (guest.running_on, cloud.owned(guest.id), ledger.consumers(cloud)) == ([], [], set())
+    assert (guest.running_on, cloud.owned(guest.id), allocations.consumers(cloud)) == ([], [], set())
     guest.do("unshelve", {"host": "h2"})
     check("h2", "moved")
     old_disk = guest.disk
@@ -94,19 +94,19 @@ def tour(guest, specs, count):
 
 
 def test_every_operation_with_all_device_kinds_at_once(cloud):
-    tour(Guest.boot(cloud, EVERYTHING, "port"), EVERYTHING, 4)
+    check_every_operation(Guest.boot(cloud, EVERYTHING, "port"), EVERYTHING, 4)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_operation_with_one_device_kind(cloud, kind):
-    tour(Guest.boot(cloud, KINDS[kind], kind if "port" in kind else None), KINDS[kind], 1)
+    check_every_operation(Guest.boot(cloud, KINDS[kind], kind if "port" in kind else None), KINDS[kind], 1)
 
 
 @pytest.mark.slow
 def test_every_operation_without_pci_in_placement(tmp_path):
     with running(tmp_path, every_kind(in_placement=False)) as cloud:
-        tour(Guest.boot(cloud, gpus(4)), gpus(4), 4)
+        check_every_operation(Guest.boot(cloud, gpus(4)), gpus(4), 4)
         delete_all(cloud)
 
 
@@ -138,7 +138,7 @@ def test_a_resize_goes_from_one_model_to_another(cloud):
         guest.resize(specs)
         guest.do("confirmResize")
         allocated = sum(
-            sum(amounts.values()) for name, amounts in ledger.allocation(cloud, guest.id).items() if name != "h1"
+            sum(amounts.values()) for name, amounts in allocations.allocation(cloud, guest.id).items() if name != "h1"
         )
         assert (len(guest.devices), allocated, guest.read()) == (count, count, guest.id)
 
@@ -209,7 +209,7 @@ def test_deleting_an_unconfirmed_or_shelved_server_leaves_nothing(cloud, action)
     guest.do(action)
     cloud.act(guest.id, "forceDelete")
     cloud.wait_gone(guest.id)
-    ledger.check_allocations(cloud, ())
+    allocations.check_allocations(cloud, ())
 
 
 @pytest.mark.slow
@@ -293,7 +293,7 @@ def test_a_move_claims_the_device_that_placement_chose_and_cleans_the_old_one(tm
         guest.resize(gpus(1), ram=1024)
         for action, on in (("confirmResize", "h1"), ("migrate", "h2"), ("confirmResize", "h2")):
             guest.do(action)
-            assert (guest.devices, set(ledger.allocation(cloud, guest.id))) == (
+            assert (guest.devices, set(allocations.allocation(cloud, guest.id))) == (
                 {"0000:01:00.0"},
                 {on, f"{on}_0000:01:00.0"},
             )

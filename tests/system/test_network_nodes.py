@@ -32,7 +32,7 @@ def wired(**numa_nodes: list[int]) -> dict[str, Any]:
     )
 
 
-def lies_on(cloud: Cloud, server_id: str) -> list[int]:
+def host_nodes(cloud: Cloud, server_id: str) -> list[int]:
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
     found = cloud.sql("SELECT numa_topology FROM instance_extra WHERE instance_uuid = :uuid", uuid=server_id)
@@ -46,12 +46,12 @@ def test_a_guest_is_placed_on_the_numa_node_of_its_ports_network(launch: Launch)
     asked = {"network_id": network, "binding:vnic_type": "direct"}
     ports = [cloud.client.post(f"{api}/ports", json={"port": asked}).json()["port"]["id"] for _ in range(2)]
     flavor = cloud.flavor("near", NEAR)
-    assert lies_on(cloud, cloud.boot(flavor, networks=[{"port": ports[0]}])) == [1]
+    assert host_nodes(cloud, cloud.boot(flavor, networks=[{"port": ports[0]}])) == [1]
     strict = cloud.flavor("strict", {**NEAR, "pci_passthrough:alias": "GPU:1"})
     fault = cloud.wait(cloud.boot(strict, networks=[{"port": ports[1]}]), "ERROR")["fault"]["message"]
     assert "one guest NUMA node must be on host node 1, which has the NICs of" in fault
     wide = cloud.flavor("wide", {"hw:numa_nodes": "2", "pci_passthrough:alias": "GPU:1"}, vcpus=2)
-    assert sorted(lies_on(cloud, cloud.boot(wide, networks=[{"port": ports[1]}]))) == [0, 1]
+    assert sorted(host_nodes(cloud, cloud.boot(wide, networks=[{"port": ports[1]}]))) == [0, 1]
 
 
 @pytest.mark.parametrize("cell", [0, 1])
@@ -63,7 +63,7 @@ def test_networks_of_a_network_service_count_for_every_kind_of_port(launch: Laun
         flavor = cloud.flavor("near", NEAR)
         for provider, right in ((VLAN, cell), ({"provider:network_type": "geneve"}, 1 - cell)):
             network = service.network(f"net-{right}", **provider)
-            assert lies_on(cloud, cloud.boot(flavor, networks=[{"uuid": network}])) == [right]
+            assert host_nodes(cloud, cloud.boot(flavor, networks=[{"uuid": network}])) == [right]
 
 
 @pytest.mark.all_in_one

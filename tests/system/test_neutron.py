@@ -123,10 +123,10 @@ def test_a_vnic_type_that_is_changed_under_a_server_changes_nothing_of_it(
     port["binding:vnic_type"] = "macvtap"
     cloud.stop()
     cloud.start()
-    told = (
+    expected = (
         f"Port {port['id']} of server {server_id} on host {before['OS-EXT-SRV-ATTR:host']} was of VNIC type direct when"
     )
-    cloud.until(lambda: told in cloud.log(), "the change is told")
+    cloud.until(lambda: expected in cloud.log(), "the change is told")
     cloud.act(server_id, "reboot", {"type": "HARD"})
     server = cloud.wait(server_id, "ACTIVE")
     assert [nic.get("type") for nic in nics(cloud, server)] == ["hostdev"]

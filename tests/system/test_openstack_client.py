@@ -60,9 +60,9 @@ def test_flavors(openstack: OpenStack) -> None:
 
 @pytest.mark.parametrize("value", ["GPU", "GPU:x", "GPU:0", "GPU:-1"])
 def test_a_wrong_alias_is_refused_when_the_flavor_is_set(openstack: OpenStack, gpu_flavor: str, value: str) -> None:
-    said = openstack.refused("flavor", "set", "--property", f"pci_passthrough:alias={value}", gpu_flavor)
-    assert f"'{value}'" in said
-    assert "NAME:COUNT" in said
+    message = openstack.refused("flavor", "set", "--property", f"pci_passthrough:alias={value}", gpu_flavor)
+    assert f"'{value}'" in message
+    assert "NAME:COUNT" in message
 
 
 def test_a_server_from_boot_to_delete(openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str) -> None:

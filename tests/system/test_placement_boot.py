@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from jetbridge.model.events import HopKind
+from tests.system.allocations import allocation, client_of, consumers, providers
 from tests.system.clients import openstack_client
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
-from tests.system.ledger import allocation, client_of, consumers, providers
 from tests.system.placement import Providers
 
 GPU_CLASS = "CUSTOM_PCI_10DE_1EB8"
@@ -32,7 +32,7 @@ def in_placement(*hosts: dict[str, Any], **pci: Any) -> dict[str, Any]:
     return fleet(*hosts, **config)
 
 
-def asked(cloud: Cloud, server_id: str) -> list[str]:
+def placement_requests(cloud: Cloud, server_id: str) -> list[str]:
     """Return the scheduler's Placement requests for a server."""
     return [
         event.what
@@ -75,7 +75,7 @@ def boot(cloud: Cloud, name: str, specs: dict[str, str]) -> str:
     return cloud.boot(cloud.flavor(name, specs), name)
 
 
-def gone(cloud: Cloud, *server_ids: str) -> None:
+def delete_and_wait(cloud: Cloud, *server_ids: str) -> None:
     for server_id in server_ids:
         cloud.delete(server_id)
     for server_id in server_ids:
@@ -90,10 +90,10 @@ def test_the_claim_follows_placement_to_the_device_with_the_trait(cloud: Cloud, 
         "gpu1": {"VCPU": 1, "MEMORY_MB": 512, "DISK_GB": 1},
         "gpu1_0000:3B:00.0": {GPU_CLASS: 1},
     }
-    assert asked(cloud, server) == [f"PUT /allocations/{server}"]
-    told = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/verdicts").json()
-    assert "gets 0000:3b:00.0" in json.dumps(told)
-    gone(cloud, server)
+    assert placement_requests(cloud, server) == [f"PUT /allocations/{server}"]
+    verdicts = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/verdicts").json()
+    assert "gets 0000:3b:00.0" in json.dumps(verdicts)
+    delete_and_wait(cloud, server)
     assert consumers(cloud) == set()
 
 
@@ -102,8 +102,8 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
     server = boot(cloud, "mixed", {"pci_passthrough:alias": "GPU:2,fast:1"})
     cloud.wait(server, "ACTIVE")
     assert len(cloud.owned(server)) == 3
-    assert asked(cloud, server) == [f"PUT /allocations/{server}"]
-    gone(cloud, server)
+    assert placement_requests(cloud, server) == [f"PUT /allocations/{server}"]
+    delete_and_wait(cloud, server)
 
 
 @pytest.mark.parametrize(
@@ -124,7 +124,7 @@ def test_an_unavailable_trait_or_class_finds_no_host_and_changes_nothing(
     assert osc.allocation(server) == {}
     assert {uuid: osc.usage(uuid) for uuid in used} == used
     assert set(cloud.statuses()) <= {"available", "unavailable"}
-    gone(cloud, server)
+    delete_and_wait(cloud, server)
 
 
 def test_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc: Providers) -> None:
@@ -137,7 +137,7 @@ def test_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc:
     for name, amount in held.items():
         bus = name.removeprefix("gpu1_").lower()[:7]
         assert sum(address.startswith(bus) for address in owned) == amount
-    gone(cloud, server)
+    delete_and_wait(cloud, server)
 
 
 def test_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Providers) -> None:
@@ -149,7 +149,7 @@ def test_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Provider
     assert devices == {"gpu1_0000:5E:00.0": one, "gpu1_0000:5F:00.0": one}
     third = boot(cloud, "apart-3", {"pci_passthrough:alias": "vf:3", "group_policy": "isolate"})
     cloud.wait(third, "ERROR")
-    gone(cloud, server, third)
+    delete_and_wait(cloud, server, third)
 
 
 def test_reserved_by_an_operator_is_not_given(cloud: Cloud) -> None:
@@ -164,7 +164,7 @@ def test_reserved_by_an_operator_is_not_given(cloud: Cloud) -> None:
     for name in ("gpu1_0000:3C:00.0", "gpu1_0000:3D:00.0"):
         generation, inventories = client.inventories(names[name])
         client.set_inventories(names[name], generation, {GPU_CLASS: {**inventories[GPU_CLASS], "reserved": 0}})
-    gone(cloud, server)
+    delete_and_wait(cloud, server)
 
 
 def test_traits_of_the_host_are_required_and_forbidden(cloud: Cloud) -> None:
@@ -182,14 +182,14 @@ def test_traits_of_the_host_are_required_and_forbidden(cloud: Cloud) -> None:
     refused_too = boot(cloud, "no-rack", {"trait:CUSTOM_RACK_7": "forbidden"})
     cloud.wait(refused_too, "ERROR")
     assert "which the flavor forbids" in cloud.show(refused_too)["fault"]["message"]
-    gone(cloud, refused, taken, refused_too)
+    delete_and_wait(cloud, refused, taken, refused_too)
 
 
 def test_other_classes_are_found_or_explained(cloud: Cloud) -> None:
     server = boot(cloud, "vgpu", {"resources:VGPU": "1"})
     cloud.wait(server, "ERROR")
     assert "Placement has no free VGPU" in cloud.show(server)["fault"]["message"]
-    gone(cloud, server)
+    delete_and_wait(cloud, server)
 
 
 def test_a_vgpu_allocated_from_a_provider_that_is_not_a_card_fails_the_build(cloud: Cloud) -> None:
@@ -203,7 +203,7 @@ def test_a_vgpu_allocated_from_a_provider_that_is_not_a_card_fails_the_build(clo
         shown = cloud.wait(server, "ERROR", "ACTIVE")
         assert shown["status"] == "ERROR"
         assert "Placement gave VGPU of provider gpu1, which is no card of host gpu1" in shown["fault"]["message"]
-        gone(cloud, server)
+        delete_and_wait(cloud, server)
     generation, _ = client.inventories(root)
     client.set_inventories(root, generation, inventories)
 
@@ -236,8 +236,8 @@ def test_eight_of_sixteen_on_the_free_cell_are_found_at_once(tmp_path: Path) -> 
     devices = [gpu(0x30 + number, numa_node=number // 8) for number in range(16)]
     cells = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
     only = host("gpu1", devices, numa=cells)
-    for told_by_cells in ("vcpus", "memory_mb"):
-        del only[told_by_cells]
+    for derived in ("vcpus", "memory_mb"):
+        del only[derived]
     with running(tmp_path, in_placement(only)) as cloud:
         one_cell = {"hw:numa_nodes": "1", "hw:cpu_policy": "dedicated"}
         filler = cloud.boot(cloud.flavor("filler", one_cell, vcpus=8, ram=4096), "filler")
@@ -248,5 +248,5 @@ def test_eight_of_sixteen_on_the_free_cell_are_found_at_once(tmp_path: Path) -> 
         server = cloud.boot(cloud.flavor("eight", specs, vcpus=4), "eight")
         cloud.wait(server, "ACTIVE")
         assert cloud.owned(server) == [f"0000:{0x38 + number:02x}:00.0" for number in range(8)]
-        assert asked(cloud, server) == [f"PUT /allocations/{server}"]
+        assert placement_requests(cloud, server) == [f"PUT /allocations/{server}"]
         assert len(allocation(cloud, server)) == 9

@@ -16,9 +16,9 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
 from tests.servers.external_placement import CHOSEN, ExternalPlacement
+from tests.system.allocations import consumers
 from tests.system.cloud import Cloud, gpu, host
 from tests.system.invariants import check_at_rest
-from tests.system.ledger import consumers
 from tests.system.test_placement_boot import in_placement
 
 pytestmark = pytest.mark.slow
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.slow
 DEVICES = [gpu(1), gpu(2)]
 
 
-class Reacting(list[HopEvent]):
+class EventTrigger(list[HopEvent]):
     """An event list that runs an action, in the emitting thread, at the first ``awaited`` event after ``arm``."""
 
     def __init__(self) -> None:
@@ -61,9 +61,9 @@ def domain_was_defined(event: HopEvent) -> bool:
 
 
 @contextmanager
-def reacting(folder: Path, settings: Settings, **host_config: object) -> Iterator[tuple[Cloud, Reacting, str]]:
+def reacting(folder: Path, settings: Settings, **host_config: object) -> Iterator[tuple[Cloud, EventTrigger, str]]:
     """Run a cloud of one host with two GPUs. Yield it with its event list and a one-GPU flavor."""
-    cloud, events = Cloud(folder, settings), Reacting()
+    cloud, events = Cloud(folder, settings), EventTrigger()
     cloud.events = events
     cloud.write_fleet(in_placement(host("gpu1", DEVICES, **host_config)))
     cloud.start()

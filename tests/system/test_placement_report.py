@@ -124,10 +124,10 @@ def test_traits_reservations_and_aggregates_set_by_operators_are_kept(bench: Ben
 def test_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], says: list[str]) -> None:
     if "wrong" not in bench.hosts:
         bench.host("wrong", [nic(2)], [VF])
-    said = bench.refused("wrong", specs)
-    assert "Host wrong: " in said
+    message = bench.refused("wrong", specs)
+    assert "Host wrong: " in message
     for word in says:
-        assert word in said
+        assert word in message
     assert bench.totals("wrong") == {"wrong_0000:3B:00.0": {VF_CLASS: 2}}
 
 
@@ -142,13 +142,13 @@ def test_a_device_spec_conflict_that_arises_at_runtime_is_logged_and_changes_not
     with pytest.raises(PlacementPciException, match="exclude each other"):
         bench.settle("grown")
     assert bench.totals("grown") == before
-    told = "The report of host grown to Placement failed: Failed to report PCI devices to Placement: [pci]device_spec offers 0000:3b:00.1"
+    expected = "The report of host grown to Placement failed: Failed to report PCI devices to Placement: [pci]device_spec offers 0000:3b:00.1"
     assert bench.cloud.service is not None
     agents = bench.cloud.service.agents
     assert agents is not None
     agents["grown"].periodic()
     assert agents.settle_reports(60)
-    assert told in bench.cloud.log()
+    assert expected in bench.cloud.log()
     server = bench.boot("grown", "GPU")
     bench.host("grown", [nic(0), gpu(0x17)], lines)
     assert bench.totals("grown") == before
@@ -186,9 +186,9 @@ def test_a_pf_in_use_keeps_its_provider_and_allocation(bench: Bench) -> None:
     bench.settle("held")
     usage = {"held_0000:3B:00.0": {"CUSTOM_PCI_8086_1521": 1}}
     assert bench.devices(server, "held") == usage
-    said = bench.refused("held", [VF, T4])
-    assert server in said
-    assert "0000:3b:00.0" in said
+    message = bench.refused("held", [VF, T4])
+    assert server in message
+    assert "0000:3b:00.0" in message
     # The PF vanishes from the host. Its provider and allocation stay.
     bench.host("held", [gpu(0x17)], [PF, T4])
     assert bench.totals("held")["held_0000:3B:00.0"] == {"CUSTOM_PCI_8086_1521": 1}
@@ -203,8 +203,8 @@ def test_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
     bench.host("kept", [nic(2)], [VF])
     server = bench.boot("kept", "VF")
     bench.settle("kept")
-    said = bench.refused("kept", [PF])
-    assert server in said
+    message = bench.refused("kept", [PF])
+    assert server in message
     assert bench.totals("kept") == {"kept_0000:3B:00.0": {VF_CLASS: 2}}
     assert bench.devices(server, "kept") == {"kept_0000:3B:00.0": {VF_CLASS: 1}}
     bench.delete(server)
@@ -212,9 +212,9 @@ def test_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
 
 def test_reporting_can_not_be_switched_off(bench: Bench) -> None:
     bench.host("off", [gpu(0x17)], [T4])
-    said = bench.refused("off", [T4], report=False)
-    assert "can't be switched off again" in said
-    assert "off_0000:17:00.0" in said
+    message = bench.refused("off", [T4], report=False)
+    assert "can't be switched off again" in message
+    assert "off_0000:17:00.0" in message
 
 
 def test_existing_servers_get_device_allocations_when_reporting_is_enabled(bench: Bench) -> None:
@@ -372,8 +372,8 @@ def test_a_foreign_provider_with_the_hosts_name_is_left_alone(bench: Bench) -> N
     answer = bench.cloud.client.get(f"{bench.cloud.url}/jetbridge/v1/hosts").json()["hosts"]
     (mine,) = [each for each in answer if each["host"] == "taken"]
     assert not mine["reported"]
-    told = bench.cloud.until(lambda: "did not create" in bench.cloud.log(), "the agent says so")
-    assert told
+    expected = bench.cloud.until(lambda: "did not create" in bench.cloud.log(), "the agent says so")
+    assert expected
     assert bench.providers.inventory(bench.providers.named("taken")) == {}
 
 

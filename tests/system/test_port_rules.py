@@ -140,9 +140,9 @@ def test_an_attached_port_follows_its_numa_policy_for_the_guests_node(openstack:
             openstack.ok(*add)
             assert len(cloud.owned(server)) == 2
             continue
-        told = openstack.refused(*add)
-        assert "Failed to claim PCI device" in told
-        assert f"policy {policy} allows only the guest's NUMA node 0" in told
+        output = openstack.refused(*add)
+        assert "Failed to claim PCI device" in output
+        assert f"policy {policy} allows only the guest's NUMA node 0" in output
     openstack.ok("server", "add", "port", server, make_port(openstack, "n2", "--numa-policy-preferred"))
     assert len(cloud.owned(server)) == 3
 
@@ -197,10 +197,10 @@ def test_a_vdpa_guest_stops_and_starts_and_refuses_suspend_and_live_migration(
     before = openstack.json("port", "show", port)
     assert set(before["binding_profile"]) == {"pci_vendor_info", "pci_slot", "physical_network"}
     for words in (("suspend",), ("migrate", "--live-migration")):
-        told = openstack.refused("server", words[0], server["id"], *words[1:])
-        assert "400" in told
-        assert "is not supported" in told
-        assert ". Use " in told
+        output = openstack.refused("server", words[0], server["id"], *words[1:])
+        assert "400" in output
+        assert "is not supported" in output
+        assert ". Use " in output
     shown = cloud.show(server["id"])
     assert (shown["status"], shown["OS-EXT-STS:task_state"]) == ("ACTIVE", None)
     openstack.ok("server", "stop", server["id"])

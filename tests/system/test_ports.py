@@ -401,10 +401,10 @@ def test_ports_of_a_server_that_was_deleted_while_its_host_was_away_are_released
 def test_refusals_of_attaching(openstack: OpenStack, cloud: Cloud) -> None:
     server = boot(openstack, cloud, "--nic", "none")
     missing = make_port(openstack, "direct", "overlay")
-    said = openstack.refused("server", "add", "port", server["id"], missing["id"])
-    assert "BadRequestException: 400" in said
-    assert "Failed to claim PCI device" in said
-    assert "physical_network" in said
+    message = openstack.refused("server", "add", "port", server["id"], missing["id"])
+    assert "BadRequestException: 400" in message
+    assert "Failed to claim PCI device" in message
+    assert "physical_network" in message
     forwarded = make_port(openstack, "virtio-forwarder")
     assert "share its memory" in openstack.refused("server", "add", "port", server["id"], forwarded["id"])
     taken = make_port(openstack, "direct")
@@ -429,9 +429,9 @@ def test_a_second_nic_of_one_mac_address_is_refused(openstack: OpenStack, cloud:
     first = make_port(openstack, "direct")
     second = make_port(openstack, "direct", "moving", "--mac-address", first["mac_address"])
     server = boot(openstack, cloud, "--port", first["id"])
-    said = openstack.refused("server", "add", "port", server["id"], second["id"])
-    assert "BadRequestException: 400" in said
-    assert f"Port {second['id']} has the MAC address {first['mac_address']}, as port {first['id']}" in said
+    message = openstack.refused("server", "add", "port", server["id"], second["id"])
+    assert "BadRequestException: 400" in message
+    assert f"Port {second['id']} has the MAC address {first['mac_address']}, as port {first['id']}" in message
     assert len(domain(cloud, server).findall("devices/interface")) == 1
     assert cloud.devices()[("net1", "0000:f1:00.1")] == ("available", None)
 

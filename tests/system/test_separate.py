@@ -187,7 +187,7 @@ def test_status_lists_services_bad_computes_are_refused_and_a_reload_reaches_all
     assert (refused.status_code, len(cloud.devices())) == (400, 2), "what one refuses changes nothing of the other"
     cloud.write_fleet(more)
     cloud.kill("conductor-2")
-    told = cloud.until(
+    down = cloud.until(
         lambda: [
             service
             for service in cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["services"]
@@ -195,17 +195,19 @@ def test_status_lists_services_bad_computes_are_refused_and_a_reload_reaches_all
         ],
         "the killed conductor is told",
     )
-    assert [service["binary"] for service in told] == ["nova-conductor"]
+    assert [service["binary"] for service in down] == ["nova-conductor"]
 
 
-NO_ROOM = {"fail": {"define_domain": {"error": "internal error: no"}}, "delay": {"create_root_disk": 8.0}}
+FAILING_DEFINE = {"fail": {"define_domain": {"error": "internal error: no"}}, "delay": {"create_root_disk": 8.0}}
 
 
 @pytest.mark.timeout(600)
 def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Begin) -> None:
     """All processes share one config file, in which the API recognises its own endpoint. Builds on h1 fail."""
     content = fleet(accelerated("h1", gpu(1)), accelerated("h2", gpu(2)))
-    cloud = begin({**content, "hosts": [{**content["hosts"][0], "simulate": NO_ROOM}, content["hosts"][1]]}, QUICK)
+    cloud = begin(
+        {**content, "hosts": [{**content["hosts"][0], "simulate": FAILING_DEFINE}, content["hosts"][1]]}, QUICK
+    )
     accelerators = Accelerators(cloud)
     accelerators.prepare()
     good = cloud.boot(cloud.flavor("f", {"accel:device_profile": "one"}), host="h2")

@@ -15,7 +15,7 @@ from tests.system.cloud import fleet, gpu
 from tests.system.invariants import check_at_rest
 from tests.system.separate import SeparateCloud
 from tests.system.test_accelerators import Accelerators, accelerated
-from tests.unit.api.doors import PasswordFile
+from tests.unit.api.app import PasswordFile
 
 QUICK = Settings(report_interval=1, update_resources_interval=2)
 """Settings that clean up after a dead process quickly."""

@@ -10,7 +10,7 @@ from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host
 from tests.system.separate import SeparateCloud
 from tests.system.test_administration import log_in
-from tests.unit.api.doors import PasswordFile
+from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.slow
 
@@ -30,12 +30,12 @@ class Balancer(httpx.HTTPTransport):
 
 
 def test_tokens_and_servers_are_shared_and_outlast_a_process(tmp_path, rabbit, request):
-    people, second = PasswordFile(tmp_path / "users"), free_port()
-    people.add("root", "pw", "ops", "admin,service")
+    accounts, second = PasswordFile(tmp_path / "users"), free_port()
+    accounts.add("root", "pw", "ops", "admin,service")
     login = {"auth_type": "http_basic", "username": "root", "password": "pw"}
     logins = {f"{group}_{name}": value for group in ("placement", "cyborg") for name, value in login.items()}
     cloud = SeparateCloud(
-        tmp_path, rabbit, replace(people.settings, api_public_endpoint=PUBLIC, **logins), in_pairs=False
+        tmp_path, rabbit, replace(accounts.settings, api_public_endpoint=PUBLIC, **logins), in_pairs=False
     )
     cloud.write_fleet(fleet(host("gpu1", [gpu(0x10)])))
     request.addfinalizer(cloud.stop)

@@ -10,8 +10,8 @@ import pytest
 
 from jetbridge.errors import JetbridgeError
 from tests.servers.external_placement import CHOSEN
+from tests.system.allocations import consumers
 from tests.system.cloud import Cloud, fleet, gpu, host
-from tests.system.ledger import consumers
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 

@@ -63,8 +63,8 @@ def test_a_stop_says_which_builds_it_waits_for(tmp_path: Path) -> None:
                 assert time.monotonic() < deadline, json.dumps(client.get(path).json())
                 time.sleep(0.05)
         up.send_signal(signal.SIGINT)
-        said = up.communicate(timeout=60)[1].splitlines()
-        assert said[-2:] == ["note: stopping: waiting for 1 build (at most 30 s)", "note: stopped"]
+        printed = up.communicate(timeout=60)[1].splitlines()
+        assert printed[-2:] == ["note: stopping: waiting for 1 build (at most 30 s)", "note: stopped"]
         assert up.returncode == 0
     finally:
         up.kill()

@@ -17,10 +17,10 @@ from jetbridge.db import migrations
 from jetbridge.service.restore import restore_backup
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.virt.guest import parse_domain
+from tests.system.allocations import check_allocations
 from tests.system.cloud import Cloud
 from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
-from tests.system.ledger import check_allocations
 from tests.system.moves import Guest, check_agreement, delete_all
 
 FIRST, SECOND = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second"))

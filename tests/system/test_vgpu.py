@@ -223,8 +223,8 @@ def test_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Clou
     servers = [clean.wait(server_id, "ACTIVE", "ERROR") for server_id in made]
     assert statuses(servers) == ["ACTIVE", "ACTIVE"]
     assert usages(clean)["pair_pci_0000_3b_00_0"] == usages(clean)["pair_pci_0000_5e_00_0"] == (4, 4)
-    told = "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
-    assert told in refusal(boot(clean, "pair", ONE))
+    expected = "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
+    assert expected in refusal(boot(clean, "pair", ONE))
 
 
 def test_two_of_one_group_may_come_of_two_cards(clean: Cloud) -> None:
@@ -286,10 +286,10 @@ def test_a_trait_that_an_operator_set_on_a_card_chooses_it_and_stays(clean: Clou
     assert cards == {"pci_0000_5e_00_0"}
     clean.update_resources("pair")
     assert client.traits(chosen.uuid)[1] == {"OWNER_NOVA", "CUSTOM_FAST"}
-    told = (
+    expected = (
         "pci_0000_3b_00_0 has 4 of 4 VGPU free and lacks trait CUSTOM_FAST, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
     )
-    assert told in refusal(servers)
+    assert expected in refusal(servers)
 
 
 def test_the_commands_list_types_and_vgpus_with_their_servers(

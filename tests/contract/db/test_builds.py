@@ -21,7 +21,7 @@ def started(database: Database, server: str = "s1", owner: str = "process-1", **
     return database.write(lambda conn: operations.start(conn, server, owner, now=NOW, **arguments))
 
 
-def got(database: Database, build_id: int) -> Operation:
+def load(database: Database, build_id: int) -> Operation:
     with database.read() as conn:
         return operations.get(conn, build_id)
 
@@ -34,7 +34,7 @@ def dead(database: Database, seconds: int, **arguments: Any) -> list[str]:
 
 def test_a_build_comes_back_as_it_was_started(database: Database) -> None:
     build = started(database, host="gpu001", attempts=1, tried_hosts=["gpu003"], alternates=[ALTERNATE])
-    assert got(database, build.id) == build
+    assert load(database, build.id) == build
     assert (build.state, build.heartbeat, build.alternates, build.tried_hosts) == (
         "running",
         NOW,
@@ -46,7 +46,7 @@ def test_a_build_comes_back_as_it_was_started(database: Database) -> None:
         assert operations.running(conn, instance_uuid="s1", host="gpu001") == (build,)
         assert operations.running(conn, host="gpu002") == ()
     with pytest.raises(NotFound):
-        got(database, build.id + 1)
+        load(database, build.id + 1)
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_a_build_continues_unless_its_server_is_deleting_or_in_error(
     build = started(database, server.uuid, step="claim")
     database.write(lambda conn: servers.update(conn, server.uuid, **states))
     assert database.write(lambda conn: operations.go_on(conn, build.id, "define", now=NOW)) is wanted
-    assert got(database, build.id).step == ("define" if wanted else "claim")
+    assert load(database, build.id).step == ("define" if wanted else "claim")
 
 
 @pytest.mark.parametrize("ended", ["build", "server"])
@@ -77,17 +77,17 @@ def test_a_build_does_not_go_on_when_it_or_its_server_is_gone(database: Database
     else:
         database.write(lambda conn: servers.soft_delete(conn, server.uuid))
     assert not database.write(lambda conn: operations.go_on(conn, build.id, "define"))
-    assert got(database, build.id).step == "claim"
+    assert load(database, build.id).step == "claim"
 
 
 def test_a_build_goes_to_the_next_host(database: Database) -> None:
     build = started(database, host="gpu001", alternates=[ALTERNATE])
     database.write(lambda conn: operations.set_step(conn, build.id, "spawn"))
-    assert got(database, build.id).step == "spawn"
+    assert load(database, build.id).step == "spawn"
     database.write(
         lambda conn: operations.move(conn, build.id, host="gpu002", alternates=[], attempts=1, tried_hosts=["gpu001"])
     )
-    moved = got(database, build.id)
+    moved = load(database, build.id)
     assert (moved.host, moved.step, moved.alternates, moved.attempts) == ("gpu002", None, (), 1)
     assert (moved.tried_hosts, moved.owner) == (("gpu001",), "process-1")
 
@@ -99,7 +99,7 @@ def test_a_build_that_ended_changes_no_more(database: Database, end: str) -> Non
         assert database.write(lambda conn: operations.finish(conn, build.id))
     else:
         assert database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
-        assert got(database, build.id).reason == "its process is gone"
+        assert load(database, build.id).reason == "its process is gone"
     late = (
         lambda conn: operations.fail(conn, build.id, "late"),
         lambda conn: operations.finish(conn, build.id),
@@ -108,9 +108,9 @@ def test_a_build_that_ended_changes_no_more(database: Database, end: str) -> Non
         lambda conn: operations.give_back(conn, build.id, "gpu001"),
         lambda conn: operations.move(conn, build.id, host="x", alternates=[], attempts=0, tried_hosts=[]),
     )
-    before = got(database, build.id)
+    before = load(database, build.id)
     assert [database.write(change) for change in late] == [False] * 6
-    assert got(database, build.id) == before
+    assert load(database, build.id) == before
 
 
 def test_a_late_host_and_a_timed_out_conductor_never_both_get_a_build(
@@ -141,7 +141,7 @@ def test_a_late_host_and_a_timed_out_conductor_never_both_get_a_build(
     assert not begin(taken.id, "gpu001")
     assert not database.write(lambda conn: operations.give_back(conn, taken.id, "gpu001", now=later))
     assert begin(taken.id, "gpu002")
-    assert got(database, taken.id).step == "claim"
+    assert load(database, taken.id).step == "claim"
 
 
 def test_builds_with_an_old_heartbeat_or_a_dead_owner_are_dead(database: Database) -> None:
@@ -154,7 +154,7 @@ def test_builds_with_an_old_heartbeat_or_a_dead_owner_are_dead(database: Databas
     count = database.write(lambda conn: operations.heartbeat(conn, "process-3", now=NOW + timedelta(seconds=30)))
     assert count == 1
     assert dead(database, 61) == ["silent", "gone"]
-    assert got(database, beating.id).heartbeat == NOW + timedelta(seconds=30)
+    assert load(database, beating.id).heartbeat == NOW + timedelta(seconds=30)
     late = NOW + timedelta(seconds=90)
     assert database.write(lambda conn: operations.begin(conn, beating.id, "gpu001", "process-4", "claim", now=late))
     assert dead(database, 100, gone_owners={"process-3"}) == ["silent", "gone"]

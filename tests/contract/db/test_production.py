@@ -12,7 +12,7 @@ from jetbridge.db import compute_nodes, flavors, idle, sql
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, DatabaseUnusable, InvalidQuery
 from tests.contract.db.rows import flavor, node
-from tests.contract.db.test_loss import names
+from tests.contract.db.test_outages import names
 from tests.servers.databases import SERVERS, MariaDb, PgBouncer
 
 on_servers = pytest.mark.parametrize("kind", list(SERVERS), indirect=True)

@@ -74,7 +74,7 @@ def test_a_query_that_would_write_is_refused(url: str, query: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("query", "said"),
+    ("query", "message"),
     [
         ("SELECT * FROM nova.pci_device", "pci_device.*did you mean pci_devices"),
         ("SELECT * FROM zzz", "accelerators, .*builds, .*commits"),
@@ -83,8 +83,8 @@ def test_a_query_that_would_write_is_refused(url: str, query: str) -> None:
         ("SELECT FROM WHERE", "syntax"),
     ],
 )
-def test_an_invalid_query_gets_a_one_line_explanation(url: str, query: str, said: str) -> None:
-    with pytest.raises(InvalidQuery, match=said) as caught:
+def test_an_invalid_query_gets_a_one_line_explanation(url: str, query: str, message: str) -> None:
+    with pytest.raises(InvalidQuery, match=message) as caught:
         run_query(url, query)
     assert "\n" not in str(caught.value)
 

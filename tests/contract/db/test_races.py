@@ -69,7 +69,7 @@ def test_a_lock_holder_sees_the_previous_holders_changes(database: Database) -> 
                 return False
             guest = servers.create(conn, server(name))
             place(conn, guest.uuid, "gpu001", host)
-            pci_devices.save(conn, [_given(found, guest.uuid)])
+            pci_devices.save(conn, [_claimed(found, guest.uuid)])
             return compute_nodes.usage(conn, [host])[host] == Usage(2, 2048, 10, 1)
 
         return database.write(fn)
@@ -82,7 +82,7 @@ def test_a_lock_holder_sees_the_previous_holders_changes(database: Database) -> 
     assert free.instance_uuid is None
 
 
-def _given(found: Any, uuid: str) -> Any:
+def _claimed(found: Any, uuid: str) -> Any:
     return replace(found, status=Status.CLAIMED, instance_uuid=uuid, request_id="r1")
 
 

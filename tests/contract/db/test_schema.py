@@ -29,7 +29,7 @@ def empty(empty_url: str) -> Iterator[Database]:
     opened.close()
 
 
-def ran(database: Database, *statements: str) -> None:
+def execute(database: Database, *statements: str) -> None:
     with database.engine.begin() as conn:
         for statement in statements:
             conn.exec_driver_sql(statement)
@@ -91,10 +91,10 @@ def test_upgrades_at_once_make_one_schema(empty_url: str) -> None:
 @pytest.mark.parametrize("kind", ["mariadb"], indirect=True)
 def test_a_read_during_a_schema_change_fails_as_retryable(empty: Database) -> None:
     """Concurrent upgrades can fail with "Table definition has changed, please retry transaction"."""
-    ran(empty, "CREATE TABLE old (id INTEGER)")
+    execute(empty, "CREATE TABLE old (id INTEGER)")
     with empty.read_once() as conn:
         conn.exec_driver_sql("SELECT * FROM old")
-        ran(empty, "CREATE TABLE fresh (id INTEGER)")
+        execute(empty, "CREATE TABLE fresh (id INTEGER)")
         with pytest.raises(DBAPIError) as raised:
             conn.exec_driver_sql("SELECT * FROM fresh")
     assert failure_of(raised.value) is Failure.BUSY
@@ -122,36 +122,36 @@ FOREIGN = {
 }
 
 
-@pytest.mark.parametrize(("statements", "said"), FOREIGN.values(), ids=FOREIGN)
-def test_the_tables_of_another_program_are_left_alone(empty: Database, statements: Sequence[str], said: str) -> None:
-    ran(empty, *statements)
+@pytest.mark.parametrize(("statements", "message"), FOREIGN.values(), ids=FOREIGN)
+def test_the_tables_of_another_program_are_left_alone(empty: Database, statements: Sequence[str], message: str) -> None:
+    execute(empty, *statements)
     before = contents(empty)
     for act in (empty.upgrade, empty.check_schema):
-        with pytest.raises(DatabaseUnusable, match=said):
+        with pytest.raises(DatabaseUnusable, match=message):
             act()
     assert contents(empty) == before
 
 
 def test_a_database_at_two_revisions_is_left_alone(database: Database) -> None:
     """This happens when two copies are merged or the table is edited by hand."""
-    ran(database, "INSERT INTO alembic_version VALUES ('0009')")
+    execute(database, "INSERT INTO alembic_version VALUES ('0009')")
     try:
         for act in (database.upgrade, database.check_schema):
             with pytest.raises(DatabaseUnusable, match=rf"several revisions at once \(0009, {HEAD} in alembic_version"):
                 act()
     finally:
-        ran(database, "DELETE FROM alembic_version WHERE version_num = '0009'")
+        execute(database, "DELETE FROM alembic_version WHERE version_num = '0009'")
 
 
 def test_an_interrupted_first_upgrade_is_not_mistaken_for_another_programs_tables(empty: Database) -> None:
-    ran(empty, VERSION, "CREATE TABLE builds (id INTEGER)")
+    execute(empty, VERSION, "CREATE TABLE builds (id INTEGER)")
     with pytest.raises(DatabaseUnusable, match=r"first upgrade was interrupted.*drop and create"):
         empty.upgrade()
 
 
 def test_a_database_with_data_but_no_revision_is_not_taken_for_an_interrupted_upgrade(database: Database) -> None:
     database.write(lambda conn: flavors.create(conn, flavor("a")))
-    ran(database, "DELETE FROM alembic_version")
+    execute(database, "DELETE FROM alembic_version")
     for act in (database.upgrade, database.check_schema):
         with pytest.raises(DatabaseUnusable, match="holds data of Jetbridge, but alembic_version has no revision"):
             act()

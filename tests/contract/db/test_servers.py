@@ -26,7 +26,7 @@ def created(database: Database, value: Server, **arguments: Any) -> Server:
     return database.write(lambda conn: servers.create(conn, value, **arguments))
 
 
-def got(database: Database, uuid: str, **arguments: Any) -> Server:
+def load(database: Database, uuid: str, **arguments: Any) -> Server:
     with database.read() as conn:
         return servers.get(conn, uuid, **arguments)
 
@@ -58,7 +58,7 @@ def test_a_server_comes_back_as_it_was_created(database: Database) -> None:
     keypair = {"name": "mine", "public_key": "ssh-ed25519 AAAA"}
     stored = created(database, full, pci_requests=[REQUEST], numa_topology=TOPOLOGY, keypair=keypair)
     assert stored.domain_name == f"instance-{stored.id:08x}"
-    assert got(database, full.uuid) == replace(full, id=stored.id, tags=("a", "b"))
+    assert load(database, full.uuid) == replace(full, id=stored.id, tags=("a", "b"))
     with database.read() as conn:
         assert servers.pci_requests(conn, full.uuid) == (REQUEST,)
         assert servers.numa_topology(conn, full.uuid) == TOPOLOGY
@@ -83,7 +83,7 @@ def test_one_of_two_concurrent_task_state_changes_wins(database: Database) -> No
 
     with ThreadPoolExecutor(2) as pool:
         assert sorted(pool.map(stop, range(2))) == [False, True]
-    assert got(database, guest.uuid).task_state is TaskState.POWERING_OFF
+    assert load(database, guest.uuid).task_state is TaskState.POWERING_OFF
 
 
 def test_a_change_needs_the_expected_states(database: Database) -> None:
@@ -94,7 +94,7 @@ def test_a_change_needs_the_expected_states(database: Database) -> None:
 
     assert not change(expected_task_states={None, TaskState.DELETING}, task_state=None)
     assert not change(expected_vm_states={VmState.ACTIVE}, task_state=None)
-    assert got(database, guest.uuid).task_state is TaskState.SPAWNING
+    assert load(database, guest.uuid).task_state is TaskState.SPAWNING
     assert change(
         expected_task_states={TaskState.SPAWNING},
         expected_vm_states={VmState.BUILDING},
@@ -104,7 +104,7 @@ def test_a_change_needs_the_expected_states(database: Database) -> None:
         launched_at=NOW,
         now=NOW,
     )
-    after = got(database, guest.uuid)
+    after = load(database, guest.uuid)
     assert (after.vm_state, after.task_state, after.power_state) == (VmState.ACTIVE, None, PowerState.RUNNING)
     assert (after.launched_at, after.updated_at) == (NOW, NOW)
     assert not database.write(lambda conn: servers.update(conn, "nobody", locked=True))
@@ -118,7 +118,7 @@ def test_place_sets_the_host_and_unplace_clears_it(database: Database) -> None:
         assert servers.of_host(conn, "gpu001") == (placed,)
         assert (placed.host, placed.node, placed.compute_node_id) == ("gpu001", "gpu001.lab", 7)
     database.write(lambda conn: servers.unplace(conn, guest.uuid))
-    after = got(database, guest.uuid)
+    after = load(database, guest.uuid)
     assert (after.host, after.node, after.compute_node_id) == (None, None, None)
 
 
@@ -137,7 +137,7 @@ def test_only_a_server_that_waits_for_a_host_settles_on_one(
 ) -> None:
     guest = created(database, server(**changes))
     assert database.write(lambda conn: servers.settle(conn, guest.uuid, "gpu001", "gpu001.lab", 7, now=NOW)) == waits
-    after = got(database, guest.uuid)
+    after = load(database, guest.uuid)
     if waits:
         assert (after.host, after.node, after.compute_node_id) == ("gpu001", "gpu001.lab", 7)
         assert after.task_state is TaskState.SPAWNING
@@ -150,8 +150,8 @@ def test_a_deleted_server_is_returned_only_on_request(database: Database) -> Non
     assert database.write(lambda conn: servers.soft_delete(conn, guest.uuid, now=NOW))
     assert not database.write(lambda conn: servers.soft_delete(conn, guest.uuid))
     with pytest.raises(ServerNotFound, match=guest.uuid):
-        got(database, guest.uuid)
-    gone = got(database, guest.uuid, deleted_too=True)
+        load(database, guest.uuid)
+    gone = load(database, guest.uuid, deleted_too=True)
     assert (gone.deleted, gone.vm_state, gone.task_state) == (guest.id, VmState.DELETED, None)
     assert (gone.terminated_at, gone.tags, gone.metadata) == (NOW, (), {"k": "v"})
     assert found(database) == []
@@ -164,9 +164,9 @@ def test_a_project_sees_only_its_own_servers(database: Database) -> None:
     mine = created(database, server("mine", project_id="p1"))
     created(database, server("theirs", project_id="p2"))
     assert found(database, project_id="p1") == ["mine"]
-    assert got(database, mine.uuid, project_id="p1").display_name == "mine"
+    assert load(database, mine.uuid, project_id="p1").display_name == "mine"
     with pytest.raises(ServerNotFound):
-        got(database, mine.uuid, project_id="p2")
+        load(database, mine.uuid, project_id="p2")
     with database.read() as conn:
         assert servers.by_name(conn, "theirs", project_id="p1") == ()
         assert [each.project_id for each in servers.by_name(conn, "theirs")] == ["p2"]
@@ -267,13 +267,13 @@ def test_counts_by_state(database: Database) -> None:
 def test_metadata_is_set_key_by_key_or_as_a_whole(database: Database) -> None:
     uuid = created(database, server(metadata={"a": "1", "b": "2"})).uuid
     database.write(lambda conn: server_labels.set_metadata(conn, uuid, {"b": "3", "c": "4"}))
-    assert got(database, uuid).metadata == {"a": "1", "b": "3", "c": "4"}
+    assert load(database, uuid).metadata == {"a": "1", "b": "3", "c": "4"}
     assert database.write(lambda conn: server_labels.delete_metadata(conn, uuid, "a"))
     assert not database.write(lambda conn: server_labels.delete_metadata(conn, uuid, "a"))
     database.write(lambda conn: server_labels.set_metadata(conn, uuid, {"d": "5"}, replace=True))
-    assert got(database, uuid).metadata == {"d": "5"}
+    assert load(database, uuid).metadata == {"d": "5"}
     database.write(lambda conn: server_labels.set_metadata(conn, uuid, {}, replace=True))
-    assert got(database, uuid).metadata == {}
+    assert load(database, uuid).metadata == {}
 
 
 def test_the_newest_fault_counts_and_a_long_one_is_kept_whole(database: Database) -> None:

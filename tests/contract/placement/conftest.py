@@ -20,7 +20,7 @@ from tests.servers.placement import forks
 
 
 @dataclass
-class Ledger:
+class RunningPlacement:
     """A running Placement. ``events`` records the client's requests, and ``database`` is Placement's SQLite file."""
 
     database: Path
@@ -30,7 +30,7 @@ class Ledger:
 
 
 @pytest.fixture
-def ledger(tmp_path: Path) -> Iterator[Ledger]:
+def placement(tmp_path: Path) -> Iterator[RunningPlacement]:
     """Start an empty Placement."""
     database = tmp_path / "placement.sqlite3"
     server = EmbeddedPlacement(Authenticator(), database, tmp_path / "placement.log", "127.0.0.1", 0, forks())
@@ -38,6 +38,8 @@ def ledger(tmp_path: Path) -> Iterator[Ledger]:
     events: list[HopEvent] = []
     adapter = placement_adapter(Settings(), Endpoint(server.url, server.own_token))
     try:
-        yield Ledger(database, server, PlacementClient(Transport(adapter, HopTracer(events=events.append))), events)
+        yield RunningPlacement(
+            database, server, PlacementClient(Transport(adapter, HopTracer(events=events.append))), events
+        )
     finally:
         server.stop()

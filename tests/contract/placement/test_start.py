@@ -59,7 +59,7 @@ def test_a_policy_file_in_the_home_folder_is_ignored(tmp_path: Path, monkeypatch
         server.stop()
 
 
-def of_a_newer_one(folder: Path) -> None:
+def create_newer_database(folder: Path) -> None:
     """Create a database at a revision that this Placement does not know."""
     with closing(sqlite3.connect(folder / "placement.sqlite3")) as database:
         database.execute("CREATE TABLE alembic_version (version_num VARCHAR(32))")
@@ -68,7 +68,7 @@ def of_a_newer_one(folder: Path) -> None:
 
 
 def test_an_unusable_database_fails_the_start_with_placements_error(tmp_path: Path) -> None:
-    of_a_newer_one(tmp_path)
+    create_newer_database(tmp_path)
     server = placement(tmp_path)
     server.start()
     with pytest.raises(JetbridgeError, match=r"placement\.sqlite3: .*'of-a-newer-one' \(more in .*placement\.log\)"):
@@ -77,7 +77,7 @@ def test_an_unusable_database_fails_the_start_with_placements_error(tmp_path: Pa
 
 @pytest.mark.parametrize("alone", [False, True])
 def test_no_process_serves_without_the_placement_that_it_embeds(tmp_path: Path, alone: bool) -> None:
-    of_a_newer_one(tmp_path)
+    create_newer_database(tmp_path)
     file = tmp_path / "fleet.yaml"
     file.write_text("hosts: [{name: h1, vcpus: 8, memory_mb: 8192}]")
     process: Process = (

@@ -6,7 +6,7 @@ import pytest
 from tests.system.access import rows
 from tests.system.access.table import HOST, USERS, World
 from tests.system.cloud import fleet, gpu, host, running
-from tests.unit.api.doors import PasswordFile
+from tests.unit.api.app import PasswordFile
 
 ROWS = [
     row
@@ -18,15 +18,15 @@ ROWS = [
 @pytest.fixture(scope="package")
 def world(tmp_path_factory):
     folder = tmp_path_factory.mktemp("access")
-    people = PasswordFile(folder / "users")
+    accounts = PasswordFile(folder / "users")
     for name, (project, role) in USERS.items():
-        people.add(name, "pw", project, role)
+        accounts.add(name, "pw", project, role)
     content = fleet(
         host(HOST, [gpu(0x10), gpu(0x11, product_id="20b5")], networks=["default", "br-mgmt"], disk_gb=1000),
         host(f"{HOST}-2", [gpu(0x10)], disk_gb=1000),
         accelerator={"device_spec": [{"vendor_id": "10de", "product_id": "20b5", "type": "GPU"}]},
     )
-    with running(folder, content, people.settings) as cloud:
+    with running(folder, content, accounts.settings) as cloud:
         cloud.client.auth = ("admin", "pw")
         cloud.flavor("small", {}, id="small")
         yield World(cloud)

@@ -4,7 +4,7 @@ import pytest
 
 from jetbridge.api.host_names import without
 from tests.system.cloud import fleet, gpu, host, running
-from tests.unit.api.doors import PasswordFile
+from tests.unit.api.app import PasswordFile
 
 ADMIN, MEMBER = ("admin", "pw"), ("member", "pw")
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -14,12 +14,12 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 def cloud(tmp_path_factory):
     """Servers with a GPU land on a host that cannot define a guest."""
     folder = tmp_path_factory.mktemp("names")
-    people = PasswordFile(folder / "users")
-    people.add(*ADMIN, "admin", "admin")
-    people.add(*MEMBER, "vision", "member")
+    accounts = PasswordFile(folder / "users")
+    accounts.add(*ADMIN, "admin", "admin")
+    accounts.add(*MEMBER, "vision", "member")
     broken = {"fail": {"define_domain": {"error": "internal error: no room"}}}
     hosts = host("secret-1.example.org", [gpu(0x10)], simulate=broken), host("secret-2", [])
-    with running(folder, fleet(*hosts), people.settings) as started:
+    with running(folder, fleet(*hosts), accounts.settings) as started:
         started.client.auth = ADMIN
         started.flavor("gpu", GPU, id="gpu")
         started.flavor("plain", {}, id="plain")

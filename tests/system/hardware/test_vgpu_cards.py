@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.system import ledger
+from tests.system import allocations
 from tests.system.cloud import gpu
 
 VGPU = {"resources:VGPU": "1"}
@@ -33,7 +33,7 @@ def test_servers_keep_their_places_when_vfs_appear_late(rig, kind):
 
 def test_an_idle_card_keeps_its_provider_without_vfs_and_while_disabled(rig, kind):
     rig.set(devices=card(kind), config=CONFIG)
-    client = ledger.client_of(rig.cloud)
+    client = allocations.client_of(rig.cloud)
     provider = client.provider_named(f"{rig.name}_pci_0000_3b_00_0").uuid
     generation, traits = client.traits(provider)
     client.set_traits(provider, generation, traits | {"HW_GPU_API_VULKAN"})
@@ -60,5 +60,5 @@ def test_a_vgpu_follows_its_renumbered_card(rig, kind):
     server = rig.boot(None, VGPU)
     rig.reboot(devices=card(kind, bus=0x4B))
     assert rig.act(server, "os-start") == "ACTIVE"
-    assert set(ledger.allocation(rig.cloud, server)) == {rig.name, f"{rig.name}_pci_0000_4b_00_0"}
+    assert set(allocations.allocation(rig.cloud, server)) == {rig.name, f"{rig.name}_pci_0000_4b_00_0"}
     assert rig.audit() == []

@@ -39,7 +39,7 @@ def cyborg() -> Iterator[FakeCyborg]:
         yield fake
 
 
-def nobody_there() -> AcceleratorClient:
+def unreachable_client() -> AcceleratorClient:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
@@ -57,7 +57,7 @@ def test_error_status_is_reported_as_an_invalid_response(cyborg: FakeCyborg, sta
 def test_unreachable_service_is_reported_as_a_communication_error() -> None:
     for error, call in CALLS:
         with pytest.raises(error, match="could not communicate"):
-            call(nobody_there())
+            call(unreachable_client())
 
 
 def test_profile_lookup_requires_exactly_one_match(cyborg: FakeCyborg) -> None:
@@ -112,7 +112,7 @@ def test_failed_delete_by_uuid_is_only_logged(cyborg: FakeCyborg, caplog: pytest
     cyborg.answer = lambda request: (404, {})
     with caplog.at_level(logging.WARNING):
         cyborg.client.delete(["a1", "a2"])
-        nobody_there().delete(["a3"])
+        unreachable_client().delete(["a3"])
     assert cyborg.requests[0].query == {"arqs": "a1,a2"}
     assert "a1, a2" in caplog.text
     assert "a3" in caplog.text

@@ -28,7 +28,7 @@ def test_a_line_may_offer_mediated_devices() -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "said"),
+    ("line", "message"),
     [
         ({**T4}, "type=None"),
         ({**T4, "type": "TPU"}, "type='TPU': write one of GPU, FPGA"),
@@ -46,10 +46,10 @@ def test_a_line_may_offer_mediated_devices() -> None:
         ({"address": "zz:00.0", "type": "GPU"}, "zz"),
     ],
 )
-def test_invalid_line_error_names_the_key_and_value(line: dict[str, Any], said: str) -> None:
+def test_invalid_line_error_names_the_key_and_value(line: dict[str, Any], message: str) -> None:
     with pytest.raises(InvalidConfiguration) as refused:
         parse_accelerator_specs([json.dumps(line)], NoFacts())
-    assert said in refused.value.message
+    assert message in refused.value.message
     assert "[pci]" not in refused.value.message
 
 

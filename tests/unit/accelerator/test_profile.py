@@ -60,7 +60,7 @@ def test_a_profile_is_kept_trimmed_and_as_text() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "groups", "said"),
+    ("name", "groups", "message"),
     [
         ("in fer", [{"resources:PGPU": "1"}], "name 'in fer'"),
         ("a", [], "groups is empty"),
@@ -75,7 +75,7 @@ def test_a_profile_is_kept_trimmed_and_as_text() -> None:
         ("a", [{"resources:PGPU": "1", "resources: PGPU": "2"}], "resources:PGPU is there twice"),
     ],
 )
-def test_invalid_profile_error_names_the_problem(name: str, groups: list[Any], said: str) -> None:
+def test_invalid_profile_error_names_the_problem(name: str, groups: list[Any], message: str) -> None:
     with pytest.raises(Invalid, match="evice profile") as refused:
         check_profile(name, groups)
-    assert said in refused.value.message
+    assert message in refused.value.message

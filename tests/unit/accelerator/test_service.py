@@ -33,19 +33,19 @@ def new_id() -> str:
     return str(uuid.uuid4())
 
 
-def who(project: str, *roles: str) -> RequestContext:
+def context_of(project: str, *roles: str) -> RequestContext:
     return RequestContext("user", project, frozenset(roles or ("member",)), "req-1")
 
 
-ADMIN, ANN, BOB = who("admin", "admin"), who("physics"), who("biology")
-SERVICE = who("services", "service")
+ADMIN, ANN, BOB = context_of("admin", "admin"), context_of("physics"), context_of("biology")
+SERVICE = context_of("services", "service")
 
 
 @dataclass
-class Stage:
+class Harness:
     database: Database
     service: AcceleratorService
-    told: list[BoundEvent] = field(default_factory=list)
+    notified: list[BoundEvent] = field(default_factory=list)
     node_id: int = 0
 
     def declare(self, *reports: dict[str, object], line: dict[str, object] | None = None) -> list[Accelerator]:
@@ -87,239 +87,241 @@ class Stage:
 
 
 @pytest.fixture
-def stage(tmp_path: Path) -> Iterator[Stage]:
+def harness(tmp_path: Path) -> Iterator[Harness]:
     database = new_database(tmp_path / "jetbridge.sqlite3")
-    told: list[BoundEvent] = []
-    made = Stage(database, AcceleratorService(database, lambda context, events: told.extend(events), new_id), told)
+    notified: list[BoundEvent] = []
+    made = Harness(
+        database, AcceleratorService(database, lambda context, events: notified.extend(events), new_id), notified
+    )
     made.node_id = database.write(lambda conn: compute_nodes.upsert(conn, node("gpu1"))).id
     yield made
     database.close()
 
 
-def test_bind_notifies_compute_and_delete_frees_the_handle(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs()
+def test_bind_notifies_compute_and_delete_frees_the_handle(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs()
     server = new_id()
-    assert stage.bind([arq], [card.rp_uuid], server) == ["Bound"]
-    assert stage.told == [BoundEvent(server, arq.uuid, "completed")]
-    bound = stage.service.get(ANN, arq.uuid)
+    assert harness.bind([arq], [card.rp_uuid], server) == ["Bound"]
+    assert harness.notified == [BoundEvent(server, arq.uuid, "completed")]
+    bound = harness.service.get(ANN, arq.uuid)
     assert bound.handle is not None
     assert (bound.hostname, bound.instance_uuid, bound.handle.info["bus"]) == ("gpu1", server, "3b")
-    stage.service.delete_of_server(SERVICE, server)
-    stage.service.delete_of_server(SERVICE, server)
+    harness.service.delete_of_server(SERVICE, server)
+    harness.service.delete_of_server(SERVICE, server)
     with pytest.raises(NotFound):
-        stage.service.get(ANN, arq.uuid)
-    assert stage.service.devices()[0].handles[0].arq_uuid is None
+        harness.service.get(ANN, arq.uuid)
+    assert harness.service.devices()[0].handles[0].arq_uuid is None
 
 
-def test_second_binding_to_a_single_handle_fails(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    first, second = stage.arqs(amount=2)
-    assert stage.bind([first, second], [card.rp_uuid] * 2) == ["Bound", "BindFailed"]
-    assert [event.status for event in stage.told] == ["completed", "failed"]
+def test_second_binding_to_a_single_handle_fails(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    first, second = harness.arqs(amount=2)
+    assert harness.bind([first, second], [card.rp_uuid] * 2) == ["Bound", "BindFailed"]
+    assert [event.status for event in harness.notified] == ["completed", "failed"]
 
 
-def test_a_request_is_bound_again_after_it_was_unbound(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs()
-    stage.bind([arq], [card.rp_uuid])
+def test_a_request_is_bound_again_after_it_was_unbound(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs()
+    harness.bind([arq], [card.rp_uuid])
     with pytest.raises(Conflict, match="is Bound"):
-        stage.bind([arq], [card.rp_uuid])
-    stage.service.bind(SERVICE, {arq.uuid: None})
-    unbound = stage.service.get(ANN, arq.uuid)
+        harness.bind([arq], [card.rp_uuid])
+    harness.service.bind(SERVICE, {arq.uuid: None})
+    unbound = harness.service.get(ANN, arq.uuid)
     assert (unbound.state.value, unbound.instance_uuid, unbound.handle) == ("Unbound", None, None)
-    assert stage.bind([arq], [card.rp_uuid]) == ["Bound"]
+    assert harness.bind([arq], [card.rp_uuid]) == ["Bound"]
 
 
-def test_second_bind_call_for_a_server_conflicts(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
+def test_second_bind_call_for_a_server_conflicts(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
     server = new_id()
-    stage.bind(stage.arqs(), [card.rp_uuid], server)
-    (late,) = stage.arqs()
+    harness.bind(harness.arqs(), [card.rp_uuid], server)
+    (late,) = harness.arqs()
     with pytest.raises(Conflict, match=server):
-        stage.bind([late], [card.rp_uuid], server)
-    assert stage.state(late) == "Initial"
+        harness.bind([late], [card.rp_uuid], server)
+    assert harness.state(late) == "Initial"
 
 
-def test_binding_to_an_unknown_provider_fails(stage: Stage) -> None:
-    stage.declare(report("0000:3b:00.0"))
-    assert stage.bind(stage.arqs(), [new_id()]) == ["BindFailed"]
+def test_binding_to_an_unknown_provider_fails(harness: Harness) -> None:
+    harness.declare(report("0000:3b:00.0"))
+    assert harness.bind(harness.arqs(), [new_id()]) == ["BindFailed"]
 
 
-def test_a_disabled_device_is_not_bound(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    stage.service.enable(ADMIN, card.device_uuid, False)
-    (arq,) = stage.arqs()
-    assert stage.bind([arq], [card.rp_uuid]) == ["BindFailed"]
-    stage.service.enable(ADMIN, card.device_uuid, True)
-    stage.service.bind(SERVICE, {arq.uuid: None})
-    assert stage.bind([arq], [card.rp_uuid]) == ["Bound"]
+def test_a_disabled_device_is_not_bound(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    harness.service.enable(ADMIN, card.device_uuid, False)
+    (arq,) = harness.arqs()
+    assert harness.bind([arq], [card.rp_uuid]) == ["BindFailed"]
+    harness.service.enable(ADMIN, card.device_uuid, True)
+    harness.service.bind(SERVICE, {arq.uuid: None})
+    assert harness.bind([arq], [card.rp_uuid]) == ["Bound"]
 
 
-def test_disabling_a_device_increments_the_host_generation(stage: Stage) -> None:
+def test_disabling_a_device_increments_the_host_generation(harness: Harness) -> None:
     """The agent uses the generation to notice that Placement needs an update."""
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    before = stage.generation()
-    stage.service.enable(ADMIN, card.device_uuid, False)
-    assert stage.generation() > before
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    before = harness.generation()
+    harness.service.enable(ADMIN, card.device_uuid, False)
+    assert harness.generation() > before
 
 
 # --- one device, one owner ---
 
 
-def pci_row(stage: Stage, address: str, **values: object) -> None:
+def pci_row(harness: Harness, address: str, **values: object) -> None:
     def write(conn: Connection) -> None:
-        compute_nodes.lock(conn, stage.node_id)
-        pci_devices.save(conn, [device(stage.node_id, address, **values)])
+        compute_nodes.lock(conn, harness.node_id)
+        pci_devices.save(conn, [device(harness.node_id, address, **values)])
 
-    stage.database.write(write)
+    harness.database.write(write)
 
 
-def test_pf_is_withheld_while_its_vf_is_bound(stage: Stage) -> None:
-    pci_row(stage, PF, dev_type=life.DeviceType.PF)
-    (card,) = stage.declare(report(VF, PF))
-    (arq,) = stage.arqs()
-    assert stage.bind([arq], [card.rp_uuid]) == ["Bound"]
-    assert stage.conditions() == [Condition.ACCELERATOR]
-    with stage.database.read() as conn:
+def test_pf_is_withheld_while_its_vf_is_bound(harness: Harness) -> None:
+    pci_row(harness, PF, dev_type=life.DeviceType.PF)
+    (card,) = harness.declare(report(VF, PF))
+    (arq,) = harness.arqs()
+    assert harness.bind([arq], [card.rp_uuid]) == ["Bound"]
+    assert harness.conditions() == [Condition.ACCELERATOR]
+    with harness.database.read() as conn:
         assert pools.by_node(conn) == {}  # so that no claim can take it
-    stage.service.bind(SERVICE, {arq.uuid: None})
-    assert stage.conditions() == [Condition.OK]
+    harness.service.bind(SERVICE, {arq.uuid: None})
+    assert harness.conditions() == [Condition.OK]
 
 
-def test_vf_binding_fails_while_its_pf_is_allocated(stage: Stage) -> None:
+def test_vf_binding_fails_while_its_pf_is_allocated(harness: Harness) -> None:
     owner = new_id()
-    pci_row(stage, PF, dev_type=life.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r")
-    (card,) = stage.declare(report(VF, PF))
-    assert stage.bind(stage.arqs(), [card.rp_uuid]) == ["BindFailed"]
-    assert stage.conditions() == [Condition.OK]
+    pci_row(harness, PF, dev_type=life.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r")
+    (card,) = harness.declare(report(VF, PF))
+    assert harness.bind(harness.arqs(), [card.rp_uuid]) == ["BindFailed"]
+    assert harness.conditions() == [Condition.OK]
 
 
-def test_bound_pf_withholds_its_vfs_from_pci_passthrough(stage: Stage) -> None:
-    pci_row(stage, VF, dev_type=life.DeviceType.VF, parent_addr=PF)
-    pci_row(stage, "0000:5e:00.0")
-    (card,) = stage.declare(report(PF))
-    stage.bind(stage.arqs(), [card.rp_uuid])
-    assert stage.conditions() == [Condition.OK, Condition.ACCELERATOR]
+def test_bound_pf_withholds_its_vfs_from_pci_passthrough(harness: Harness) -> None:
+    pci_row(harness, VF, dev_type=life.DeviceType.VF, parent_addr=PF)
+    pci_row(harness, "0000:5e:00.0")
+    (card,) = harness.declare(report(PF))
+    harness.bind(harness.arqs(), [card.rp_uuid])
+    assert harness.conditions() == [Condition.OK, Condition.ACCELERATOR]
 
 
 # --- project isolation ---
 
 
-def test_two_projects_do_not_see_each_others_requests(stage: Stage) -> None:
-    (mine,), (theirs,) = stage.arqs(ANN), stage.arqs(BOB)
-    assert [arq.uuid for arq in stage.service.list(ANN)] == [mine.uuid]
-    assert {arq.uuid for arq in stage.service.list(ADMIN)} == {mine.uuid, theirs.uuid}
+def test_two_projects_do_not_see_each_others_requests(harness: Harness) -> None:
+    (mine,), (theirs,) = harness.arqs(ANN), harness.arqs(BOB)
+    assert [arq.uuid for arq in harness.service.list(ANN)] == [mine.uuid]
+    assert {arq.uuid for arq in harness.service.list(ADMIN)} == {mine.uuid, theirs.uuid}
     with pytest.raises(NotFound):
-        stage.service.get(ANN, theirs.uuid)
+        harness.service.get(ANN, theirs.uuid)
     with pytest.raises(NotFound):
-        stage.service.delete(ANN, [theirs.uuid])
-    assert stage.state(theirs) == "Initial"
+        harness.service.delete(ANN, [theirs.uuid])
+    assert harness.state(theirs) == "Initial"
 
 
-def test_only_a_service_binds(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs(ANN)
+def test_only_a_service_binds(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs(ANN)
     binding = Binding("gpu1", str(card.rp_uuid), new_id())
     for caller in (ANN, BOB, ADMIN):
         with pytest.raises(Forbidden, match="role service"):
-            stage.service.bind(caller, {arq.uuid: binding})
-    stage.service.bind(SERVICE, {arq.uuid: binding})
+            harness.service.bind(caller, {arq.uuid: binding})
+    harness.service.bind(SERVICE, {arq.uuid: binding})
     for caller in (ANN, ADMIN):
         with pytest.raises(Forbidden, match="role service"):
-            stage.service.delete(caller, [arq.uuid])
+            harness.service.delete(caller, [arq.uuid])
         with pytest.raises(Forbidden):
-            stage.service.delete_of_server(caller, binding.instance_uuid)
-    assert stage.state(arq) == "Bound"
+            harness.service.delete_of_server(caller, binding.instance_uuid)
+    assert harness.state(arq) == "Bound"
 
 
-def test_binding_moves_the_request_to_the_project_of_the_server(stage: Stage) -> None:
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs(SERVICE)
-    assert stage.service.list(ANN) == ()
-    stage.service.bind(SERVICE, {arq.uuid: Binding("gpu1", str(card.rp_uuid), new_id(), "physics")})
-    assert [each.uuid for each in stage.service.list(ANN)] == [arq.uuid]
-    assert stage.service.list(BOB) == ()
+def test_binding_moves_the_request_to_the_project_of_the_server(harness: Harness) -> None:
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs(SERVICE)
+    assert harness.service.list(ANN) == ()
+    harness.service.bind(SERVICE, {arq.uuid: Binding("gpu1", str(card.rp_uuid), new_id(), "physics")})
+    assert [each.uuid for each in harness.service.list(ANN)] == [arq.uuid]
+    assert harness.service.list(BOB) == ()
 
 
-def test_owner_can_delete_unbound_requests(stage: Stage) -> None:
-    (arq,) = stage.arqs(ANN)
+def test_owner_can_delete_unbound_requests(harness: Harness) -> None:
+    (arq,) = harness.arqs(ANN)
     with pytest.raises(NotFound, match="unknown"):
-        stage.service.delete(ANN, [arq.uuid, "unknown"])
-    assert stage.service.list(ANN) == ()
+        harness.service.delete(ANN, [arq.uuid, "unknown"])
+    assert harness.service.list(ANN) == ()
 
 
-def given(stage: Stage, task: TaskState | None) -> tuple[Arq, str]:
+def given(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
     """Return an ARQ that is recorded as attached to a guest, and the server's UUID."""
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs(ANN)
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs(ANN)
 
     def boot(conn: Connection) -> str:
         made = servers.create(conn, server("s1"))
-        servers.place(conn, made.uuid, "gpu1", "gpu1", stage.node_id)
+        servers.place(conn, made.uuid, "gpu1", "gpu1", harness.node_id)
         servers.update(conn, made.uuid, task_state=task)
         server_arqs.insert(conn, [ServerArq(made.uuid, 1, "infer", "physics", "device_profile_0", None, arq.uuid)])
         return made.uuid
 
-    uuid_ = stage.database.write(boot)
-    stage.bind([arq], [card.rp_uuid], uuid_)
-    stage.database.write(lambda conn: server_arqs.note_attached(conn, arq.uuid, "PCI", {}, new_id(), None))
+    uuid_ = harness.database.write(boot)
+    harness.bind([arq], [card.rp_uuid], uuid_)
+    harness.database.write(lambda conn: server_arqs.note_attached(conn, arq.uuid, "PCI", {}, new_id(), None))
     return arq, uuid_
 
 
 @pytest.mark.parametrize("task", [TaskState.SPAWNING, None, TaskState.DELETING])
-def test_attached_request_cannot_be_deleted_or_unbound(stage: Stage, task: TaskState | None) -> None:
+def test_attached_request_cannot_be_deleted_or_unbound(harness: Harness, task: TaskState | None) -> None:
     """The protection lasts from before the guest starts until it is gone, whatever the server's state."""
-    arq, uuid_ = given(stage, task)
+    arq, uuid_ = given(harness, task)
     for take in (
-        lambda: stage.service.delete(SERVICE, [arq.uuid]),
-        lambda: stage.service.delete_of_server(SERVICE, uuid_),
-        lambda: stage.service.bind(SERVICE, {arq.uuid: None}),
+        lambda: harness.service.delete(SERVICE, [arq.uuid]),
+        lambda: harness.service.delete_of_server(SERVICE, uuid_),
+        lambda: harness.service.bind(SERVICE, {arq.uuid: None}),
     ):
         with pytest.raises(Conflict, match="delete the server"):
             take()
-    assert stage.state(arq) == "Bound"
-    stage.database.write(lambda conn: server_arqs.note_returned(conn, uuid_))
-    stage.service.delete_of_server(SERVICE, uuid_)
-    assert stage.service.list(ADMIN) == ()
+    assert harness.state(arq) == "Bound"
+    harness.database.write(lambda conn: server_arqs.note_returned(conn, uuid_))
+    harness.service.delete_of_server(SERVICE, uuid_)
+    assert harness.service.list(ADMIN) == ()
 
 
-def test_manually_bound_request_can_be_unbound_and_deleted(stage: Stage) -> None:
+def test_manually_bound_request_can_be_unbound_and_deleted(harness: Harness) -> None:
     """The device was never attached to the guest."""
-    (card,) = stage.declare(report("0000:3b:00.0"))
-    (arq,) = stage.arqs(ANN)
+    (card,) = harness.declare(report("0000:3b:00.0"))
+    (arq,) = harness.arqs(ANN)
 
     def boot(conn: Connection) -> str:
         made = servers.create(conn, server("s1", launched_at=utcnow()))
-        servers.place(conn, made.uuid, "gpu1", "gpu1", stage.node_id)
+        servers.place(conn, made.uuid, "gpu1", "gpu1", harness.node_id)
         return made.uuid
 
-    uuid_ = stage.database.write(boot)
+    uuid_ = harness.database.write(boot)
     for _ in range(2):
-        assert stage.bind([arq], [card.rp_uuid], uuid_) == ["Bound"]
-        stage.service.bind(SERVICE, {arq.uuid: None})
-    stage.bind([arq], [card.rp_uuid], uuid_)
-    stage.service.delete(SERVICE, [arq.uuid])
-    assert stage.service.devices()[0].handles[0].arq_uuid is None
+        assert harness.bind([arq], [card.rp_uuid], uuid_) == ["Bound"]
+        harness.service.bind(SERVICE, {arq.uuid: None})
+    harness.bind([arq], [card.rp_uuid], uuid_)
+    harness.service.delete(SERVICE, [arq.uuid])
+    assert harness.service.devices()[0].handles[0].arq_uuid is None
 
 
 # --- profiles ---
 
 
-def test_only_admins_manage_profiles_and_any_project_can_use_them(stage: Stage) -> None:
+def test_only_admins_manage_profiles_and_any_project_can_use_them(harness: Harness) -> None:
     with pytest.raises(Forbidden, match="role admin"):
-        stage.service.create_profile(ANN, "infer", [{"resources:PGPU": "1"}])
-    stage.service.create_profile(ADMIN, "infer", [{"resources:PGPU": "1"}, {"resources:FPGA": "2"}])
-    assert len(stage.service.create(ANN, "infer")) == 3
-    assert [arq.device_profile_group_id for arq in stage.service.create(ANN, "infer", group_id=1)] == [1, 1]
+        harness.service.create_profile(ANN, "infer", [{"resources:PGPU": "1"}])
+    harness.service.create_profile(ADMIN, "infer", [{"resources:PGPU": "1"}, {"resources:FPGA": "2"}])
+    assert len(harness.service.create(ANN, "infer")) == 3
+    assert [arq.device_profile_group_id for arq in harness.service.create(ANN, "infer", group_id=1)] == [1, 1]
     with pytest.raises(Invalid, match="groups 0 to 1"):
-        stage.service.create(ANN, "infer", group_id=2)
+        harness.service.create(ANN, "infer", group_id=2)
     with pytest.raises(NotFound, match="nothing"):
-        stage.service.create(ANN, "nothing")
+        harness.service.create(ANN, "nothing")
     with pytest.raises(Conflict, match="is used by"):
-        stage.service.delete_profiles(ADMIN, ["infer"])
-    stage.service.delete(ANN, [arq.uuid for arq in stage.service.list(ANN)])
+        harness.service.delete_profiles(ADMIN, ["infer"])
+    harness.service.delete(ANN, [arq.uuid for arq in harness.service.list(ANN)])
     with pytest.raises(Forbidden):
-        stage.service.delete_profiles(ANN, ["infer"])
-    stage.service.delete_profiles(ADMIN, ["infer"])
-    assert stage.service.profiles() == ()
+        harness.service.delete_profiles(ANN, ["infer"])
+    harness.service.delete_profiles(ADMIN, ["infer"])
+    assert harness.service.profiles() == ()

@@ -20,7 +20,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.model.context import ADMIN_ID
-from tests.unit.api.doors import Door, PasswordFile, basic, open_door
+from tests.unit.api.app import Api, PasswordFile, basic, open_api
 
 HASH = "$2b$04$" + "a" * 53
 
@@ -36,31 +36,31 @@ def whoami(services: ApiServices) -> APIRouter:
 
 
 @pytest.fixture
-def people(tmp_path: Path) -> PasswordFile:
+def accounts(tmp_path: Path) -> PasswordFile:
     return PasswordFile(tmp_path / "users")
 
 
 @pytest.fixture
-def door(tmp_path: Path, people: PasswordFile) -> Iterator[Door]:
-    people.add("root", "s3cret", "admin", "admin")
-    people.add("ann", "päss:word", "physics", "member")
-    with open_door(tmp_path, [whoami, identity.router], settings=people.settings) as door:
-        yield door
+def api(tmp_path: Path, accounts: PasswordFile) -> Iterator[Api]:
+    accounts.add("root", "s3cret", "admin", "admin")
+    accounts.add("ann", "päss:word", "physics", "member")
+    with open_api(tmp_path, [whoami, identity.router], settings=accounts.settings) as api:
+        yield api
 
 
 ANN = basic("ann", "päss:word")
 
 
 def test_without_authentication_everybody_is_admin_with_fixed_ids(tmp_path: Path) -> None:
-    with open_door(tmp_path, [whoami]) as door:
+    with open_api(tmp_path, [whoami]) as api:
         for headers in ({}, {"X-Auth-Token": "anything"}, basic("who", "ever"), {"Authorization": "Bearer x"}):
-            me = door.get("/jetbridge/v1/me", headers=headers).json()
+            me = api.get("/jetbridge/v1/me", headers=headers).json()
             assert (me["user"], me["project"]) == (ADMIN_ID, ADMIN_ID)
             assert me["roles"] == ["admin", "member", "reader", "service"]
 
 
-def test_context_has_the_users_ids_roles_and_the_responses_request_id(door: Door) -> None:
-    first, again = (door.get("/jetbridge/v1/me", headers=ANN) for _ in range(2))
+def test_context_has_the_users_ids_roles_and_the_responses_request_id(api: Api) -> None:
+    first, again = (api.get("/jetbridge/v1/me", headers=ANN) for _ in range(2))
     me = first.json()
     assert me["roles"] == ["member", "reader"]
     assert len(me["user"]) == len(me["project"]) == 32
@@ -86,41 +86,41 @@ def test_context_has_the_users_ids_roles_and_the_responses_request_id(door: Door
         pytest.param({"X-Auth-Token": "WyJyb290Iiw5ZTk5XQ==.00"}, id="forged token"),
     ],
 )
-def test_invalid_credentials_get_401_with_a_basic_challenge(door: Door, headers: dict[str, str]) -> None:
-    answer = door.get("/jetbridge/v1/me", headers=headers)
+def test_invalid_credentials_get_401_with_a_basic_challenge(api: Api, headers: dict[str, str]) -> None:
+    answer = api.get("/jetbridge/v1/me", headers=headers)
     assert answer.status_code == 401
     assert answer.headers["www-authenticate"].startswith("Basic ")
     assert answer.json()["error"]["message"]
 
 
-def test_a_wrong_password_is_refused_after_the_right_one_was_cached(door: Door) -> None:
-    assert door.get("/jetbridge/v1/me", headers=ANN).status_code == 200
-    assert door.get("/jetbridge/v1/me", headers=basic("ann", "päss:wor")).status_code == 401
-    assert door.get("/jetbridge/v1/me", headers=basic("root", "päss:word")).status_code == 401
-    assert door.get("/jetbridge/v1/me", headers=ANN).status_code == 200
+def test_a_wrong_password_is_refused_after_the_right_one_was_cached(api: Api) -> None:
+    assert api.get("/jetbridge/v1/me", headers=ANN).status_code == 200
+    assert api.get("/jetbridge/v1/me", headers=basic("ann", "päss:wor")).status_code == 401
+    assert api.get("/jetbridge/v1/me", headers=basic("root", "päss:word")).status_code == 401
+    assert api.get("/jetbridge/v1/me", headers=ANN).status_code == 200
 
 
-def test_correct_passwords_are_cached_but_not_in_plain_text(people: PasswordFile) -> None:
-    people.add("ann", "hunter22", "p", "member")
-    authenticator = Authenticator.from_settings(people.settings)
+def test_correct_passwords_are_cached_but_not_in_plain_text(accounts: PasswordFile) -> None:
+    accounts.add("ann", "hunter22", "p", "member")
+    authenticator = Authenticator.from_settings(accounts.settings)
     assert authenticator.remembered("ann", "hunter22") is None
     principal = authenticator.check_password("ann", "hunter22")
     assert authenticator.remembered("ann", "hunter22") == principal
     assert b"hunter22" not in b"".join(authenticator._known)
 
 
-def test_a_password_that_bcrypt_would_truncate_is_refused(people: PasswordFile) -> None:
-    people.add("ann", "x" * 72, "p", "member")
-    authenticator = Authenticator.from_settings(people.settings)
+def test_a_password_that_bcrypt_would_truncate_is_refused(accounts: PasswordFile) -> None:
+    accounts.add("ann", "x" * 72, "p", "member")
+    authenticator = Authenticator.from_settings(accounts.settings)
     assert authenticator.check_password("ann", "x" * 72).user_name == "ann"
     with pytest.raises(Unauthorized):
         authenticator.check_password("ann", "x" * 72 + "y")
 
 
-def test_tokens_expire(people: PasswordFile) -> None:
-    people.add("ann", "pw", "p", "member")
+def test_tokens_expire(accounts: PasswordFile) -> None:
+    accounts.add("ann", "pw", "p", "member")
     now = [1000.0]
-    authenticator = Authenticator(read_password_file(people.path), clock=lambda: now[0])
+    authenticator = Authenticator(read_password_file(accounts.path), clock=lambda: now[0])
     token, ends = authenticator.issue_token(authenticator.check_password("ann", "pw"))
     assert authenticator.check_token(token)[0].user_name == "ann"
     now[0] = ends
@@ -129,9 +129,9 @@ def test_tokens_expire(people: PasswordFile) -> None:
         authenticator.check_token(token)
 
 
-def test_a_token_of_another_installation_is_refused(people: PasswordFile) -> None:
-    people.add("ann", "pw", "p", "member")
-    one, other = Authenticator.from_settings(people.settings), Authenticator.from_settings(people.settings)
+def test_a_token_of_another_installation_is_refused(accounts: PasswordFile) -> None:
+    accounts.add("ann", "pw", "p", "member")
+    one, other = Authenticator.from_settings(accounts.settings), Authenticator.from_settings(accounts.settings)
     token, _ = one.issue_token(one.check_password("ann", "pw"))
     with pytest.raises(Unauthorized):
         other.check_token(token)
@@ -146,10 +146,10 @@ def test_arbitrary_text_is_not_a_valid_token(text: str) -> None:
 
 @pytest.mark.parametrize("user", ["ann", "nobody", "\ud800"])
 @pytest.mark.parametrize("password", ["\ud800", "\x00", "p" * 100_000])
-def test_a_surrogate_nul_or_huge_password_gets_400_or_401(door: Door, user: str, password: str) -> None:
+def test_a_surrogate_nul_or_huge_password_gets_400_or_401(api: Api, user: str, password: str) -> None:
     user_of = {"name": user, "password": password, "domain": {"id": "default"}}
     body = {"auth": {"identity": {"methods": ["password"], "password": {"user": user_of}}}}
-    answer = door.post(
+    answer = api.post(
         "/identity/v3/auth/tokens", content=json.dumps(body), headers={"Content-Type": "application/json"}
     )
     assert answer.status_code in (400, 401)
@@ -183,11 +183,11 @@ _AUTHENTICATOR = Authenticator(users={})
         (f"root:{HASH}:p:member", ["line 3", "line 2"]),
     ],
 )
-def test_a_bad_line_stops_the_start_naming_file_and_line(people: PasswordFile, line: str, words: list[str]) -> None:
-    people.path.write_text(f"# people\nroot:{HASH}:admin:admin\n{line}\n")
+def test_a_bad_line_stops_the_start_naming_file_and_line(accounts: PasswordFile, line: str, words: list[str]) -> None:
+    accounts.path.write_text(f"# people\nroot:{HASH}:admin:admin\n{line}\n")
     with pytest.raises(InvalidConfiguration) as refusal:
-        read_password_file(people.path)
-    assert [word for word in [str(people.path), *words] if word not in refusal.value.message] == []
+        read_password_file(accounts.path)
+    assert [word for word in [str(accounts.path), *words] if word not in refusal.value.message] == []
 
 
 @pytest.mark.parametrize(
@@ -204,22 +204,22 @@ def test_invalid_auth_settings_are_refused_at_start(settings: Settings, words: l
     assert [word for word in words if word not in refusal.value.message] == []
 
 
-def test_a_hash_from_htpasswd_is_accepted(people: PasswordFile) -> None:
+def test_a_hash_from_htpasswd_is_accepted(accounts: PasswordFile) -> None:
     hashed = bcrypt.hashpw(b"pw", bcrypt.gensalt(4)).decode().replace("$2b$", "$2y$")
-    people.path.write_text(f"ann:{hashed}:p:admin , member\n\n")
-    authenticator = Authenticator.from_settings(people.settings)
+    accounts.path.write_text(f"ann:{hashed}:p:admin , member\n\n")
+    authenticator = Authenticator.from_settings(accounts.settings)
     assert authenticator.check_password("ann", "pw").roles == {"admin", "member", "reader"}
 
 
-def test_the_admin_project_keeps_its_id_when_authentication_is_enabled(people: PasswordFile) -> None:
-    people.add("admin", "pw", "admin", "admin")
-    people.add("other", "pw", "other", "member")
-    entries = read_password_file(people.path)
+def test_the_admin_project_keeps_its_id_when_authentication_is_enabled(accounts: PasswordFile) -> None:
+    accounts.add("admin", "pw", "admin", "admin")
+    accounts.add("other", "pw", "other", "member")
+    entries = read_password_file(accounts.path)
     assert entries["admin"].principal.project_id == ADMIN_ID
     assert entries["other"].principal.project_id != ADMIN_ID
 
 
-def test_token_requests_and_basic_auth_share_two_bcrypt_threads(door, monkeypatch):
+def test_token_requests_and_basic_auth_share_two_bcrypt_threads(api, monkeypatch):
     running, seen = [], []
 
     def slow_check(password, hashed):
@@ -231,10 +231,10 @@ def test_token_requests_and_basic_auth_share_two_bcrypt_threads(door, monkeypatc
 
     def log_in(number):
         if number % 2:
-            return door.get("/jetbridge/v1/me", headers=basic("ann", "wrong")).status_code
+            return api.get("/jetbridge/v1/me", headers=basic("ann", "wrong")).status_code
         user = {"name": "ann", "password": "wrong", "domain": {"id": "default"}}
         body = {"auth": {"identity": {"methods": ["password"], "password": {"user": user}}}}
-        return door.post("/identity/v3/auth/tokens", json=body).status_code
+        return api.post("/identity/v3/auth/tokens", json=body).status_code
 
     monkeypatch.setattr(bcrypt, "checkpw", slow_check)
     with ThreadPoolExecutor(8) as pool:

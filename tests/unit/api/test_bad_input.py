@@ -102,7 +102,7 @@ def _quoted(text: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("content", "content_type", "said"),
+    ("content", "content_type", "expected"),
     [
         (b"{", "application/json", "not valid JSON"),
         (b"", "application/json", "missing"),
@@ -119,11 +119,11 @@ def _quoted(text: str) -> str:
     ],
 )
 def test_a_bad_body_is_refused_with_field_value_and_fix(
-    shared: Cloud, content: bytes, content_type: str, said: str
+    shared: Cloud, content: bytes, content_type: str, expected: str
 ) -> None:
     answer = shared.client.post("/compute/v2.1/flavors", content=content, headers={"Content-Type": content_type})
     assert answer.status_code == 400
-    assert said in message(answer)
+    assert expected in message(answer)
 
 
 @pytest.mark.parametrize("field", ["name", "imageRef", "flavorRef", "key_name", "user_data", "availability_zone"])

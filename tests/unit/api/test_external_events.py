@@ -10,7 +10,7 @@ from tests.unit.api.clouds import Cloud, message
 BOUND = "accelerator-request-bound"
 
 
-def tell(cloud: Cloud, *events: dict[str, Any], version: str = "2.82") -> Any:
+def post_events(cloud: Cloud, *events: dict[str, Any], version: str = "2.82") -> Any:
     return cloud.ask("POST", "/os-server-external-events", {"events": list(events)}, version=version)
 
 
@@ -22,7 +22,7 @@ def waiting(cloud: Cloud, server: str) -> str:
     return arq
 
 
-def noted(cloud: Cloud, server: str) -> list[str | None]:
+def recorded_events(cloud: Cloud, server: str) -> list[str | None]:
     with cloud.database.read() as conn:
         return [row.event for row in server_arqs.of_server(conn, server)]
 
@@ -33,9 +33,9 @@ def test_an_event_is_stored_with_its_request_and_sent_to_its_host(cloud: Cloud) 
     arq = waiting(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "completed"}
     for _ in range(2):  # it may be delivered twice
-        answer = tell(cloud, event)
+        answer = post_events(cloud, event)
         assert (answer.status_code, answer.json()) == (200, {"events": [{**event, "code": 200}]})
-    assert noted(cloud, server) == ["completed"]
+    assert recorded_events(cloud, server) == ["completed"]
     woken = cloud.inbox.wait("external_event", 2)
     assert woken[0] == {"server_uuid": server, "name": BOUND, "tag": arq, "status": "completed"}
 
@@ -45,11 +45,11 @@ def test_an_in_progress_event_records_no_result(cloud: Cloud) -> None:
     server = cloud.booted()
     arq = waiting(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "in-progress"}
-    answer = tell(cloud, event)
+    answer = post_events(cloud, event)
     assert (answer.status_code, answer.json()) == (200, {"events": [{**event, "code": 200}]})
-    assert noted(cloud, server) == [None]
-    assert tell(cloud, {**event, "status": "failed"}).status_code == 200
-    assert noted(cloud, server) == ["failed"]
+    assert recorded_events(cloud, server) == [None]
+    assert post_events(cloud, {**event, "status": "failed"}).status_code == 200
+    assert recorded_events(cloud, server) == ["failed"]
 
 
 def test_each_event_has_a_code_of_its_own(cloud: Cloud) -> None:
@@ -61,21 +61,21 @@ def test_each_event_has_a_code_of_its_own(cloud: Cloud) -> None:
         {"name": BOUND, "server_uuid": other, "tag": "a"},
         {"name": "network-changed", "server_uuid": server},
     ]
-    answer = tell(cloud, *events)
+    answer = post_events(cloud, *events)
     assert answer.status_code == 207
     assert [event["code"] for event in answer.json()["events"]] == [400, 404, 200]
     assert other not in cloud.ask("GET", "/servers").text
-    assert message(tell(cloud, events[1])).startswith("No instances found")
+    assert message(post_events(cloud, events[1])).startswith("No instances found")
 
 
 def test_wrong_events_are_refused(cloud: Cloud) -> None:
     server = str(uuid.uuid4())
-    for body, version, said in (
+    for body, version, expected in (
         ({"name": BOUND, "server_uuid": server, "tag": "a"}, "2.81", "2.82"),
         ({"name": "sunrise", "server_uuid": server}, "2.82", "name"),
         ({"name": BOUND, "server_uuid": "x"}, "2.82", "server_uuid"),
         ({"name": BOUND, "server_uuid": server, "status": "maybe"}, "2.82", "status"),
     ):
-        answer = tell(cloud, body, version=version)
+        answer = post_events(cloud, body, version=version)
         assert answer.status_code == 400
-        assert said in message(answer)
+        assert expected in message(answer)

@@ -8,7 +8,7 @@ from fastapi.testclient import TestClient
 from jetbridge.api.identity import routes as identity
 from jetbridge.errors import TooManyLogins
 from jetbridge.identity.throttle import FORGET_SECONDS, LoginThrottle
-from tests.unit.api.doors import URL, PasswordFile, basic, open_door
+from tests.unit.api.app import URL, PasswordFile, basic, open_api
 
 
 @pytest.fixture
@@ -18,8 +18,8 @@ def clients(tmp_path, request):
     for name in ("ann", "bob"):
         users.add(name, "right", "lab", "member")
     settings = replace(users.settings, failed_login_burst=3, failed_login_delay=getattr(request, "param", 3600))
-    with open_door(tmp_path, [identity.router], settings=settings) as door:
-        yield [TestClient(door.client.app, base_url=URL, client=(f"192.0.2.{n}", 1)) for n in (1, 2)]
+    with open_api(tmp_path, [identity.router], settings=settings) as api:
+        yield [TestClient(api.client.app, base_url=URL, client=(f"192.0.2.{n}", 1)) for n in (1, 2)]
 
 
 def by_header(client, user, password):

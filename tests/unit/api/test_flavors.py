@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import Cloud, message, open_cloud
-from tests.unit.api.doors import PasswordFile
 
 CASES = yaml.safe_load((Path(__file__).parents[2] / "cases" / "flavor_extra_specs.yaml").read_text())
 
@@ -63,14 +63,14 @@ def test_a_misspelt_key_is_stored_with_a_warning(
     caplog.clear()
     server = cloud.booted("f")
     assert [record.server for record in caplog.records if sentence in record.message] == [server]
-    told = cloud.client.get(f"/jetbridge/v1/servers/{server}/verdicts").json()
-    assert told["warnings"] == [f"flavor f: {sentence}"]
+    result = cloud.client.get(f"/jetbridge/v1/servers/{server}/verdicts").json()
+    assert result["warnings"] == [f"flavor f: {sentence}"]
 
 
 def test_a_pci_resource_class_without_an_alias_gets_a_warning(cloud: Cloud) -> None:
     cloud.flavor("f", {"resources1:CUSTOM_PCI_10DE_1EB8": "1", "resources2:CUSTOM_FPGA": "1"})
-    told = cloud.client.get(f"/jetbridge/v1/servers/{cloud.booted('f')}/verdicts").json()
-    assert told["warnings"] == [
+    result = cloud.client.get(f"/jetbridge/v1/servers/{cloud.booted('f')}/verdicts").json()
+    assert result["warnings"] == [
         "flavor f: extra spec resources1:CUSTOM_PCI_10DE_1EB8 counts devices in Placement and gives none to the guest: ask for them with"
         " pci_passthrough:alias=NAME:COUNT"
     ]

@@ -8,7 +8,7 @@ from jetbridge.api.image import routes as image
 from jetbridge.api.middleware.guards import check_listen, host_of, is_loopback
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
-from tests.unit.api.doors import PasswordFile, open_door
+from tests.unit.api.app import PasswordFile, open_api
 
 
 @pytest.mark.parametrize(
@@ -26,8 +26,8 @@ from tests.unit.api.doors import PasswordFile, open_door
     ],
 )
 def test_names_of_this_machine_are_served_on_loopback_whatever_the_port(tmp_path: Path, host: str) -> None:
-    with open_door(tmp_path, [image.router]) as door:
-        assert door.get("/image/v2/images", headers={"Host": host}).status_code == 200
+    with open_api(tmp_path, [image.router]) as api:
+        assert api.get("/image/v2/images", headers={"Host": host}).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -47,8 +47,8 @@ def test_names_of_this_machine_are_served_on_loopback_whatever_the_port(tmp_path
     ],
 )
 def test_a_foreign_host_header_gets_403_on_loopback(tmp_path: Path, host: str) -> None:
-    with open_door(tmp_path, [image.router]) as door:
-        answer = door.get("/image/v2/images", headers={"Host": host})
+    with open_api(tmp_path, [image.router]) as api:
+        answer = api.get("/image/v2/images", headers={"Host": host})
         assert answer.status_code == 403
         assert "Host" in answer.json()["message"]
 
@@ -70,20 +70,20 @@ def test_a_foreign_host_header_gets_403_on_loopback(tmp_path: Path, host: str) -
 def test_origin_must_have_the_name_and_port_of_the_service_on_loopback(
     tmp_path: Path, origin: str, status: int
 ) -> None:
-    with open_door(tmp_path, [image.router]) as door:
-        assert door.get("/image/v2/images", headers={"Origin": origin}).status_code == status
+    with open_api(tmp_path, [image.router]) as api:
+        assert api.get("/image/v2/images", headers={"Origin": origin}).status_code == status
 
 
 def test_on_other_addresses_the_origin_must_match_the_host_header(tmp_path: Path) -> None:
-    people = PasswordFile(tmp_path / "users")
-    ann = people.add("ann", "pw", "p", "member")
-    with open_door(
-        tmp_path, [image.router], settings=people.settings, listen="0.0.0.0", url="http://gpu1:8774"
-    ) as door:
-        assert door.get("/image/v2/images", headers=ann).status_code == 200
-        assert door.get("/image/v2/images", headers={**ann, "Origin": "http://GPU1:8774"}).status_code == 200
-        assert door.get("/image/v2/images", headers={**ann, "Origin": "http://evil.example"}).status_code == 403
-        assert door.get("/image/v2/images", headers={**ann, "Origin": "http://localhost"}).status_code == 403
+    accounts = PasswordFile(tmp_path / "users")
+    ann = accounts.add("ann", "pw", "p", "member")
+    with open_api(
+        tmp_path, [image.router], settings=accounts.settings, listen="0.0.0.0", url="http://gpu1:8774"
+    ) as api:
+        assert api.get("/image/v2/images", headers=ann).status_code == 200
+        assert api.get("/image/v2/images", headers={**ann, "Origin": "http://GPU1:8774"}).status_code == 200
+        assert api.get("/image/v2/images", headers={**ann, "Origin": "http://evil.example"}).status_code == 403
+        assert api.get("/image/v2/images", headers={**ann, "Origin": "http://localhost"}).status_code == 403
 
 
 @pytest.mark.parametrize("listen", ["127.0.0.1", "127.0.0.53", "::1", "[::1]", "localhost"])

@@ -10,8 +10,8 @@ from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db import servers
 from jetbridge.db import services as service_rows
 from jetbridge.model.context import ADMIN_ID
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import Cloud, message, open_cloud
-from tests.unit.api.doors import PasswordFile
 
 USAGE = {"vcpus", "vcpus_used", "memory_mb", "memory_mb_used", "free_ram_mb", "local_gb", "running_vms"}
 

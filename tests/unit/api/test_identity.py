@@ -9,18 +9,18 @@ import pytest
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.model.context import ADMIN_ID
-from tests.unit.api.doors import URL, Door, PasswordFile, open_door
+from tests.unit.api.app import URL, Api, PasswordFile, open_api
 
 TOKENS = "/identity/v3/auth/tokens"
 
 
 @pytest.fixture
-def door(tmp_path: Path) -> Iterator[Door]:
-    people = PasswordFile(tmp_path / "users")
-    people.add("root", "pw", "admin", "admin")
-    people.add("ann", "pw2", "physics", "member")
-    with open_door(tmp_path, [identity.router, image.router], settings=people.settings) as door:
-        yield door
+def api(tmp_path: Path) -> Iterator[Api]:
+    accounts = PasswordFile(tmp_path / "users")
+    accounts.add("root", "pw", "admin", "admin")
+    accounts.add("ann", "pw2", "physics", "member")
+    with open_api(tmp_path, [identity.router, image.router], settings=accounts.settings) as api:
+        yield api
 
 
 def password(user: dict[str, Any], scope: Any = None) -> dict[str, Any]:
@@ -32,21 +32,21 @@ ANN = {"name": "ann", "domain": {"name": "Default"}, "password": "pw2"}
 PHYSICS = {"project": {"name": "physics", "domain": {"id": "default"}}}
 
 
-def token_of(door: Door, user: dict[str, Any] = ANN) -> str:
-    answer = door.post(TOKENS, json=password(user))
+def token_of(api: Api, user: dict[str, Any] = ANN) -> str:
+    answer = api.post(TOKENS, json=password(user))
     assert answer.status_code == 201, answer.text
     return str(answer.headers["x-subject-token"])
 
 
-def test_discovery_needs_no_password(door: Door) -> None:
-    assert door.get("/identity").status_code == 300
-    version = door.get("/identity/v3").json()["version"]
+def test_discovery_needs_no_password(api: Api) -> None:
+    assert api.get("/identity").status_code == 300
+    version = api.get("/identity/v3").json()["version"]
     assert (version["id"], version["status"]) == ("v3.14", "stable")
     assert version["links"][0]["href"] == f"{URL}/identity/v3/"
 
 
-def test_a_token_has_user_project_roles_and_catalog(door: Door) -> None:
-    answer = door.post(TOKENS, json=password(ANN, PHYSICS))
+def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
+    answer = api.post(TOKENS, json=password(ANN, PHYSICS))
     assert answer.status_code == 201
     token = answer.json()["token"]
     assert (token["user"]["name"], token["project"]["name"]) == ("ann", "physics")
@@ -60,15 +60,15 @@ def test_a_token_has_user_project_roles_and_catalog(door: Door) -> None:
         "accelerator": f"{URL}/accelerator/v2",
     }
     headers = {"X-Auth-Token": answer.headers["x-subject-token"]}
-    assert door.get("/image/v2/images", headers=headers).status_code == 200
+    assert api.get("/image/v2/images", headers=headers).status_code == 200
 
 
-def test_login_works_by_user_id_and_by_token(door: Door) -> None:
-    token = token_of(door)
-    user_id = door.get(TOKENS, headers={"X-Auth-Token": token, "X-Subject-Token": token}).json()["token"]["user"]["id"]
-    assert door.post(TOKENS, json=password({"id": user_id, "password": "pw2"})).status_code == 201
+def test_login_works_by_user_id_and_by_token(api: Api) -> None:
+    token = token_of(api)
+    user_id = api.get(TOKENS, headers={"X-Auth-Token": token, "X-Subject-Token": token}).json()["token"]["user"]["id"]
+    assert api.post(TOKENS, json=password({"id": user_id, "password": "pw2"})).status_code == 201
     again = {"auth": {"identity": {"methods": ["token"], "token": {"id": token}}, "scope": PHYSICS}}
-    assert door.post(TOKENS, json=again).json()["token"]["user"]["id"] == user_id
+    assert api.post(TOKENS, json=again).json()["token"]["user"]["id"] == user_id
 
 
 @pytest.mark.parametrize(
@@ -92,62 +92,62 @@ def test_login_works_by_user_id_and_by_token(door: Door) -> None:
         pytest.param([], 400, id="no object"),
     ],
 )
-def test_tokens_are_refused_in_keystones_shape(door: Door, body: Any, status: int) -> None:
-    answer = door.post(TOKENS, json=body)
+def test_tokens_are_refused_in_keystones_shape(api: Api, body: Any, status: int) -> None:
+    answer = api.post(TOKENS, json=body)
     assert answer.status_code == status
     assert answer.json()["error"]["code"] == status
     assert "x-subject-token" not in answer.headers
 
 
-def test_a_revoked_token_gets_401(door: Door) -> None:
-    token = token_of(door)
-    other = token_of(door)
+def test_a_revoked_token_gets_401(api: Api) -> None:
+    token = token_of(api)
+    other = token_of(api)
     headers = {"X-Auth-Token": token, "X-Subject-Token": token}
-    assert door.delete(TOKENS, headers=headers).status_code == 204
-    assert door.get("/image/v2/images", headers={"X-Auth-Token": token}).status_code == 401
-    assert door.get("/image/v2/images", headers={"X-Auth-Token": other}).status_code == 200
+    assert api.delete(TOKENS, headers=headers).status_code == 204
+    assert api.get("/image/v2/images", headers={"X-Auth-Token": token}).status_code == 401
+    assert api.get("/image/v2/images", headers={"X-Auth-Token": other}).status_code == 200
 
 
-def test_only_admins_validate_or_revoke_other_users_tokens(door: Door) -> None:
-    root, ann = token_of(door, {"name": "root", "password": "pw"}), token_of(door)
-    assert door.get(TOKENS, headers={"X-Auth-Token": ann, "X-Subject-Token": root}).status_code == 403
-    assert door.delete(TOKENS, headers={"X-Auth-Token": ann, "X-Subject-Token": root}).status_code == 403
-    assert door.get(TOKENS, headers={"X-Auth-Token": root, "X-Subject-Token": ann}).status_code == 200
-    assert door.get(TOKENS, headers={"X-Auth-Token": root, "X-Subject-Token": "x"}).status_code == 404
-    assert door.get(TOKENS, headers={"X-Auth-Token": root}).status_code == 400
+def test_only_admins_validate_or_revoke_other_users_tokens(api: Api) -> None:
+    root, ann = token_of(api, {"name": "root", "password": "pw"}), token_of(api)
+    assert api.get(TOKENS, headers={"X-Auth-Token": ann, "X-Subject-Token": root}).status_code == 403
+    assert api.delete(TOKENS, headers={"X-Auth-Token": ann, "X-Subject-Token": root}).status_code == 403
+    assert api.get(TOKENS, headers={"X-Auth-Token": root, "X-Subject-Token": ann}).status_code == 200
+    assert api.get(TOKENS, headers={"X-Auth-Token": root, "X-Subject-Token": "x"}).status_code == 404
+    assert api.get(TOKENS, headers={"X-Auth-Token": root}).status_code == 400
 
 
-def names(door: Door, path: str, key: str, token: str) -> list[str]:
-    answer = door.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token})
+def names(api: Api, path: str, key: str, token: str) -> list[str]:
+    answer = api.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token})
     assert answer.status_code == 200, answer.text
     return [each["name"] for each in answer.json()[key]]
 
 
-def test_admins_see_everybody_others_themselves(door: Door) -> None:
-    root, ann = token_of(door, {"name": "root", "password": "pw"}), token_of(door)
-    assert names(door, "users", "users", root) == ["root", "ann"]
-    assert names(door, "users", "users", ann) == ["ann"]
-    assert names(door, "users?name=ann", "users", root) == ["ann"]
-    assert names(door, "projects", "projects", root) == ["admin", "physics"]
-    assert names(door, "projects", "projects", ann) == ["physics"]
-    assert names(door, "projects?name=nope", "projects", root) == []
-    assert names(door, "auth/projects", "projects", root) == ["admin"]
-    assert door.get(f"/identity/v3/projects/{ADMIN_ID}", headers={"X-Auth-Token": ann}).status_code == 404
-    assert door.get(f"/identity/v3/projects/{ADMIN_ID}", headers={"X-Auth-Token": root}).status_code == 200
+def test_admins_see_everybody_others_themselves(api: Api) -> None:
+    root, ann = token_of(api, {"name": "root", "password": "pw"}), token_of(api)
+    assert names(api, "users", "users", root) == ["root", "ann"]
+    assert names(api, "users", "users", ann) == ["ann"]
+    assert names(api, "users?name=ann", "users", root) == ["ann"]
+    assert names(api, "projects", "projects", root) == ["admin", "physics"]
+    assert names(api, "projects", "projects", ann) == ["physics"]
+    assert names(api, "projects?name=nope", "projects", root) == []
+    assert names(api, "auth/projects", "projects", root) == ["admin"]
+    assert api.get(f"/identity/v3/projects/{ADMIN_ID}", headers={"X-Auth-Token": ann}).status_code == 404
+    assert api.get(f"/identity/v3/projects/{ADMIN_ID}", headers={"X-Auth-Token": root}).status_code == 200
 
 
 @pytest.mark.parametrize(
     "path",
     ["auth/catalog", "services", "endpoints", "regions", "domains", "domains/default", "roles", "users", "projects"],
 )
-def test_identity_lists_need_authentication(door: Door, path: str) -> None:
-    assert door.get(f"/identity/v3/{path}").status_code == 401
-    assert door.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token_of(door)}).status_code == 200
+def test_identity_lists_need_authentication(api: Api, path: str) -> None:
+    assert api.get(f"/identity/v3/{path}").status_code == 401
+    assert api.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token_of(api)}).status_code == 200
 
 
 def test_without_authentication_any_password_gives_an_admins_token(tmp_path: Path) -> None:
-    with open_door(tmp_path, [identity.router]) as door:
-        answer = door.post(TOKENS, json=password({"name": "who", "password": "ever"}, {"project": {"name": "any"}}))
+    with open_api(tmp_path, [identity.router]) as api:
+        answer = api.post(TOKENS, json=password({"name": "who", "password": "ever"}, {"project": {"name": "any"}}))
         assert answer.status_code == 201
         assert answer.json()["token"]["project"]["id"] == ADMIN_ID
-        assert names(door, "projects", "projects", "whatever") == ["admin"]
+        assert names(api, "projects", "projects", "whatever") == ["admin"]

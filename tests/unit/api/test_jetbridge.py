@@ -20,8 +20,8 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import placement_adapter
 from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Payload
+from tests.unit.api.app import Api, PasswordFile, open_api
 from tests.unit.api.clouds import open_cloud
-from tests.unit.api.doors import Door, PasswordFile, open_door
 
 FOR_ADMINS = [
     "/jetbridge/v1/hosts",
@@ -38,37 +38,37 @@ FOR_ADMINS = [
 
 
 @pytest.fixture
-def people(tmp_path: Path) -> PasswordFile:
+def accounts(tmp_path: Path) -> PasswordFile:
     return PasswordFile(tmp_path / "users")
 
 
 @pytest.fixture
-def door(tmp_path: Path) -> Iterator[Door]:
-    with open_door(tmp_path, [status.router, hosts.router, servers.router, network.router]) as door:
-        yield door
+def api(tmp_path: Path) -> Iterator[Api]:
+    with open_api(tmp_path, [status.router, hosts.router, servers.router, network.router]) as api:
+        yield api
 
 
 @pytest.mark.parametrize("path", FOR_ADMINS)
-def test_routes_that_show_hosts_are_only_for_admins(tmp_path: Path, people: PasswordFile, path: str) -> None:
-    ann = people.add("ann", "pw", "physics", "member")
-    root = people.add("root", "pw", "admin", "admin")
-    with open_door(
-        tmp_path, [status.router, hosts.router, servers.router, vgpus.router], settings=people.settings
-    ) as door:
-        assert door.get(path).status_code == 401
-        refused = door.get(path, headers=ann)
+def test_routes_that_show_hosts_are_only_for_admins(tmp_path: Path, accounts: PasswordFile, path: str) -> None:
+    ann = accounts.add("ann", "pw", "physics", "member")
+    root = accounts.add("root", "pw", "admin", "admin")
+    with open_api(
+        tmp_path, [status.router, hosts.router, servers.router, vgpus.router], settings=accounts.settings
+    ) as api:
+        assert api.get(path).status_code == 401
+        refused = api.get(path, headers=ann)
         assert refused.status_code == 403
         assert "role admin" in refused.json()["error"]["message"]
-        assert door.get(path, headers=root).status_code in (200, 404)
-        assert door.post("/jetbridge/v1/fleet/reload", headers=ann).status_code == 403
-        assert door.get("/jetbridge/v1/servers", headers=ann).json() == {"servers": []}
+        assert api.get(path, headers=root).status_code in (200, 404)
+        assert api.post("/jetbridge/v1/fleet/reload", headers=ann).status_code == 403
+        assert api.get("/jetbridge/v1/servers", headers=ann).json() == {"servers": []}
 
 
-def test_the_version_needs_no_authentication(tmp_path: Path, people: PasswordFile) -> None:
-    people.add("root", "pw", "admin", "admin")
-    with open_door(tmp_path, [status.router], settings=people.settings) as door:
-        assert door.get("/jetbridge/v1").json()["name"] == "jetbridge"
-        assert door.get("/jetbridge/v1/").status_code == 200
+def test_the_version_needs_no_authentication(tmp_path: Path, accounts: PasswordFile) -> None:
+    accounts.add("root", "pw", "admin", "admin")
+    with open_api(tmp_path, [status.router], settings=accounts.settings) as api:
+        assert api.get("/jetbridge/v1").json()["name"] == "jetbridge"
+        assert api.get("/jetbridge/v1/").status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -82,8 +82,8 @@ def test_the_version_needs_no_authentication(tmp_path: Path, people: PasswordFil
         ("/jetbridge/v1/nothing", 404, "/jetbridge/v1/nothing"),
     ],
 )
-def test_errors_are_json_with_code_and_message(door: Door, path: str, code: int, words: str) -> None:
-    answer = door.get(path)
+def test_errors_are_json_with_code_and_message(api: Api, path: str, code: int, words: str) -> None:
+    answer = api.get(path)
     assert answer.status_code == code
     error = answer.json()["error"]
     assert error["code"]
@@ -93,15 +93,15 @@ def test_errors_are_json_with_code_and_message(door: Door, path: str, code: int,
 @pytest.mark.parametrize(
     "address", ["bogus", "0000:3b:zz.0", "10000:e1:00.0", "3b:00.0", "0000:3b:00.9", "\N{PILE OF POO}"]
 )
-def test_a_malformed_pci_address_is_refused_with_an_example(door: Door, address: str) -> None:
-    answer = door.post(f"/jetbridge/v1/hosts/h/devices/{quote(address)}/clean")
+def test_a_malformed_pci_address_is_refused_with_an_example(api: Api, address: str) -> None:
+    answer = api.post(f"/jetbridge/v1/hosts/h/devices/{quote(address)}/clean")
     assert answer.status_code == 400
     assert f"{address!r} is not a PCI address" in answer.json()["error"]["message"]
     assert "0000:3b:00.0" in answer.json()["error"]["message"]
 
 
-def test_reload_without_a_fleet_names_the_fleet_option(door: Door) -> None:
-    answer = door.post("/jetbridge/v1/fleet/reload")
+def test_reload_without_a_fleet_names_the_fleet_option(api: Api) -> None:
+    answer = api.post("/jetbridge/v1/fleet/reload")
     assert answer.status_code == 400
     assert "--fleet" in answer.json()["error"]["message"]
 
@@ -109,12 +109,12 @@ def test_reload_without_a_fleet_names_the_fleet_option(door: Door) -> None:
 class Computes:
     """Simulates compute processes that each serve part of a fleet, and records their reload calls."""
 
-    def __init__(self, door: Door) -> None:
-        self._door = door
+    def __init__(self, api: Api) -> None:
+        self._api = api
         self.asked: list[tuple[str, bool]] = []
 
     def add(self, owner: str, hosts: list[str], *, served: list[str], answer: dict[str, Any]) -> None:
-        self._door.services.database.write(
+        self._api.services.database.write(
             lambda conn: service_rows.register(conn, hosts, "nova-compute", "compute", owner, lambda: str(uuid.uuid4()))
         )
 
@@ -125,16 +125,16 @@ class Computes:
             return {"added": [], "removed": [], "changed": [], "left_out": [], "waiting": ["[pci]alias"], **answer}
 
         for name in served:
-            self._door.services.bus.serve("compute", {"reload_fleet": reload}, server=name)
+            self._api.services.bus.serve("compute", {"reload_fleet": reload}, server=name)
 
 
-def test_reload_asks_every_process_once_after_all_have_checked_the_file(door: Door) -> None:
-    computes = Computes(door)
+def test_reload_asks_every_process_once_after_all_have_checked_the_file(api: Api) -> None:
+    computes = Computes(api)
     computes.add("p1", ["h1", "h2"], served=["h2"], answer={"changed": ["h1"], "left_out": ["h3", "h4"]})
     computes.add("p2", ["h3"], served=["h3"], answer={"changed": ["h3"], "left_out": ["h1", "h2", "h4"]})
     computes.add("real", ["metal"], served=[], answer={})
-    told = door.post("/jetbridge/v1/fleet/reload").json()
-    assert told == {
+    result = api.post("/jetbridge/v1/fleet/reload").json()
+    assert result == {
         "added": [],
         "removed": [],
         "changed": ["h1", "h3"],
@@ -145,11 +145,11 @@ def test_reload_asks_every_process_once_after_all_have_checked_the_file(door: Do
     assert computes.asked == [("p1", True), ("p2", True), ("p1", False), ("p2", False)]
 
 
-def test_reload_changes_nothing_when_one_process_refuses_the_file(door: Door) -> None:
-    computes = Computes(door)
+def test_reload_changes_nothing_when_one_process_refuses_the_file(api: Api) -> None:
+    computes = Computes(api)
     computes.add("p1", ["h1"], served=["h1"], answer={})
     computes.add("p2", ["h2"], served=["h2"], answer={"error": "Host h2: nonsense"})
-    answer = door.post("/jetbridge/v1/fleet/reload")
+    answer = api.post("/jetbridge/v1/fleet/reload")
     assert answer.status_code == 400
     assert "Host h2: nonsense" in answer.json()["error"]["message"]
     assert computes.asked == [("p1", True), ("p2", True)]
@@ -158,17 +158,17 @@ def test_reload_changes_nothing_when_one_process_refuses_the_file(door: Door) ->
 # --- /network -------------------------------------------------------------------------------------
 
 
-def test_network_discovery(door: Door) -> None:
-    (version,) = door.get("/network").json()["versions"]
+def test_network_discovery(api: Api) -> None:
+    (version,) = api.get("/network").json()["versions"]
     assert (version["id"], version["status"]) == ("v2.0", "CURRENT")
     assert version["links"][0]["href"] == "http://127.0.0.1:8774/network/v2.0/"
 
 
 @pytest.mark.parametrize("collection", ["subnets", "security-groups", "routers", "floatingips"])
-def test_unsupported_network_collections_are_empty(door: Door, collection: str) -> None:
-    answer = door.get(f"/network/v2.0/{collection}")
+def test_unsupported_network_collections_are_empty(api: Api, collection: str) -> None:
+    answer = api.get(f"/network/v2.0/{collection}")
     assert answer.json() == {collection.replace("-", "_"): []}
-    assert door.get(f"/network/v2.0/{collection}/x").status_code == 404
+    assert api.get(f"/network/v2.0/{collection}/x").status_code == 404
 
 
 def test_hosts_are_listed_in_name_order(tmp_path: Path) -> None:
@@ -177,14 +177,14 @@ def test_hosts_are_listed_in_name_order(tmp_path: Path) -> None:
     assert [host["host"] for host in listed] == ["h100-1", "t4-1", "t4-2"]
 
 
-def test_devices_can_be_filtered_by_condition(door: Door) -> None:
-    answer = door.get("/jetbridge/v1/devices?status=lost")
+def test_devices_can_be_filtered_by_condition(api: Api) -> None:
+    answer = api.get("/jetbridge/v1/devices?status=lost")
     assert (answer.status_code, answer.json()) == (200, {"devices": []})
 
 
 def test_status_shows_whether_placement_is_reachable(tmp_path: Path) -> None:
-    with open_door(tmp_path, [status.router]) as door:
-        assert door.get("/jetbridge/v1/status").json()["placement"] == {
+    with open_api(tmp_path, [status.router]) as api:
+        assert api.get("/jetbridge/v1/status").json()["placement"] == {
             "url": None,
             "answers": None,
             "error": None,
@@ -194,8 +194,8 @@ def test_status_shows_whether_placement_is_reachable(tmp_path: Path) -> None:
     away = Settings(placement_endpoint_override="http://root:secret@127.0.0.1:1")
     client = PlacementClient(Transport(placement_adapter(away)))
     (tmp_path / "other").mkdir()
-    with open_door(tmp_path / "other", [status.router], placement=client) as door:
-        told = door.get("/jetbridge/v1/status").json()["placement"]
-    assert told["url"] == "http://root:***@127.0.0.1:1"
-    assert told["answers"] is False
-    assert told["error"] == "Placement at http://root:***@127.0.0.1:1 doesn't answer: connection refused"
+    with open_api(tmp_path / "other", [status.router], placement=client) as api:
+        result = api.get("/jetbridge/v1/status").json()["placement"]
+    assert result["url"] == "http://root:***@127.0.0.1:1"
+    assert result["answers"] is False
+    assert result["error"] == "Placement at http://root:***@127.0.0.1:1 doesn't answer: connection refused"

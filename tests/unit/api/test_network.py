@@ -12,7 +12,7 @@ import pytest
 from jetbridge.api.network import routes as network
 from jetbridge.config.settings import Settings
 from jetbridge.network.embedded import network_id
-from tests.unit.api.doors import Door, open_door
+from tests.unit.api.app import Api, open_api
 
 VLAN = {
     "name": "data",
@@ -23,45 +23,45 @@ VLAN = {
 
 
 @pytest.fixture
-def door(tmp_path: Path) -> Iterator[Door]:
-    with open_door(tmp_path, [network.router]) as opened:
+def api(tmp_path: Path) -> Iterator[Api]:
+    with open_api(tmp_path, [network.router]) as opened:
         yield opened
 
 
-def said(answer: Any, status: int = 400) -> str:
+def error_message(answer: Any, status: int = 400) -> str:
     assert answer.status_code == status, answer.text
     return str(answer.json()["NeutronError"]["message"])
 
 
-def make_port(door: Door, **more: Any) -> dict[str, Any]:
-    door.post("/network/v2.0/networks", json={"network": VLAN})
-    answer = door.post("/network/v2.0/ports", json={"port": {"network_id": network_id("data"), **more}})
+def make_port(api: Api, **more: Any) -> dict[str, Any]:
+    api.post("/network/v2.0/networks", json={"network": VLAN})
+    answer = api.post("/network/v2.0/ports", json={"port": {"network_id": network_id("data"), **more}})
     assert answer.status_code == 201, answer.text
     made: dict[str, Any] = answer.json()["port"]
     return made
 
 
 @pytest.mark.parametrize("collection", network.COLLECTIONS)
-def test_creating_an_unsupported_resource_is_refused_and_points_to_neutron(door: Door, collection: str) -> None:
-    assert door.get(f"/network/v2.0/{collection}").json() == {collection.replace("-", "_"): []}
-    refused = said(door.post(f"/network/v2.0/{collection}", json={collection[:-1]: {"name": "x"}}))
+def test_creating_an_unsupported_resource_is_refused_and_points_to_neutron(api: Api, collection: str) -> None:
+    assert api.get(f"/network/v2.0/{collection}").json() == {collection.replace("-", "_"): []}
+    refused = error_message(api.post(f"/network/v2.0/{collection}", json={collection[:-1]: {"name": "x"}}))
     assert f"there are no {collection} to make" in refused
     assert "[neutron]endpoint_override" in refused
 
 
-def test_a_network_is_created_listed_updated_and_deleted(door: Door) -> None:
-    assert door.get("/network/v2.0/networks").json() == {"networks": []}
-    made = door.post("/network/v2.0/networks", json={"network": VLAN})
+def test_a_network_is_created_listed_updated_and_deleted(api: Api) -> None:
+    assert api.get("/network/v2.0/networks").json() == {"networks": []}
+    made = api.post("/network/v2.0/networks", json={"network": VLAN})
     assert made.status_code == 201
     shown = made.json()["network"]
     assert {name: shown[name] for name in VLAN} == VLAN
-    assert door.get("/network/v2.0/networks?name=data").json()["networks"] == [shown]
-    assert door.get("/network/v2.0/networks?name=other").json()["networks"] == []
-    changed = door.put(f"/network/v2.0/networks/{shown['id']}", json={"network": {"shared": True, "description": "d"}})
+    assert api.get("/network/v2.0/networks?name=data").json()["networks"] == [shown]
+    assert api.get("/network/v2.0/networks?name=other").json()["networks"] == []
+    changed = api.put(f"/network/v2.0/networks/{shown['id']}", json={"network": {"shared": True, "description": "d"}})
     assert (changed.json()["network"]["shared"], changed.json()["network"]["description"]) == (True, "d")
-    assert "already" in said(door.post("/network/v2.0/networks", json={"network": VLAN}), 409)
-    assert door.delete(f"/network/v2.0/networks/{shown['id']}").status_code == 204
-    assert "could not be found" in said(door.get(f"/network/v2.0/networks/{shown['id']}"), 404)
+    assert "already" in error_message(api.post("/network/v2.0/networks", json={"network": VLAN}), 409)
+    assert api.delete(f"/network/v2.0/networks/{shown['id']}").status_code == 204
+    assert "could not be found" in error_message(api.get(f"/network/v2.0/networks/{shown['id']}"), 404)
 
 
 @pytest.mark.parametrize(
@@ -78,12 +78,12 @@ def test_a_network_is_created_listed_updated_and_deleted(door: Door) -> None:
         ({"vlan_transparent": True}, ["vlan_transparent"]),
     ],
 )
-def test_an_invalid_network_is_refused_with_the_field(door: Door, changes: dict[str, Any], words: list[str]) -> None:
-    text = said(door.post("/network/v2.0/networks", json={"network": {**VLAN, **changes}}))
+def test_an_invalid_network_is_refused_with_the_field(api: Api, changes: dict[str, Any], words: list[str]) -> None:
+    text = error_message(api.post("/network/v2.0/networks", json={"network": {**VLAN, **changes}}))
     assert [word for word in words if word not in text] == []
 
 
-def test_a_port_is_created_listed_updated_and_deleted(door: Door) -> None:
+def test_a_port_is_created_listed_updated_and_deleted(api: Api) -> None:
     wanted = {
         "name": "p",
         "binding:vnic_type": "direct",
@@ -94,16 +94,16 @@ def test_a_port_is_created_listed_updated_and_deleted(door: Door) -> None:
         "port_security_enabled": False,
         "security_groups": [],
     }
-    made = make_port(door, **wanted)
+    made = make_port(api, **wanted)
     assert {name: made[name] for name in wanted} == {**wanted, "mac_address": "fa:16:3e:00:00:09"}
     assert (made["status"], made["device_id"], made["binding:vif_type"]) == ("DOWN", "", "unbound")
     path = f"/network/v2.0/ports/{made['id']}"
-    assert door.get("/network/v2.0/ports?binding:vnic_type=direct").json()["ports"] == [made]
+    assert api.get("/network/v2.0/ports?binding:vnic_type=direct").json()["ports"] == [made]
     changes = {"name": "q", "binding:vnic_type": "macvtap", "binding:profile": {}, "numa_affinity_policy": None}
-    changed = door.put(path, json={"port": changes}).json()["port"]
+    changed = api.put(path, json={"port": changes}).json()["port"]
     assert {name: changed[name] for name in changes} == changes
-    assert door.delete(path).status_code == 204
-    assert "could not be found" in said(door.get(path), 404)
+    assert api.delete(path).status_code == 204
+    assert "could not be found" in error_message(api.get(path), 404)
 
 
 @pytest.mark.parametrize(
@@ -123,27 +123,27 @@ def test_a_port_is_created_listed_updated_and_deleted(door: Door) -> None:
         ({"qos_policy_id": "x"}, ["qos_policy_id"]),
     ],
 )
-def test_an_invalid_port_is_refused_with_the_field(door: Door, changes: dict[str, Any], words: list[str]) -> None:
-    make_port(door)
+def test_an_invalid_port_is_refused_with_the_field(api: Api, changes: dict[str, Any], words: list[str]) -> None:
+    make_port(api)
     body = {"port": {"network_id": network_id("data"), **changes}}
-    text = said(door.post("/network/v2.0/ports", json=body))
+    text = error_message(api.post("/network/v2.0/ports", json=body))
     assert [word for word in words if word not in text] == []
 
 
 @pytest.mark.parametrize("value", ["NaN", "-Infinity", "1e999", '"\\ud800"', '{"\\ud800": 1}', '[{"a": [NaN]}]'])
-def test_a_profile_with_nan_or_surrogates_is_refused_and_ports_still_list(door: Door, value: str) -> None:
-    make_port(door)
+def test_a_profile_with_nan_or_surrogates_is_refused_and_ports_still_list(api: Api, value: str) -> None:
+    make_port(api)
     text = f'{{"port": {{"network_id": "{network_id("data")}", "binding:profile": {{"a": {value}}}}}}}'
-    answer = door.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
-    assert "binding:profile" in said(answer)
-    assert len(door.get("/network/v2.0/ports").json()["ports"]) == 1
+    answer = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
+    assert "binding:profile" in error_message(answer)
+    assert len(api.get("/network/v2.0/ports").json()["ports"]) == 1
 
 
-def test_an_ipv6_zone_index_is_refused_and_ports_still_list(door: Door) -> None:
+def test_an_ipv6_zone_index_is_refused_and_ports_still_list(api: Api) -> None:
     text = f'{{"port": {{"network_id": "{network_id("data")}", "fixed_ips": [{{"ip_address": "fe80::1%\\ud800"}}]}}}}'
-    answer = door.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
-    assert "fixed_ips.0.ip_address" in said(answer)
-    assert door.get("/network/v2.0/ports").json() == {"ports": []}
+    answer = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
+    assert "fixed_ips.0.ip_address" in error_message(answer)
+    assert api.get("/network/v2.0/ports").json() == {"ports": []}
 
 
 def test_provider_and_binding_fields_are_only_for_admins(tmp_path: Path) -> None:
@@ -151,19 +151,23 @@ def test_provider_and_binding_fields_are_only_for_admins(tmp_path: Path) -> None
     password = bcrypt.hashpw(b"s", bcrypt.gensalt(4)).decode()
     users.write_text(f"root:{password}:ops:admin\nann:{password}:p2:member\n")
     settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=users)
-    with open_door(tmp_path, [network.router], settings=settings) as door:
+    with open_api(tmp_path, [network.router], settings=settings) as api:
         ann, root = ("ann", "s"), ("root", "s")
-        assert "create_network" in said(door.post("/network/v2.0/networks", json={"network": VLAN}, auth=ann), 403)
+        assert "create_network" in error_message(
+            api.post("/network/v2.0/networks", json={"network": VLAN}, auth=ann), 403
+        )
         shared = {**VLAN, "shared": True}
-        made = door.post("/network/v2.0/networks", json={"network": shared}, auth=root).json()["network"]
-        seen = door.get(f"/network/v2.0/networks/{made['id']}", auth=ann).json()["network"]
+        made = api.post("/network/v2.0/networks", json={"network": shared}, auth=root).json()["network"]
+        seen = api.get(f"/network/v2.0/networks/{made['id']}", auth=ann).json()["network"]
         assert not [name for name in seen if name.startswith("provider:")]
         profile = {"network_id": made["id"], "binding:profile": {"trusted": "true"}}
-        assert "binding:profile" in said(door.post("/network/v2.0/ports", json={"port": profile}, auth=ann), 403)
+        assert "binding:profile" in error_message(
+            api.post("/network/v2.0/ports", json={"port": profile}, auth=ann), 403
+        )
         foreign = {"network_id": made["id"], "project_id": "other"}
-        assert "tenant_id" in said(door.post("/network/v2.0/ports", json={"port": foreign}, auth=ann), 403)
-        port = door.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=ann).json()["port"]
+        assert "tenant_id" in error_message(api.post("/network/v2.0/ports", json={"port": foreign}, auth=ann), 403)
+        port = api.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=ann).json()["port"]
         assert "binding:host_id" not in port
-        assert door.get("/network/v2.0/ports", auth=ann).json()["ports"] == [port]
-        hidden = door.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=root).json()["port"]
-        said(door.get(f"/network/v2.0/ports/{hidden['id']}", auth=ann), 404)
+        assert api.get("/network/v2.0/ports", auth=ann).json()["ports"] == [port]
+        hidden = api.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=root).json()["port"]
+        error_message(api.get(f"/network/v2.0/ports/{hidden['id']}", auth=ann), 404)

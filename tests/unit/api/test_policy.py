@@ -4,8 +4,8 @@ import pytest
 
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.policy.engine import read_policy_file
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import open_cloud
-from tests.unit.api.doors import PasswordFile
 
 OVERRIDES = """
 "context_is_admin": "role:operator"
@@ -16,11 +16,11 @@ OVERRIDES = """
 
 
 def test_overrides_apply_without_a_restart_and_outlast_a_broken_file(tmp_path):
-    people, policy = PasswordFile(tmp_path / "users"), tmp_path / "policy.yaml"
-    ann, bob, eve = (people.add(role, "pw", "research", role) for role in ("admin", "member", "auditor"))
-    operator = people.add("operator", "pw", "ops", "operator")
+    accounts, policy = PasswordFile(tmp_path / "users"), tmp_path / "policy.yaml"
+    ann, bob, eve = (accounts.add(role, "pw", "research", role) for role in ("admin", "member", "auditor"))
+    operator = accounts.add("operator", "pw", "ops", "operator")
     policy.write_text("# no overrides yet\n")
-    with open_cloud(tmp_path, settings=replace(people.settings, policy_file=str(policy))) as cloud:
+    with open_cloud(tmp_path, settings=replace(accounts.settings, policy_file=str(policy))) as cloud:
         cloud.client.headers.update(ann)
         path = f"/servers/{cloud.booted(cloud.flavor())}"
         assert cloud.get("/os-hypervisors", headers=eve).status_code == 403

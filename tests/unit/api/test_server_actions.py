@@ -10,8 +10,8 @@ from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import TaskState, VmState
 from tests.contract.db.rows import server as server_row
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud
-from tests.unit.api.doors import PasswordFile
 
 
 def act(cloud: Cloud, server_id: str, body: Any, **more: Any) -> Any:
@@ -51,7 +51,7 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
 
 
 @pytest.mark.parametrize(
-    ("body", "vm_state", "task_state", "said"),
+    ("body", "vm_state", "task_state", "expected"),
     [
         ({"os-start": None}, VmState.ACTIVE, None, "Cannot 'start' server ID while it is in vm_state active"),
         ({"os-stop": None}, VmState.STOPPED, None, "Cannot 'stop' server ID while it is in vm_state stopped"),
@@ -65,13 +65,13 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
     ],
 )
 def test_an_action_in_the_wrong_state_is_409(
-    cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, said: str
+    cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, expected: str
 ) -> None:
     cloud.become(running, vm_state=vm_state, task_state=task_state)
     answer = act(cloud, running, body)
     assert answer.status_code == 409
     assert "conflictingRequest" in answer.json()
-    assert said.replace("ID", running) in message(answer)
+    assert expected.replace("ID", running) in message(answer)
 
 
 def test_a_hard_reboot_is_allowed_during_a_soft_reboot(cloud: Cloud, running: str) -> None:
@@ -104,7 +104,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
 
 
 @pytest.mark.parametrize(
-    ("body", "said"),
+    ("body", "expected"),
     [
         ({}, "0 actions"),
         ({"os-stop": None, "os-start": None}, "2 actions"),
@@ -119,10 +119,12 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
         ({"os-getConsoleOutput": {"length": "many"}}, "length"),
     ],
 )
-def test_an_unknown_or_malformed_action_is_400_with_the_cause(cloud: Cloud, running: str, body: Any, said: str) -> None:
+def test_an_unknown_or_malformed_action_is_400_with_the_cause(
+    cloud: Cloud, running: str, body: Any, expected: str
+) -> None:
     answer = act(cloud, running, body)
     assert answer.status_code == 400
-    assert said in message(answer)
+    assert expected in message(answer)
     assert len(cloud.arrived()) == 1  # only the message of the boot
 
 

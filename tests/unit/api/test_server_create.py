@@ -13,8 +13,8 @@ from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.embedded import network_id
 from jetbridge.pci.request import NumaPolicy
 from tests.servers.cyborg import fake_cyborg
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud, put_image
-from tests.unit.api.doors import PasswordFile
 
 OTHER_IMAGE = "22222222-2222-4333-8444-555555555555"
 
@@ -131,7 +131,7 @@ def test_networks_by_microversion(cloud: Cloud) -> None:
 
 
 @pytest.mark.parametrize(
-    ("more", "said"),
+    ("more", "expected"),
     [
         ({"name": ""}, "name"),
         ({"name": "x" * 256}, "name"),
@@ -192,11 +192,11 @@ def test_networks_by_microversion(cloud: Cloud) -> None:
     ],
 )
 def test_an_invalid_create_is_400_with_the_cause_and_stores_nothing(
-    shared: Cloud, more: dict[str, Any], said: str
+    shared: Cloud, more: dict[str, Any], expected: str
 ) -> None:
     answer = shared.boot(**more)
     assert answer.status_code == 400
-    assert said in message(answer)
+    assert expected in message(answer)
     assert shared.arrived() == []
     assert shared.get("/servers").json() == {"servers": []}
 
@@ -287,7 +287,7 @@ def test_a_missing_ambiguous_or_unreadable_device_profile_is_refused(cloud: Clou
     assert "[cyborg]endpoint_override" in message(answer)
     with fake_cyborg() as cyborg:
         cloud.client.app.state.services = replace(cloud.services, accelerator_client=cyborg.client)  # type: ignore[attr-defined]
-        for status, content, said in (
+        for status, content, expected in (
             (200, {"device_profiles": []}, "got nothing"),
             (200, {"device_profiles": [{}, {}]}, "got 2"),
             (500, {}, "invalid response"),
@@ -295,7 +295,7 @@ def test_a_missing_ambiguous_or_unreadable_device_profile_is_refused(cloud: Clou
             cyborg.answer = lambda request, found=(status, content): found  # type: ignore[misc]
             answer = cloud.boot()
             assert answer.status_code == 400
-            assert said in message(answer)
+            assert expected in message(answer)
             assert "'fast'" in message(answer)
     assert cloud.get("/servers").json()["servers"] == []
 
@@ -357,7 +357,7 @@ def test_only_admins_name_hosts(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("image", "said"),
+    ("image", "expected"),
     [
         ({"status": ImageStatus.QUEUED}, "not active"),
         ({"min_ram": 1024}, "min_ram=1024"),
@@ -365,12 +365,12 @@ def test_only_admins_name_hosts(tmp_path: Path) -> None:
         ({"virtual_size": 2 * 1024**3}, "disk is too small"),
     ],
 )
-def test_the_image_must_fit_the_flavor(cloud: Cloud, image: dict[str, Any], said: str) -> None:
+def test_the_image_must_fit_the_flavor(cloud: Cloud, image: dict[str, Any], expected: str) -> None:
     put_image(cloud.services, OTHER_IMAGE, **image)
     cloud.flavor()
     answer = cloud.boot(imageRef=OTHER_IMAGE)
     assert answer.status_code == 400
-    assert said in message(answer)
+    assert expected in message(answer)
 
 
 def test_a_root_disk_of_0_is_as_large_as_the_image(cloud: Cloud) -> None:

@@ -8,8 +8,8 @@ import pytest
 from jetbridge.db import actions, faults, servers
 from jetbridge.db import services as service_rows
 from jetbridge.model.server import TaskState, VmState
+from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud, put_image
-from tests.unit.api.doors import PasswordFile
 
 
 def names(cloud: Cloud, query: str = "", **more: Any) -> list[str]:

@@ -23,7 +23,7 @@ def recorder() -> Recorder:
 
 
 @pytest.fixture
-def door(recorder: Recorder) -> TestClient:
+def api(recorder: Recorder) -> TestClient:
     routes, outer = APIRouter(), APIRouter()
 
     @routes.get("/servers/{server_id}")
@@ -47,9 +47,9 @@ def door(recorder: Recorder) -> TestClient:
     return TestClient(app)
 
 
-def test_what_a_handler_sends_is_a_child_of_the_request(door: TestClient, recorder: Recorder) -> None:
+def test_what_a_handler_sends_is_a_child_of_the_request(api: TestClient, recorder: Recorder) -> None:
     """Handlers run in a different thread from the middleware."""
-    answer = door.post("/compute/v2.1/servers")
+    answer = api.post("/compute/v2.1/servers")
     cast, rest = recorder.spans
     assert (rest.seam, rest.source, rest.target, rest.parent_id) == (HopKind.REST, "client", "api", None)
     assert rest.what == "POST /compute/v2.1/servers"
@@ -69,7 +69,7 @@ def test_what_a_handler_sends_is_a_child_of_the_request(door: TestClient, record
     ],
 )  # fmt: skip
 def test_a_span_records_the_route_status_server_and_error(
-    door: TestClient,
+    api: TestClient,
     recorder: Recorder,
     method: str,
     path: str,
@@ -78,6 +78,6 @@ def test_a_span_records_the_route_status_server_and_error(
     server: str | None,
     error: str | None,
 ) -> None:
-    door.request(method, path)
+    api.request(method, path)
     (rest,) = recorder.spans
     assert (rest.what, rest.essentials["status"], rest.server, rest.error) == (what, status, server, error)

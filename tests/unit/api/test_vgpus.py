@@ -12,7 +12,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.mdev.cards import Card, CardType
 from jetbridge.mdev.values import Instance, Kind, State, Vgpu
 from tests.contract.db.rows import node
-from tests.unit.api.doors import Door, PasswordFile, open_door
+from tests.unit.api.app import Api, PasswordFile, open_api
 
 NOW = datetime(2026, 1, 2, 3, 4, 5)
 CARD = Card(
@@ -30,27 +30,27 @@ FREE = Vgpu("u-2", Kind.MDEV, CARD.name, "pci_0000_65_00_7", "nvidia-712", "VGPU
 VF = Vgpu("u-3", Kind.VFIO, VENDOR.name, "pci_0000_66_00_1", "nvidia-5", "VGPU", "s-1", State.READY)
 
 
-def filled(door: Door) -> Door:
+def filled(app: Api) -> Api:
     def fill(conn: Connection) -> None:
         host = compute_nodes.upsert(conn, node("gpu001"), now=NOW)
         compute_nodes.upsert(conn, node("gpu002"), now=NOW)
         vgpus.save(conn, host.id, [MINE, FREE, VF], now=NOW)
         vgpu_cards.replace(conn, host.id, [CARD, VENDOR])
 
-    door.services.database.write(fill)
-    return door
+    app.services.database.write(fill)
+    return app
 
 
-def listed(door: Door, path: str, collection: str) -> list[dict[str, Any]]:
-    answer = door.get(path)
+def listed(app: Api, path: str, collection: str) -> list[dict[str, Any]]:
+    answer = app.get(path)
     assert answer.status_code == 200, answer.text
     found: list[dict[str, Any]] = answer.json()[collection]
     return found
 
 
 def test_types_show_their_class_total_and_usage(tmp_path: Path) -> None:
-    with open_door(tmp_path, [api.router]) as door:
-        one, other = listed(filled(door), "/jetbridge/v1/vgpus/types", "types")
+    with open_api(tmp_path, [api.router]) as app:
+        one, other = listed(filled(app), "/jetbridge/v1/vgpus/types", "types")
         assert (one["type"], one["resource_class"], one["total"], one["used"], one["available"]) == (
             "nvidia-558",
             None,
@@ -72,12 +72,12 @@ def test_types_show_their_class_total_and_usage(tmp_path: Path) -> None:
             "total": 4,
             "used": 1,
         }
-        assert listed(door, "/jetbridge/v1/vgpus/types?host=gpu002", "types") == []
+        assert listed(app, "/jetbridge/v1/vgpus/types?host=gpu002", "types") == []
 
 
 def test_own_and_foreign_vgpus_are_listed_together(tmp_path: Path) -> None:
-    with open_door(tmp_path, [api.router]) as door:
-        found = listed(filled(door), "/jetbridge/v1/vgpus?host=gpu001", "vgpus")
+    with open_api(tmp_path, [api.router]) as app:
+        found = listed(filled(app), "/jetbridge/v1/vgpus?host=gpu001", "vgpus")
         shown = [(one["uuid"], one["parent"][-1], one["owner"], one["state"], one["instance_uuid"]) for one in found]
         assert shown == [
             ("u-1", "4", "jetbridge", "ready", "s-1"),
@@ -88,18 +88,18 @@ def test_own_and_foreign_vgpus_are_listed_together(tmp_path: Path) -> None:
             (None, "2", "foreign", "ready", None),
         ]
         assert found[0]["type"] == "nvidia-712"
-        assert listed(door, "/jetbridge/v1/vgpus?host=gpu002", "vgpus") == []
+        assert listed(app, "/jetbridge/v1/vgpus?host=gpu002", "vgpus") == []
 
 
 def test_an_unknown_host_is_404(tmp_path: Path) -> None:
-    with open_door(tmp_path, [api.router]) as door:
-        assert door.get("/jetbridge/v1/vgpus?host=x").status_code == 404
-        assert door.get("/jetbridge/v1/vgpus/types?host=x").status_code == 404
+    with open_api(tmp_path, [api.router]) as app:
+        assert app.get("/jetbridge/v1/vgpus?host=x").status_code == 404
+        assert app.get("/jetbridge/v1/vgpus/types?host=x").status_code == 404
 
 
 def test_only_admins_see_vgpus(tmp_path: Path) -> None:
     file = PasswordFile(tmp_path / "users")
     member = file.add("ann", "pw", "blue", "member")
-    with open_door(tmp_path, [api.router], settings=file.settings) as door:
+    with open_api(tmp_path, [api.router], settings=file.settings) as app:
         for path in ("/jetbridge/v1/vgpus", "/jetbridge/v1/vgpus/types"):
-            assert door.get(path, headers=member).status_code == 403
+            assert app.get(path, headers=member).status_code == 403

@@ -2,7 +2,7 @@ import pytest
 from fastapi import APIRouter, WebSocket
 from starlette.websockets import WebSocketDisconnect
 
-from tests.unit.api.doors import PasswordFile, open_door
+from tests.unit.api.app import PasswordFile, open_api
 
 URL = "ws://127.0.0.1:8774/new"
 
@@ -19,11 +19,11 @@ def new_route(services):
 
 
 def test_a_websocket_needs_credentials_and_our_origin(tmp_path):
-    people = PasswordFile(tmp_path / "users")
-    ann = people.add("ann", "pw", "research", "member")
-    with open_door(tmp_path, [new_route], settings=people.settings) as door:
+    accounts = PasswordFile(tmp_path / "users")
+    ann = accounts.add("ann", "pw", "research", "member")
+    with open_api(tmp_path, [new_route], settings=accounts.settings) as api:
         for headers in ({}, {**ann, "Origin": "http://127.0.0.1:3000"}):
-            with pytest.raises(WebSocketDisconnect), door.websocket_connect(URL, headers=headers):
+            with pytest.raises(WebSocketDisconnect), api.websocket_connect(URL, headers=headers):
                 pass
-        with door.websocket_connect(URL, headers=ann) as socket:
+        with api.websocket_connect(URL, headers=ann) as socket:
             assert socket.receive_text() == "ann"

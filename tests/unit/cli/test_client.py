@@ -20,11 +20,11 @@ from jetbridge.pci.device import Condition, Status
 @contextmanager
 def service(status: int, body: bytes) -> Iterator[tuple[str, list[dict[str, str]]]]:
     """Run a server that gives every GET this response. Yield its URL and the headers that it receives."""
-    heard: list[dict[str, str]] = []
+    received: list[dict[str, str]] = []
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            heard.append({"path": self.path, **{key.lower(): value for key, value in self.headers.items()}})
+            received.append({"path": self.path, **{key.lower(): value for key, value in self.headers.items()}})
             self.send_response(status)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
@@ -37,7 +37,7 @@ def service(status: int, body: bytes) -> Iterator[tuple[str, list[dict[str, str]
         thread = threading.Thread(target=server.serve_forever, args=(0.01,))
         thread.start()
         try:
-            yield f"http://127.0.0.1:{server.server_port}", heard
+            yield f"http://127.0.0.1:{server.server_port}", received
         finally:
             server.shutdown()
             thread.join()
@@ -108,10 +108,10 @@ def test_a_malformed_url_is_a_usage_or_connection_error(url: str) -> None:
 def test_user_and_password_are_sent_and_loopback_uses_no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HTTP_PROXY", "http://127.0.0.1:1")
     monkeypatch.setenv("ALL_PROXY", "http://127.0.0.1:1")
-    with service(200, b"{}") as (url, heard):
+    with service(200, b"{}") as (url, received):
         assert Client(url, "ann", "pw").get("/x", host="a b", status=None) == {}
-    assert heard[0]["authorization"] == "Basic YW5uOnB3"
-    assert heard[0]["path"] in ("/x?host=a+b", "/x?host=a%20b")
+    assert received[0]["authorization"] == "Basic YW5uOnB3"
+    assert received[0]["path"] in ("/x?host=a+b", "/x?host=a%20b")
 
 
 def test_names_with_slashes_stay_one_part_of_the_path() -> None:
@@ -207,13 +207,13 @@ def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixtur
 
 def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytest.CaptureFixture[str]) -> None:
     at = "2026-01-02T03:04:05Z"
-    brains = [
+    services = [
         {"binary": "nova-conductor", "host": f"c{seen}", "state": "down", "last_seen_up": seen} for seen in (None, at)
     ]
     answer = {
         **dict.fromkeys(("version", "database")),
         **{name: {} for name in ("devices", "conditions", "servers", "aliases", "probe_errors", "report_errors")},
-        "services": brains,
+        "services": services,
         "hosts": {"up": 0, "down": 0, "not_reported": 0},
         "placement": {"reported": 0, "waiting": 0, "error": None, "url": None, "answers": None},
         "devices_of_down_hosts": 0,

@@ -245,10 +245,10 @@ def test_the_database_in_nova_conf_is_not_used(
 ) -> None:
     foreign = config_file.rename(tmp_path / "nova.conf")
     assert run(["db", "upgrade", "--config-file", str(foreign)]) == 0
-    said = capsys.readouterr()
-    assert said.out == f"{state}/jetbridge.sqlite3: upgraded\n"
-    assert "[database] are not read" in said.err
-    assert "elsewhere" not in said.err
+    printed = capsys.readouterr()
+    assert printed.out == f"{state}/jetbridge.sqlite3: upgraded\n"
+    assert "[database] are not read" in printed.err
+    assert "elsewhere" not in printed.err
 
 
 def test_an_external_database_without_its_config_file_is_named_in_the_error(
@@ -260,8 +260,8 @@ def test_an_external_database_without_its_config_file_is_named_in_the_error(
     capsys.readouterr()
     for command in (["sql", "SELECT 1"], ["db", "upgrade"]):
         assert run(command) == 3
-        said = capsys.readouterr().err
-        assert "keeps its data in postgresql://jetbridge:***@db/jetbridge: give the --config-file" in said
+        printed = capsys.readouterr().err
+        assert "keeps its data in postgresql://jetbridge:***@db/jetbridge: give the --config-file" in printed
     folder.note_database(folder.database_url, folder.database_url)
     assert run(["sql", "SELECT 1"]) == 0
 
@@ -303,7 +303,7 @@ def test_an_unreachable_database_is_reported_in_one_line_without_its_password(
 ) -> None:
     monkeypatch.setenv("JETBRIDGE_DATABASE", url)
     assert run(command) == 1
-    said = capsys.readouterr().err
-    assert said.startswith("error: Database ")
-    assert said.count("\n") == 1
-    assert "hunter2" not in said
+    printed = capsys.readouterr().err
+    assert printed.startswith("error: Database ")
+    assert printed.count("\n") == 1
+    assert "hunter2" not in printed

@@ -20,13 +20,13 @@ def verdict(**more: Any) -> dict[str, Any]:
     return {**base, **common, "host_count": 1, "hosts": ["h1"], **more}
 
 
-def told(*verdicts: dict[str, Any], **more: Any) -> str:
+def explain(*verdicts: dict[str, Any], **more: Any) -> str:
     answer = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
     return "\n".join(line for line, _ in explanation({**answer, **more}))
 
 
 def test_a_refusal_shows_filter_rule_counts_and_hint() -> None:
-    text = told(
+    text = explain(
         verdict(
             filter="PciPassthroughFilter",
             rule="pci.device_type",
@@ -56,11 +56,11 @@ def test_hosts_with_other_devices_get_no_advice_where_one_passed() -> None:
         filter="F", rule="pci.properties", text="no free device matches A100", hint="compare it with the alias"
     )
     full = verdict(filter="F", rule="pci.count", text="none free", hint="delete a server")
-    assert "compare" in told(other, full)
-    text = told(other, full, verdict(passed=True))
+    assert "compare" in explain(other, full)
+    text = explain(other, full, verdict(passed=True))
     assert "compare" not in text
     assert "hint: delete a server" in text
-    assert "compare" in told(other, verdict(passed=True, attempt=2))
+    assert "compare" in explain(other, verdict(passed=True, attempt=2))
 
 
 @pytest.mark.parametrize(
@@ -68,13 +68,13 @@ def test_hosts_with_other_devices_get_no_advice_where_one_passed() -> None:
     [(2, "free (2 candidates before this rule, 0 after)"), (1, "free (1 candidate before this rule, 0 after)")],
 )
 def test_candidates_before_and_after_a_rule_are_counted(before: int, words: str) -> None:
-    assert words in told(verdict(filter="F", rule="r", text="nothing free", before=before, after=0))
+    assert words in explain(verdict(filter="F", rule="r", text="nothing free", before=before, after=0))
 
 
 @pytest.mark.parametrize("candidates", [0, 4])
 def test_a_rule_that_removed_no_candidates_shows_no_counts(candidates: int) -> None:
     few = verdict(filter="F", rule="pci.count", text="too few", before=candidates, after=candidates)
-    assert "before this rule" not in told(few)
+    assert "before this rule" not in explain(few)
 
 
 def test_a_memory_refusal_shows_mib_and_no_candidate_counts() -> None:
@@ -82,28 +82,28 @@ def test_a_memory_refusal_shows_mib_and_no_candidate_counts() -> None:
     for memory_mb, words in ((4096, "4096 MiB of memory wanted, 2048 free ("), (9000, "the host has 8192 in all")):
         flavor = Flavor(id=1, flavorid="f", name="f", vcpus=1, memory_mb=memory_mb, root_gb=1)
         (reason,) = capacity_refusals(state(memory_mb=8192, reserved_memory_mb=0, memory_mb_used=6144), flavor)
-        text = told(verdict(filter="ResourceFilter", **asdict(reason)))
+        text = explain(verdict(filter="ResourceFilter", **asdict(reason)))
         assert words in text
         assert "candidate" not in text
 
 
 def test_flavor_warnings_are_shown() -> None:
-    assert "\nwarning: flavor f: no such key\n" in told(verdict(passed=True), warnings=["flavor f: no such key"])
+    assert "\nwarning: flavor f: no such key\n" in explain(verdict(passed=True), warnings=["flavor f: no such key"])
 
 
 def test_each_attempt_has_its_own_heading() -> None:
-    text = told(verdict(passed=True), verdict(passed=True, attempt=2, request_id="req-2"))
+    text = explain(verdict(passed=True), verdict(passed=True, attempt=2, request_id="req-2"))
     assert "attempt 1, 2026-01-01T00:00:00Z, req-1" in text
     assert "attempt 2, 2026-01-01T00:00:00Z, req-2" in text
     assert text.count("1 host passed every filter") == 2
 
 
 def test_without_verdicts_it_says_why_there_may_be_none() -> None:
-    assert "keep_days" in told()
+    assert "keep_days" in explain()
 
 
 def test_members_of_a_project_see_reasons_without_host_names() -> None:
-    assert "h1" not in told(verdict(passed=True, hosts=None))
+    assert "h1" not in explain(verdict(passed=True, hosts=None))
 
 
 def function(address: str, kind: str | None, caution: str | None = None) -> dict[str, Any]:
@@ -147,19 +147,19 @@ def test_a_device_with_a_caution_is_commented_out_with_the_reason() -> None:
 def test_a_truncated_fault_is_shown_in_full() -> None:
     cut = "No valid host was found. Last failure: start_domain failed on h1: IOMMU..."
     whole = "No valid host was found. Last failure: start_domain failed on h1: IOMMU group 7 of 0000:01:00.0"
-    assert f"fault: {whole}" in told(fault=cut, details=whole)
-    assert f"fault: {cut}" in told(fault=cut, details=None)
+    assert f"fault: {whole}" in explain(fault=cut, details=whole)
+    assert f"fault: {cut}" in explain(fault=cut, details=None)
 
 
 def test_the_chosen_host_is_shown_with_its_devices() -> None:
-    text = told(verdict(passed=True, rule="chosen", text="chosen: GPU gets 0000:01:00.0"))
+    text = explain(verdict(passed=True, rule="chosen", text="chosen: GPU gets 0000:01:00.0"))
     assert "1 host passed every filter and was chosen: GPU gets 0000:01:00.0" in text
 
 
 def test_hidden_host_names_are_explained() -> None:
     refused = verdict(filter="PciPassthroughFilter", rule="pci.count", text="the host has no free device")
-    assert "only administrators see" in told({**refused, "hosts": None})
-    assert "only administrators see" not in told(refused)
+    assert "only administrators see" in explain({**refused, "hosts": None})
+    assert "only administrators see" not in explain(refused)
 
 
 def test_audit_does_not_count_unreachable_hosts_as_agreeing() -> None:

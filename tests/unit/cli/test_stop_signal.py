@@ -51,18 +51,18 @@ leave(at_once=True)
 """
 
 
-def ran(script: str) -> subprocess.CompletedProcess[str]:
+def run_script(script: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, timeout=60, check=False)
 
 
 def test_a_signal_at_any_step_of_the_wait_ends_it() -> None:
-    assert ran(AT_EVERY_STEP).stdout == "stopped each time\n"
+    assert run_script(AT_EVERY_STEP).stdout == "stopped each time\n"
 
 
 def test_a_second_signal_raises_keyboard_interrupt() -> None:
-    assert "KeyboardInterrupt" in ran(TWICE).stderr
+    assert "KeyboardInterrupt" in run_script(TWICE).stderr
 
 
 def test_a_blocked_thread_does_not_prevent_the_exit() -> None:
-    done = ran(WITH_A_THREAD)
+    done = run_script(WITH_A_THREAD)
     assert (done.returncode, done.stdout) == (0, "stopped\n")

@@ -224,9 +224,9 @@ def check(content: bytes) -> None:
         os.write(handle, content)
         os.close(handle)
         try:
-            said = load_fleet(Path(name)).path.name
+            file_name = load_fleet(Path(name)).path.name
         except InvalidFleet as error:
-            said = str(error)
-        assert Path(name).name in said
+            file_name = str(error)
+        assert Path(name).name in file_name
     finally:
         os.unlink(name)

@@ -34,7 +34,7 @@ def differences(settings: Settings) -> dict[str, Any]:
         value = getattr(settings, field.name)
         if field.name in {family.field for family in FAMILIES}:
             if value:
-                shown[field.name] = {name: dict(_said(options)) for name, options in value.items()}
+                shown[field.name] = {name: dict(_changed_fields(options)) for name, options in value.items()}
         elif field.name != "origins" and value != field.default:
             shown[field.name] = (
                 list(value) if isinstance(value, tuple) else str(value) if isinstance(value, Path) else value
@@ -42,7 +42,7 @@ def differences(settings: Settings) -> dict[str, Any]:
     return shown
 
 
-def _said(options: TypeOptions | PhysnetOptions) -> Iterator[tuple[str, Any]]:
+def _changed_fields(options: TypeOptions | PhysnetOptions) -> Iterator[tuple[str, Any]]:
     for field in dataclasses.fields(options):
         value = getattr(options, field.name)
         if value != field.default:

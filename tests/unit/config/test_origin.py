@@ -35,7 +35,10 @@ def test_adding_the_origin_does_not_double_the_punctuation(tmp_path: Path) -> No
     path = tmp_path / "nova.conf"
     path.write_text("[pci]\nalias = {}\n")
     settings = load_settings([path]).settings
-    for reason, told in (("did you mean name?", "did you mean name? [pci]"), ("write a name.", "write a name. [pci]")):
+    for reason, expected in (
+        ("did you mean name?", "did you mean name? [pci]"),
+        ("write a name.", "write a name. [pci]"),
+    ):
         with pytest.raises(PciInvalidAlias) as caught, naming_origin(settings, "pci", "alias"):
             raise PciInvalidAlias(reason)
-        assert f"{told}alias is set in {path}" in caught.value.message
+        assert f"{expected}alias is set in {path}" in caught.value.message

@@ -60,7 +60,7 @@ def test_a_multi_valued_option_is_replaced_as_a_whole() -> None:
 
 
 @pytest.mark.parametrize(
-    ("overrides", "said"),
+    ("overrides", "message"),
     [
         ({"pic": {"alias": []}}, r"lab.yaml: config: section 'pic' is not known; did you mean pci"),
         ({"zzzzzz": {}}, "use one of pci, filter_scheduler"),
@@ -79,8 +79,8 @@ def test_a_multi_valued_option_is_replaced_as_a_whole() -> None:
         ({"mdev_": {"max_instances": 1}}, "section 'mdev_' is not known"),
     ],
 )
-def test_an_invalid_override_is_refused_with_the_nearest_name(overrides: dict[str, Any], said: str) -> None:
-    with pytest.raises(InvalidConfiguration, match=said):
+def test_an_invalid_override_is_refused_with_the_nearest_name(overrides: dict[str, Any], message: str) -> None:
+    with pytest.raises(InvalidConfiguration, match=message):
         applied(**overrides)
 
 

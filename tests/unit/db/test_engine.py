@@ -281,7 +281,7 @@ def test_the_lock_is_given_in_order_of_arrival() -> None:
 
 
 @pytest.mark.parametrize(
-    ("url", "said"),
+    ("url", "message"),
     [
         ("nonsense", "not a database URL"),
         ("oracle9://x", "unknown kind of database 'oracle9'"),
@@ -290,8 +290,8 @@ def test_the_lock_is_given_in_order_of_arrival() -> None:
         ("sqlite:////nowhere/at/all/x.sqlite3", "the folder /nowhere/at/all does not exist"),
     ],
 )
-def test_an_unusable_url_is_refused_with_the_reason(url: str, said: str) -> None:
-    with pytest.raises(DatabaseUnusable, match=said):
+def test_an_unusable_url_is_refused_with_the_reason(url: str, message: str) -> None:
+    with pytest.raises(DatabaseUnusable, match=message):
         Database(url)
 
 

@@ -48,7 +48,7 @@ def test_an_empty_database_fails_the_check_and_names_db_upgrade(tmp_path: Path) 
 
 
 @pytest.mark.parametrize(
-    ("statements", "said"),
+    ("statements", "message"),
     [
         (["CREATE TABLE wp_posts (id INTEGER)"], r"tables of another program \(wp_posts\)"),
         # Another program's table that has the same name as one of Jetbridge's.
@@ -71,11 +71,11 @@ def test_an_empty_database_fails_the_check_and_names_db_upgrade(tmp_path: Path) 
         ),
     ],
 )
-def test_the_tables_of_another_program_are_left_alone(tmp_path: Path, statements: list[str], said: str) -> None:
+def test_the_tables_of_another_program_are_left_alone(tmp_path: Path, statements: list[str], message: str) -> None:
     database = foreign(tmp_path, *statements)
     before = (tmp_path / "x.sqlite3").read_bytes()
     for act in (database.upgrade, database.check_schema):
-        with pytest.raises(DatabaseUnusable, match=said):
+        with pytest.raises(DatabaseUnusable, match=message):
             act()
     database.close()
     assert (tmp_path / "x.sqlite3").read_bytes() == before  # not even its journal mode
@@ -88,7 +88,7 @@ def test_a_file_that_is_no_database_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("parameter", "said"),
+    ("parameter", "message"),
     [
         ("read_timeout=soon", "invalid literal"),
         ("nonsense=1", "nonsense"),
@@ -96,6 +96,6 @@ def test_a_file_that_is_no_database_is_refused(tmp_path: Path) -> None:
         ("ssl_ca=/no/such.pem", "No such file"),
     ],
 )
-def test_parameters_that_the_driver_refuses_are_reported_with_the_url(parameter: str, said: str) -> None:
-    with pytest.raises(DatabaseUnusable, match=rf"mariadb://user:\*\*\*@.*its URL can't be used: .*{said}"):
+def test_parameters_that_the_driver_refuses_are_reported_with_the_url(parameter: str, message: str) -> None:
+    with pytest.raises(DatabaseUnusable, match=rf"mariadb://user:\*\*\*@.*its URL can't be used: .*{message}"):
         Database(f"mariadb://user:secret@127.0.0.1:1/x?{parameter}").check_schema()

@@ -45,7 +45,7 @@ def test_prefixes_are_dropped_outside_literals(query: str, run: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("query", "said"),
+    ("query", "message"),
     [
         ("", "empty"),
         (" ; -- nothing", "empty"),
@@ -61,8 +61,8 @@ def test_prefixes_are_dropped_outside_literals(query: str, run: str) -> None:
         ("SELECT * FROM flavors INTO OUTFILE '/tmp/x'", "INTO OUTFILE writes a file"),
     ],
 )
-def test_anything_but_one_reading_statement_is_refused(query: str, said: str) -> None:
-    with pytest.raises(InvalidQuery, match=said):
+def test_anything_but_one_reading_statement_is_refused(query: str, message: str) -> None:
+    with pytest.raises(InvalidQuery, match=message):
         prepared(query)
 
 
@@ -94,7 +94,7 @@ def test_a_write_inside_a_with_query_is_refused(url: str, query: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("query", "said"),
+    ("query", "message"),
     [
         ("SELECT * FROM nova.pci_device", "no such table: pci_device; did you mean pci_devices"),
         ("SELECT * FROM zzz", "the tables are .*builds, claims, commits, compute_nodes"),
@@ -108,8 +108,8 @@ def test_a_write_inside_a_with_query_is_refused(url: str, query: str) -> None:
         ("SELECT load_extension('x')", "not authorized|no such function"),
     ],
 )
-def test_an_invalid_query_is_explained_with_suggestions(url: str, query: str, said: str) -> None:
-    with pytest.raises(InvalidQuery, match=said):
+def test_an_invalid_query_is_explained_with_suggestions(url: str, query: str, message: str) -> None:
+    with pytest.raises(InvalidQuery, match=message):
         run_query(url, query)
 
 

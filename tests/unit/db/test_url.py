@@ -64,12 +64,12 @@ def test_a_nova_url_with_a_parameter_that_the_driver_rejects_is_reported(paramet
 
 
 def test_passwords_of_all_urls_in_a_sentence_are_masked() -> None:
-    said = "from http://a:secret@h/x to http://b:secret@h/y: no host"
-    assert without_passwords(said) == "from http://a:***@h/x to http://b:***@h/y: no host"
+    message = "from http://a:secret@h/x to http://b:secret@h/y: no host"
+    assert without_passwords(message) == "from http://a:***@h/x to http://b:***@h/y: no host"
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("postgresql://u:pass@secret@h/d", "write / as %2F and @ as %40"),
         ("postgresql://u:secret@h", "it names no database"),
@@ -78,8 +78,8 @@ def test_passwords_of_all_urls_in_a_sentence_are_masked() -> None:
         ("postgresql://u:secret@h:port/d", "not a database URL"),
     ],
 )
-def test_an_invalid_url_is_reported_without_its_password(text: str, said: str) -> None:
-    with pytest.raises(DatabaseUnusable, match=said) as caught:
+def test_an_invalid_url_is_reported_without_its_password(text: str, message: str) -> None:
+    with pytest.raises(DatabaseUnusable, match=message) as caught:
         parse(text)
     assert "secret" not in str(caught.value)
     assert "secret" not in str(caught.value.__cause__)

@@ -77,9 +77,9 @@ def test_descriptive_and_private_keys_change_nothing():
 
 
 def test_stored_settings_drop_invalid_keys_with_a_warning():
-    chance = random.Random(1)
+    rng = random.Random(1)
     for _ in range(200):
-        written = random_keys(chance, 25) | {"hw:mem_encryption": "true", chance.choice(GUEST_KEYS).name: "\x1b"}
+        written = random_keys(rng, 25) | {"hw:mem_encryption": "true", rng.choice(GUEST_KEYS).name: "\x1b"}
         assert any("hw:mem_encryption" in warning for warning in stored_settings(*split(written)).warnings)
 
 

@@ -41,7 +41,7 @@ class Traced:
         provider.add_span_processor(self.store)
         self.hops = HopTracer(tracer=provider.get_tracer("test"))
 
-    def cross(self, what: str, seam: HopKind = HopKind.CALL, request_id: str | None = "req-1") -> None:
+    def emit(self, what: str, seam: HopKind = HopKind.CALL, request_id: str | None = "req-1") -> None:
         with self.hops.span(seam, CLIENT, "api", what, request_id=request_id):
             pass
 
@@ -50,7 +50,7 @@ def test_spans_are_written_in_batches() -> None:
     database = Database()
     traced = Traced(database.write, pause_seconds=60)
     for number in range(1200):
-        traced.cross(str(number))
+        traced.emit(str(number))
     traced.store.shutdown()
     assert database.names == [str(number) for number in range(1200)]
     assert 3 <= len(database.batches) <= 5
@@ -61,7 +61,7 @@ def test_spans_are_written_in_batches() -> None:
 def test_partial_batch_is_written_without_a_flush() -> None:
     database = Database()
     traced = Traced(database.write, pause_seconds=0.01)
-    traced.cross("one")
+    traced.emit("one")
     assert database.asked.wait(WAIT)
     traced.store.shutdown()
 
@@ -71,13 +71,13 @@ def test_hung_database_drops_spans_without_blocking(caplog: pytest.LogCaptureFix
     database.open.clear()
     traced = Traced(database.write, queue=10, batch=2, pause_seconds=0.01)
     for number in range(25):
-        traced.cross(str(number))  # returns although no write completes
+        traced.emit(str(number))  # returns although no write completes
     assert database.asked.wait(WAIT)
     assert traced.store.dropped == 15
     with caplog.at_level(logging.WARNING):
         database.open.set()
         traced.store.force_flush()
-        traced.cross("after")
+        traced.emit("after")
         traced.store.shutdown()
     assert database.names == [*map(str, range(10)), "after"]
     assert "15 spans of journeys were lost (15 since the start)" in caplog.text
@@ -93,13 +93,13 @@ def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(cap
         database.write(spans)
 
     traced = Traced(write, pause_seconds=60)
-    traced.cross("lost")
+    traced.emit("lost")
     with caplog.at_level(logging.WARNING):
         traced.store.force_flush()
     assert traced.store.dropped == 1
     assert "could not be stored: nobody there" in caplog.text
     broken = False
-    traced.cross("kept")
+    traced.emit("kept")
     traced.store.shutdown()
     assert database.names == ["kept"]
 
@@ -107,13 +107,13 @@ def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(cap
 def test_read_only_requests_without_children_are_not_stored() -> None:
     database = Database()
     traced = Traced(database.write, pause_seconds=60)
-    traced.cross("GET /servers/{server_id}", HopKind.REST)
-    traced.cross("POST /servers", HopKind.REST)
-    traced.cross("node_devices", HopKind.LIBRARY, request_id=None)
+    traced.emit("GET /servers/{server_id}", HopKind.REST)
+    traced.emit("POST /servers", HopKind.REST)
+    traced.emit("node_devices", HopKind.LIBRARY, request_id=None)
     with traced.hops.span(HopKind.REST, CLIENT, "api", "GET /xml", request_id="req-2"):
-        traced.cross("domain_xml")
+        traced.emit("domain_xml")
     with traced.hops.span(HopKind.CALL, "conductor", "scheduler", "select_destinations", request_id="req-3"):
-        traced.cross("GET /resource_providers", HopKind.REST)
+        traced.emit("GET /resource_providers", HopKind.REST)
     traced.store.shutdown()
     assert database.names == [
         "POST /servers",

@@ -20,7 +20,7 @@ def collector() -> Iterator[Collector]:
     made.close()
 
 
-def cross(tracing: Tracing) -> None:
+def emit(tracing: Tracing) -> None:
     hops = HopTracer(tracer=tracing.tracer)
     with (
         hops.span(HopKind.REST, CLIENT, "api", "POST /servers", request_id="req-1", server="s1"),
@@ -32,7 +32,7 @@ def cross(tracing: Tracing) -> None:
 def test_collector_receives_the_same_spans_as_the_database(collector: Collector) -> None:
     stored: list[Span] = []
     tracing = Tracing(stored.extend, "jetbridge", "host1", collector.url)
-    cross(tracing)
+    emit(tracing)
     tracing.stop()
     path, request = collector.received.get(timeout=20)
     assert path == "/v1/traces"
@@ -52,7 +52,7 @@ def test_collector_receives_the_same_spans_as_the_database(collector: Collector)
 def test_spans_are_stored_when_the_collector_is_unreachable() -> None:
     stored: list[Span] = []
     tracing = Tracing(stored.extend, "jetbridge", "host1", "http://127.0.0.1:1")
-    cross(tracing)
+    emit(tracing)
     tracing.flush()
     assert len(stored) == 2
     tracing.stop()
@@ -65,7 +65,7 @@ def test_the_database_gets_the_same_with_and_without_a_collector() -> None:
         hops = HopTracer(tracer=tracing.tracer)
         with suppress(LookupError), hops.span(HopKind.REST, CLIENT, "api", "GET", request_id="req-1") as request:
             request.what = "GET /servers"
-            cross(tracing)
+            emit(tracing)
             with hops.continued(request.traceparent), hops.span(HopKind.CALL, "a", "b", "c", request_id="req-1"):
                 raise LookupError("gone")
         tracing.stop()
@@ -83,7 +83,7 @@ def test_otel_environment_variables_are_ignored(monkeypatch: pytest.MonkeyPatch)
     monkeypatch.setenv("OTEL_SERVICE_NAME", "another")
     stored: list[Span] = []
     tracing = Tracing(stored.extend, "jetbridge", "host1")
-    cross(tracing)
+    emit(tracing)
     tracing.stop()
     assert [span.what for span in stored] == ["build_servers", "POST /servers"]
 

@@ -61,8 +61,8 @@ def test_tunnelled_networks_fit_anywhere_without_tunnel_nodes() -> None:
 
 
 def test_the_refusal_names_network_cells_and_fix() -> None:
-    told = reasons(fit_server(wired(tunnel=(0,)), asking(1, "net12", tunnels=True), (), ()))
-    assert told == (
+    refusals = reasons(fit_server(wired(tunnel=(0,)), asking(1, "net12", tunnels=True), (), ()))
+    assert refusals == (
         Reason(
             "numa.network",
             "one guest NUMA node must be on host node 1 or 2, which has the NICs of physical network net12",
@@ -78,14 +78,14 @@ def test_the_refusal_names_network_cells_and_fix() -> None:
 
 def test_network_refusal_includes_the_shortage_on_its_node() -> None:
     cells = wired(host(host_cell(0, shared=1), host_cell(1), host_cell(2, shared=1)))
-    told = reasons(fit_server(cells, asking(1, "net1"), (), ()))
-    assert [reason.rule for reason in told] == ["numa.network", "numa.cpu"]
-    assert told[1].text == "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
+    refusals = reasons(fit_server(cells, asking(1, "net1"), (), ()))
+    assert [reason.rule for reason in refusals] == ["numa.network", "numa.cpu"]
+    assert refusals[1].text == "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
 
 
 def test_device_affinity_refusal_comes_before_the_network_refusal() -> None:
-    told = reasons(fit_server(wired(), asking(1, "net1"), [gpu(0)], [wants(policy="required")]))
-    assert [reason.rule for reason in told] == ["pci.numa", "numa.network"]
+    refusals = reasons(fit_server(wired(), asking(1, "net1"), [gpu(0)], [wants(policy="required")]))
+    assert [reason.rule for reason in refusals] == ["pci.numa", "numa.network"]
     near = fit_server(wired(), asking(2, "net1"), [gpu(0)], [wants(policy="required")])
     assert isinstance(near, ServerFit)
 

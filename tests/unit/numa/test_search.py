@@ -109,7 +109,7 @@ def fits(cell: HostCell, guest_cell: GuestCell) -> bool:
     return isinstance(plan_cell(cell, need, None), CellPlan)
 
 
-def judged_by(
+def device_fitter(
     free: Sequence[Pool], wanted: Sequence[PciRequest], host: HostTopology
 ) -> Callable[[frozenset[int]], ScoredChoice | None]:
     """Return a function that fits the devices for a guest on the given host nodes."""
@@ -143,7 +143,7 @@ def by_all_permutations(
     users = PoolMatcher(wanted)
     each = [(one.count, [pool for pool in free if at in users.users(pool)]) for at, one in enumerate(wanted)]
 
-    judged = judged_by(free, wanted, topology)
+    judged = device_fitter(free, wanted, topology)
     cells = ordered_cells(topology, asked, free, each, packing, judged)
     for order in itertools.permutations(cells, len(asked.cells)):
         if is_near(order) and all(fits(cell, guest_cell) for cell, guest_cell in zip(order, asked.cells, strict=True)):
@@ -197,7 +197,7 @@ def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
     wanted = [wants(count)]
 
     topology = HostTopology(tuple(cells))
-    judged = judged_by(free, wanted, topology)
+    judged = device_fitter(free, wanted, topology)
     every = (
         judged(frozenset(cell.id for cell in order))
         for order in itertools.permutations(cells, 2)

@@ -322,21 +322,21 @@ def test_devices_of_two_kinds_on_one_fabric_are_together() -> None:
 
 
 @pytest.mark.parametrize(
-    ("used", "count", "said"),
+    ("used", "count", "message"),
     [
         ((), 2, "gpu gets 0000:41:00.0, 0000:42:00.0 (2 of 2 on PCIe switch switch 1)"),
         ((0x42,), 1, "gpu gets 0000:41:00.0 (1 of 2 on PCIe switch switch 1)"),
         ((), 3, "gpu gets 0000:41:00.0, 0000:42:00.0, 0000:81:00.0 (no group holds 3)"),
     ],
 )
-def test_explained_describes_the_choice(used: tuple[int, ...], count: int, said: str) -> None:
+def test_explained_describes_the_choice(used: tuple[int, ...], count: int, message: str) -> None:
     choice = fit(pools_of(pairs(*used)), [wants(count)])
     assert isinstance(choice, Choice)
-    assert explained([wants(count)], choice) == said
+    assert explained([wants(count)], choice) == message
 
 
 @pytest.mark.parametrize(
-    ("groups", "took", "said"),
+    ("groups", "took", "message"),
     [
         ([()], 2, "2 of 0000:17:00.0 (no group holds 2)"),
         ([()], 1, "1 of 0000:17:00.0"),
@@ -356,11 +356,13 @@ def test_explained_describes_the_choice(used: tuple[int, ...], count: int, said:
         ),
     ],
 )
-def test_described_names_the_narrowest_shared_group(groups: Sequence[tuple[Group, ...]], took: int, said: str) -> None:
+def test_described_names_the_narrowest_shared_group(
+    groups: Sequence[tuple[Group, ...]], took: int, message: str
+) -> None:
     pools = [
         replace(pool(f"10de:26ba type-VF 0000:{0x17 + at:02x}:00.0 count=2"), groups=of) for at, of in enumerate(groups)
     ]
-    assert described([(each, took) for each in pools]) == said
+    assert described([(each, took) for each in pools]) == message
 
 
 @pytest.mark.parametrize(
@@ -451,8 +453,8 @@ def test_a_pools_group_sizes_include_allocated_devices() -> None:
 
 def test_vfs_with_different_switches_give_the_pool_the_lowest_switch_name() -> None:
     functions = [
-        device(f"0000:81:00.{at}", DeviceType.VF, parent_addr="0000:81:00.0", extra_info=told)
-        for at, told in enumerate(({"switch": "b"}, {}, {"switch": "a"}), start=1)
+        device(f"0000:81:00.{at}", DeviceType.VF, parent_addr="0000:81:00.0", extra_info=wiring)
+        for at, wiring in enumerate(({"switch": "b"}, {}, {"switch": "a"}), start=1)
     ]
     for order in (functions, functions[::-1]):
         (vfs,) = pools_of(order)

@@ -31,7 +31,7 @@ def family(types: dict[str, str] | None = None, statuses: dict[str, str] | None 
     return devices
 
 
-def told(one: PciDevice) -> str:
+def describe(one: PciDevice) -> str:
     return f"{one.status}:{one.instance_uuid}" if one.instance_uuid else str(one.status)
 
 
@@ -51,7 +51,7 @@ def test_status_transitions(case: dict[str, Any]) -> None:
             assert list(changed)[-1] == address, "the device itself comes last"
             assert all(devices[name] != one for name, one in changed.items()), "only what changed"
             devices.update(changed)
-            assert {name: told(devices[name]) for name in step["then"]} == step["then"], step
+            assert {name: describe(devices[name]) for name in step["then"]} == step["then"], step
 
 
 def test_a_claim_notes_server_and_request_and_free_forgets_them() -> None:
@@ -125,15 +125,15 @@ def test_only_a_cards_own_vfs_are_its_children() -> None:
 )
 def test_settled_makes_blocking_agree_with_the_relatives(start: dict[str, str], then: dict[str, str]) -> None:
     changed = settled(family(statuses=start))
-    assert {name: told(one) for name, one in changed.items()} == then
+    assert {name: describe(one) for name, one in changed.items()} == then
 
 
 def test_settled_blocks_the_vfs_of_a_card_that_is_in_use_as_a_plain_function() -> None:
     """SR-IOV was enabled after the card was allocated. Its record stays type-PCI until the server releases it."""
     devices = family(types={"pf": "type-PCI"}, statuses={"pf": "allocated:A"})
-    assert {name: told(one) for name, one in settled(devices).items()} == {"v1": "unavailable", "v2": "unavailable"}
+    assert {name: describe(one) for name, one in settled(devices).items()} == {"v1": "unavailable", "v2": "unavailable"}
     devices.update(settled(devices))
-    assert {name: told(one) for name, one in free(devices, "pf", "A").items()} == dict.fromkeys(
+    assert {name: describe(one) for name, one in free(devices, "pf", "A").items()} == dict.fromkeys(
         ("v1", "v2", "pf"), "available"
     )
 

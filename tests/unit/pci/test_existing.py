@@ -15,22 +15,22 @@ KINDS = [
 ]
 
 
-def told(*alternatives: dict[str, str | None], alias: str | None = "GPU") -> str | None:
+def summary(*alternatives: dict[str, str | None], alias: str | None = "GPU") -> str | None:
     request = PciRequest("r", 1, alternatives, alias_name=alias, requester_id="port")
     return in_all([request], lambda: KINDS).get("GPU")
 
 
 def test_devices_are_counted_by_the_ids_and_type_of_the_alias() -> None:
     assert (
-        told({"vendor_id": "10DE", "product_id": "1EB8"})
+        summary({"vendor_id": "10DE", "product_id": "1EB8"})
         == "8 devices of GPU in all, none of them free (jetbridge devices lists their servers)"
     )
-    assert told({"product_id": "2235", "dev_type": "type-VF"}) == "32 devices of GPU in all, 1 of them free"
-    assert told({"product_id": "2235", "dev_type": "type-PF"}) == "2 devices of GPU in all, 2 of them free"
+    assert summary({"product_id": "2235", "dev_type": "type-VF"}) == "32 devices of GPU in all, 1 of them free"
+    assert summary({"product_id": "2235", "dev_type": "type-PF"}) == "2 devices of GPU in all, 2 of them free"
 
 
 def test_a_device_matching_several_alternatives_is_counted_once() -> None:
-    assert told({"product_id": "1eb8"}, {"vendor_id": "10de"}) == "40 devices of GPU in all, 1 of them free"
+    assert summary({"product_id": "1eb8"}, {"vendor_id": "10de"}) == "40 devices of GPU in all, 1 of them free"
 
 
 def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() -> None:
@@ -39,14 +39,15 @@ def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() ->
     vdpa = Existing("10de", "2330", DeviceType.VDPA, 1, 1)
     vfs = Existing("10de", "2330", DeviceType.VF, 4, 0)
 
-    def told(*kinds: Existing) -> str:
+    def summary(*kinds: Existing) -> str:
         return in_all([PciRequest("r", 1, ({"product_id": "2330"},), alias_name="H100")], lambda: kinds)["H100"]
 
-    assert told(*pfs) == "8 devices match H100 but are type-PF: set device_type to type-PF in the alias"
-    assert told(pfs[1], vdpa) == "1 device matches H100 but is type-PF: set device_type to type-PF in the alias"
-    assert told(vdpa) == "1 device matches H100 but is vdpa: only ports of VNIC type vdpa get those"
+    assert summary(*pfs) == "8 devices match H100 but are type-PF: set device_type to type-PF in the alias"
+    assert summary(pfs[1], vdpa) == "1 device matches H100 but is type-PF: set device_type to type-PF in the alias"
+    assert summary(vdpa) == "1 device matches H100 but is vdpa: only ports of VNIC type vdpa get those"
     assert (
-        told(*pfs, vdpa, vfs) == "4 devices of H100 in all, none of them free (jetbridge devices lists their servers)"
+        summary(*pfs, vdpa, vfs)
+        == "4 devices of H100 in all, none of them free (jetbridge devices lists their servers)"
     )
 
 
@@ -95,9 +96,9 @@ def test_an_alias_with_the_wrong_device_type_is_told_the_right_one(
 
 
 def test_no_count_for_unknown_ids_requests_without_ids_or_ports() -> None:
-    assert told({"product_id": "1eb9"}) is None
-    assert told({"resource_class": "PGPU"}) is None
-    assert told({"vendor_id": "10de"}, alias=None) is None
+    assert summary({"product_id": "1eb9"}) is None
+    assert summary({"resource_class": "PGPU"}) is None
+    assert summary({"vendor_id": "10de"}, alias=None) is None
 
 
 def test_cleaning_and_reserved_devices_are_mentioned() -> None:
@@ -108,9 +109,9 @@ def test_cleaning_and_reserved_devices_are_mentioned() -> None:
         "1 is reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
     )
     more = [*one, Existing("10de", "2235", DeviceType.VF, 3, 1, cleaning=1, reserved=1)]
-    told = in_all([request], lambda: more)["GPU"]
-    assert "1 of them free, 2 wait for their cleaning (" in told
-    assert ", 2 are reserved in Placement (" in told
+    summary = in_all([request], lambda: more)["GPU"]
+    assert "1 of them free, 2 wait for their cleaning (" in summary
+    assert ", 2 are reserved in Placement (" in summary
 
 
 def test_a_resource_class_limits_the_count_to_its_devices() -> None:
@@ -120,11 +121,11 @@ def test_a_resource_class_limits_the_count_to_its_devices() -> None:
         Existing("10de", "2235", DeviceType.PF, 4, 4, resource_class="CUSTOM_B"),
     ]
 
-    def told(**properties: str) -> str | None:
+    def summary(**properties: str) -> str | None:
         request = PciRequest("r", 1, (properties,), alias_name="GPU")
         return in_all([request], lambda: kinds, {"r": "CUSTOM_B"})["GPU"]
 
-    assert told(resource_class="b") == "1 device of GPU in all, 1 of them free"
-    assert told(resource_class="b", dev_type="type-PF") == "4 devices of GPU in all, 4 of them free"
-    assert told(resource_class="b", product_id="1eb8") == "1 device of GPU in all, 1 of them free"
-    assert told(resource_class="b", product_id="1eb9") is None
+    assert summary(resource_class="b") == "1 device of GPU in all, 1 of them free"
+    assert summary(resource_class="b", dev_type="type-PF") == "4 devices of GPU in all, 4 of them free"
+    assert summary(resource_class="b", product_id="1eb8") == "1 device of GPU in all, 1 of them free"
+    assert summary(resource_class="b", product_id="1eb9") is None

@@ -19,11 +19,11 @@ def test_fit(case: dict[str, Any]) -> None:
     answer = fit(pools, [request(one) for one in case["requests"]], cells, _providers(case))
     if "takes" in case:
         assert isinstance(answer, Choice), answer
-        told = {
+        results = {
             key: [f"{take.pool.address} {take.pool.dev_type} x{take.count}" for take in takes]
             for key, takes in answer.takes.items()
         }
-        assert told == case["takes"]
+        assert results == case["takes"]
         assert all(take.pool in pools for takes in answer.takes.values() for take in takes)
     else:
         assert isinstance(answer, Refusal), answer

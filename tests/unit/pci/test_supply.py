@@ -16,14 +16,14 @@ from tests.unit.pci.build import pool, request
 T4, L40 = [{"product_id": "1eb8"}], [{"product_id": "26b9"}]
 VF, PF = [{"product_id": "101e"}], [{"product_id": "101d", "dev_type": "type-PF"}]
 NEAR = AffinityCells(frozenset({0}), {0: 0, 1: 0, 2: 1})
-NOBODY = ProviderChoice()
+NO_CHOICE = ProviderChoice()
 
 
 def short(
     pools: Sequence[Pool],
     *asked: dict[str, Any],
     cells: AffinityCells | None = None,
-    providers: ProviderChoice = NOBODY,
+    providers: ProviderChoice = NO_CHOICE,
 ) -> bool:
     supply = Supply(pools, [request({"alias": f"a{at}", **one}) for at, one in enumerate(asked)], cells, providers)
     return supply.is_short_of(range(len(asked)))
@@ -41,7 +41,7 @@ def test_a_device_matching_several_requests_counts_once() -> None:
 
 def test_only_the_given_requests_count() -> None:
     asked = [request({"alias": "a", "count": 2, "want": T4}), request({"alias": "b", "want": T4})]
-    supply = Supply([pool("10de:1eb8 type-PCI 0000:17:00.0")], asked, None, NOBODY)
+    supply = Supply([pool("10de:1eb8 type-PCI 0000:17:00.0")], asked, None, NO_CHOICE)
     assert supply.is_short_of([0])
     assert not supply.is_short_of([1])
 

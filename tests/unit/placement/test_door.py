@@ -15,7 +15,7 @@ from jetbridge.placement.auth import AuthMiddleware, Caller
 TOKEN = "0123456789"
 
 
-class Behind:
+class InnerApp:
     """A fake WSGI application that records the request it receives."""
 
     def __init__(self) -> None:
@@ -35,11 +35,11 @@ def ask(**environ: str) -> tuple[str, dict[str, Any] | None, dict[str, Any]]:
             raise Unauthorized(reason="send user and password")
         return Caller("u1", "p1", frozenset({"reader"}))
 
-    behind, statuses = Behind(), []
-    door = AuthMiddleware(behind, lambda host, origins: complaint_about(host, origins, loopback=True), identify, TOKEN)
+    inner, statuses = InnerApp(), []
+    door = AuthMiddleware(inner, lambda host, origins: complaint_about(host, origins, loopback=True), identify, TOKEN)
     asked = {"REQUEST_METHOD": "GET", "PATH_INFO": "/resource_providers", "HTTP_HOST": "localhost:8778", **environ}
     body = b"".join(door(asked, lambda status, headers: statuses.append(status)))
-    return statuses[0], behind.seen, json.loads(body)
+    return statuses[0], inner.seen, json.loads(body)
 
 
 def test_a_users_id_project_and_roles_are_passed_on() -> None:
@@ -51,13 +51,13 @@ def test_a_users_id_project_and_roles_are_passed_on() -> None:
 
 
 def test_identity_headers_from_the_client_are_removed() -> None:
-    said = {
+    variables = {
         "HTTP_X_ROLES": "admin",
         "HTTP_X_USER_ID": "root",
         "HTTP_X_TENANT_ID": "t",
         "HTTP_OPENSTACK_SYSTEM_SCOPE": "all",
     }
-    _, seen, _ = ask(HTTP_AUTHORIZATION="Basic right", **said)
+    _, seen, _ = ask(HTTP_AUTHORIZATION="Basic right", **variables)
     assert seen is not None
     assert seen["HTTP_X_ROLES"] == "reader"
     assert {"HTTP_X_USER_ID", "HTTP_X_TENANT_ID", "HTTP_OPENSTACK_SYSTEM_SCOPE"}.isdisjoint(seen)

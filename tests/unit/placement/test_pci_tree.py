@@ -12,7 +12,7 @@ from jetbridge.placement.pci_tree import MANAGED, PciTree, pci_tree
 from tests.unit.pci.build import cases, device, specs
 
 
-def made(document: dict[str, Any]) -> PciDevice:
+def make_device(document: dict[str, Any]) -> PciDevice:
     values = dict(document)
     vendor, product = values.pop("ids", "10de:1eb8").split(":")
     owner = values.pop("owner", None)
@@ -36,7 +36,7 @@ def tree_of(case: dict[str, Any]) -> PciTree:
     }
     lines = specs(*case["specs"], report_in_placement=True)
     # Reversed, because the result must not depend on the order of the rows.
-    return pci_tree("n", [made(each) for each in reversed(case["devices"])], lines, seen)
+    return pci_tree("n", [make_device(each) for each in reversed(case["devices"])], lines, seen)
 
 
 @pytest.mark.parametrize("case", [case for case in cases("placement_tree.yaml") if "error" not in case.values[0]])

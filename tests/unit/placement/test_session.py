@@ -17,7 +17,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
 
-Heard = tuple[str, list[tuple[str, dict[str, str]]]]
+RecordingServer = tuple[str, list[tuple[str, dict[str, str]]]]
 
 
 def client(url: str) -> PlacementClient:
@@ -28,11 +28,11 @@ def client(url: str) -> PlacementClient:
 
 
 @pytest.fixture
-def heard() -> Iterator[Heard]:
+def recording_server() -> Iterator[RecordingServer]:
     """Run a server that returns no providers and closes each connection. Yield its URL and the requests it receives."""
     requests: list[tuple[str, dict[str, str]]] = []
 
-    class Door(BaseHTTPRequestHandler):
+    class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
 
         def do_GET(self) -> None:
@@ -47,7 +47,7 @@ def heard() -> Iterator[Heard]:
         def log_message(self, format: str, *arguments: object) -> None:
             pass
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Door) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         thread = threading.Thread(target=server.serve_forever)
         thread.start()
         yield f"http://127.0.0.1:{server.server_port}", requests
@@ -55,8 +55,8 @@ def heard() -> Iterator[Heard]:
         thread.join()
 
 
-def test_a_request_carries_token_microversion_and_request_id(heard: Heard) -> None:
-    url, requests = heard
+def test_a_request_carries_token_microversion_and_request_id(recording_server: RecordingServer) -> None:
+    url, requests = recording_server
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset(), "req-1")
     client(url).by("scheduler", context).provider_named("h 1")
     ((line, headers),) = requests
@@ -66,17 +66,19 @@ def test_a_request_carries_token_microversion_and_request_id(heard: Heard) -> No
     assert headers["x-openstack-request-id"] == "req-1"
 
 
-def test_the_client_reconnects_after_a_closed_connection(heard: Heard) -> None:
-    url, requests = heard
+def test_the_client_reconnects_after_a_closed_connection(recording_server: RecordingServer) -> None:
+    url, requests = recording_server
     asked = client(url)
     for _ in range(3):
         assert asked.providers() == ()
     assert len(requests) == 3
 
 
-def test_http_proxy_is_ignored_so_it_does_not_get_the_token(heard: Heard, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_http_proxy_is_ignored_so_it_does_not_get_the_token(
+    recording_server: RecordingServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:1")
-    assert client(heard[0]).providers() == ()
+    assert client(recording_server[0]).providers() == ()
 
 
 def test_a_refused_connection_raises_an_error_with_the_url() -> None:

@@ -26,7 +26,7 @@ def answering() -> Iterator[Answering]:
     with ExitStack() as stack:
 
         def start(body: bytes, status: int = 200) -> str:
-            class Door(BaseHTTPRequestHandler):
+            class Handler(BaseHTTPRequestHandler):
                 def do_GET(self) -> None:
                     self.rfile.read(int(self.headers.get("Content-Length", 0)))
                     self.send_response(status)
@@ -39,7 +39,7 @@ def answering() -> Iterator[Answering]:
                 def log_message(self, format: str, *arguments: object) -> None:
                     pass
 
-            server = ThreadingHTTPServer(("127.0.0.1", 0), Door)
+            server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
             thread = threading.Thread(target=server.serve_forever)
             thread.start()
             stack.callback(thread.join)
@@ -106,17 +106,17 @@ def test_a_missing_key_is_reported_with_the_request(answering: Answering, reques
 
 
 @pytest.mark.parametrize(
-    ("body", "told"),
+    ("body", "expected"),
     [
         (b'{"resource_providers": [{"uuid": "a"}]}', "has no 'name'"),
         (b'{"resource_providers": null}', 'has another form: {"resource_providers": null}'),
         (b'{"resource_providers": ["a"]}', 'has another form: {"resource_providers": ["a"]}'),
     ],
 )
-def test_a_malformed_nested_value_is_reported(answering: Answering, body: bytes, told: str) -> None:
+def test_a_malformed_nested_value_is_reported(answering: Answering, body: bytes, expected: str) -> None:
     with pytest.raises(PlacementUnavailable) as refused:
         client(endpoint_override=answering(body)).providers()
-    assert f"its answer to GET /resource_providers {told}" in refused.value.message
+    assert f"its answer to GET /resource_providers {expected}" in refused.value.message
 
 
 @pytest.mark.parametrize("body", [b'{"errors": ["no"]}', b'{"errors": [null]}', b'{"errors": {}}', b"[" * 100_000])
@@ -127,17 +127,17 @@ def test_an_error_in_an_unknown_format_is_quoted_verbatim(answering: Answering, 
 
 
 @pytest.mark.parametrize(
-    ("url", "shown", "said"),
+    ("url", "shown", "message"),
     [
         ("http://127.0.0.1:1", "http://127.0.0.1:1", "connection refused"),
         ("http://root:secret@127.0.0.1:1/a", "http://root:***@127.0.0.1:1/a", "connection refused"),
         ("http://nowhere.invalid:8778", "http://nowhere.invalid:8778", ""),
     ],
 )
-def test_an_unreachable_endpoint_gives_a_readable_message(url: str, shown: str, said: str) -> None:
+def test_an_unreachable_endpoint_gives_a_readable_message(url: str, shown: str, message: str) -> None:
     with pytest.raises(PlacementUnavailable) as refused:
-        away(url).providers()
-    assert refused.value.message.startswith(f"Placement at {shown} doesn't answer: {said}")
+        client_without_retries(url).providers()
+    assert refused.value.message.startswith(f"Placement at {shown} doesn't answer: {message}")
     assert "HTTPConnectionPool" not in refused.value.message
 
 
@@ -145,10 +145,10 @@ def test_a_silent_server_times_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as mute:
         port = mute.getsockname()[1]
         with pytest.raises(PlacementUnavailable, match=r"doesn't answer: timed out$"):
-            away(f"http://127.0.0.1:{port}", timeout=0.1).providers()
+            client_without_retries(f"http://127.0.0.1:{port}", timeout=0.1).providers()
 
 
-def away(url: str, timeout: float = 5) -> PlacementClient:
+def client_without_retries(url: str, timeout: float = 5) -> PlacementClient:
     """Return a client that doesn't retry."""
     adapter = placement_adapter(Settings(placement_endpoint_override=url))
     adapter.session.timeout = timeout

@@ -27,7 +27,7 @@ CONTEXT = RequestContext("u", "p", frozenset({"admin"}), "req-1")
 WAIT = 10
 
 
-class Office:
+class RpcHarness:
     """A bus with two workers that records its trace events and received messages."""
 
     def __init__(self, **arguments: Any) -> None:
@@ -42,8 +42,8 @@ class Office:
 
 
 @pytest.fixture
-def office() -> Iterator[Office]:
-    made = Office()
+def rpc() -> Iterator[RpcHarness]:
+    made = RpcHarness()
     yield made
     made.bus.stop()
     made.pool.shutdown()
@@ -61,37 +61,37 @@ def call(
     return bus.call(CONTEXT, topic, method, payload or {}, source="api", **arguments)
 
 
-def test_a_cast_arrives_with_its_context(office: Office) -> None:
-    office.bus.serve("conductor", {"build": office.note})
-    cast(office.bus, "build", {"server_uuid": "s1"})
-    office.bus.stop()
-    assert office.arrived == [("req-1", {"server_uuid": "s1"})]
+def test_a_cast_arrives_with_its_context(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note})
+    cast(rpc.bus, "build", {"server_uuid": "s1"})
+    rpc.bus.stop()
+    assert rpc.arrived == [("req-1", {"server_uuid": "s1"})]
 
 
-def test_a_call_returns_the_handlers_reply(office: Office) -> None:
-    office.bus.serve("conductor", {"build": office.note, "nothing": lambda context, payload: None})
-    assert call(office.bus, "build") == {"seen": 1}
-    assert call(office.bus, "nothing") == {}
+def test_a_call_returns_the_handlers_reply(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note, "nothing": lambda context, payload: None})
+    assert call(rpc.bus, "build") == {"seen": 1}
+    assert call(rpc.bus, "nothing") == {}
 
 
-def test_a_message_reaches_only_the_host_that_it_names(office: Office) -> None:
+def test_a_message_reaches_only_the_host_that_it_names(rpc: RpcHarness) -> None:
     for host in ("gpu001", "gpu002"):
-        office.bus.serve("compute", {"who": lambda context, payload, host=host: {"host": host}}, server=host)
-    assert call(office.bus, "who", topic="compute", server="gpu002") == {"host": "gpu002"}
-    office.bus.withdraw("compute", server="gpu002")
+        rpc.bus.serve("compute", {"who": lambda context, payload, host=host: {"host": host}}, server=host)
+    assert call(rpc.bus, "who", topic="compute", server="gpu002") == {"host": "gpu002"}
+    rpc.bus.withdraw("compute", server="gpu002")
     for arguments in ({"server": "gpu002"}, {}):
         with pytest.raises(UnknownDestination, match="compute"):
-            call(office.bus, "who", topic="compute", **arguments)
+            call(rpc.bus, "who", topic="compute", **arguments)
     with pytest.raises(UnknownDestination, match="compute:gpu001 with a method when"):
-        cast(office.bus, "when", topic="compute", server="gpu001")
+        cast(rpc.bus, "when", topic="compute", server="gpu001")
 
 
-def test_every_message_is_an_event(office: Office) -> None:
-    office.bus.serve("compute", {"build": office.note}, server="gpu001")
-    office.bus.serve("scheduler", {"select": office.note})
-    cast(office.bus, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
-    office.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
-    sent, asked = office.events
+def test_every_message_is_an_event(rpc: RpcHarness) -> None:
+    rpc.bus.serve("compute", {"build": rpc.note}, server="gpu001")
+    rpc.bus.serve("scheduler", {"select": rpc.note})
+    cast(rpc.bus, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
+    rpc.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
+    sent, asked = rpc.events
     assert sent == HopEvent(HopKind.CAST, "api", "compute:gpu001", "build", "req-1", "s1", 1000.0)
     assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
     assert (asked.server, asked.essentials) == ("s1", {"servers": "2"})
@@ -99,33 +99,33 @@ def test_every_message_is_an_event(office: Office) -> None:
     assert 0 <= asked.seconds < WAIT
 
 
-def test_a_failed_call_is_an_event_too(office: Office) -> None:
+def test_a_failed_call_is_an_event_too(rpc: RpcHarness) -> None:
     def fail(context: RequestContext, payload: Payload) -> None:
         raise ComputeResourcesUnavailable(reason="no memory")
 
-    office.bus.serve("conductor", {"fail": fail})
+    rpc.bus.serve("conductor", {"fail": fail})
     with pytest.raises(ComputeResourcesUnavailable, match="no memory"):
-        call(office.bus, "fail")
-    assert office.events[-1].essentials == {"error": "ComputeResourcesUnavailable"}
+        call(rpc.bus, "fail")
+    assert rpc.events[-1].essentials == {"error": "ComputeResourcesUnavailable"}
 
 
 def test_an_unexpected_error_in_a_call_is_logged_and_raised_as_jetbridge_error(
-    office: Office, caplog: pytest.LogCaptureFixture
+    rpc: RpcHarness, caplog: pytest.LogCaptureFixture
 ) -> None:
-    office.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}})
+    rpc.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}})
     with pytest.raises(JetbridgeError, match="conductor failed in fail: ZeroDivisionError"):
-        call(office.bus, "fail")
+        call(rpc.bus, "fail")
     assert [record.request_id for record in caplog.records] == ["req-1"]
     assert "Traceback" in caplog.text
 
 
-def test_a_failed_cast_is_logged_and_kills_no_worker(office: Office, caplog: pytest.LogCaptureFixture) -> None:
-    office.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}, "build": office.note})
+def test_a_failed_cast_is_logged_and_kills_no_worker(rpc: RpcHarness, caplog: pytest.LogCaptureFixture) -> None:
+    rpc.bus.serve("conductor", {"fail": lambda context, payload: {"x": 1 // 0}, "build": rpc.note})
     for _ in range(4):
-        cast(office.bus, "fail", {"server_uuid": "s1"})
-    cast(office.bus, "build")
-    office.bus.stop()
-    assert len(office.arrived) == 1
+        cast(rpc.bus, "fail", {"server_uuid": "s1"})
+    cast(rpc.bus, "build")
+    rpc.bus.stop()
+    assert len(rpc.arrived) == 1
     assert caplog.text.count("ZeroDivisionError") == 4
     assert "fail of conductor failed" in caplog.text
     assert {(record.request_id, record.server) for record in caplog.records} == {("req-1", "s1")}
@@ -142,27 +142,27 @@ def test_a_listener_that_fails_changes_nothing(caplog: pytest.LogCaptureFixture)
     assert "nobody listens" in caplog.text
 
 
-def test_a_full_pool_can_not_block_calls_between_services(office: Office) -> None:
+def test_a_full_pool_can_not_block_calls_between_services(rpc: RpcHarness) -> None:
     """Twenty casts on two workers, each calling another service that calls a third."""
-    office.bus.serve("compute", {"note": office.note})
-    office.bus.serve("scheduler", {"select": lambda context, payload: call(office.bus, "note", topic="compute")})
-    office.bus.serve("conductor", {"build": lambda context, payload: call(office.bus, "select", topic="scheduler")})
+    rpc.bus.serve("compute", {"note": rpc.note})
+    rpc.bus.serve("scheduler", {"select": lambda context, payload: call(rpc.bus, "note", topic="compute")})
+    rpc.bus.serve("conductor", {"build": lambda context, payload: call(rpc.bus, "select", topic="scheduler")})
     for _ in range(20):
-        cast(office.bus, "build")
-    office.bus.stop()
-    assert len(office.arrived) == 20
+        cast(rpc.bus, "build")
+    rpc.bus.stop()
+    assert len(rpc.arrived) == 20
 
 
-def test_a_late_reply_raises_message_timeout(office: Office) -> None:
+def test_a_late_reply_raises_message_timeout(rpc: RpcHarness) -> None:
     entered = threading.Event()
 
     def slow(context: RequestContext, payload: Payload) -> Payload:
         entered.wait(0.02)
         return {"too": "late"}
 
-    office.bus.serve("compute", {"slow": slow}, server="gpu001")
+    rpc.bus.serve("compute", {"slow": slow}, server="gpu001")
     with pytest.raises(MessageTimeout, match=r"No answer from compute:gpu001 to slow within 0.001 s"):
-        call(office.bus, "slow", topic="compute", server="gpu001", timeout=0.001)
+        call(rpc.bus, "slow", topic="compute", server="gpu001", timeout=0.001)
 
 
 @pytest.mark.parametrize(
@@ -175,51 +175,51 @@ def test_a_late_reply_raises_message_timeout(office: Office) -> None:
         ({"a": b"bytes"}, "bytes"),
     ],
 )
-def test_a_payload_with_non_json_values_is_refused(office: Office, payload: dict[str, Any], place: str) -> None:
-    office.bus.serve("conductor", {"build": office.note})
+def test_a_payload_with_non_json_values_is_refused(rpc: RpcHarness, payload: dict[str, Any], place: str) -> None:
+    rpc.bus.serve("conductor", {"build": rpc.note})
     for send in (cast, call):
         with pytest.raises(Invalid, match=place):
-            send(office.bus, "build", payload)
-    assert office.arrived == []
+            send(rpc.bus, "build", payload)
+    assert rpc.arrived == []
 
 
-def test_a_reply_with_non_json_values_is_refused(office: Office) -> None:
-    office.bus.serve("conductor", {"bad": lambda context, payload: {"x": object()}})
+def test_a_reply_with_non_json_values_is_refused(rpc: RpcHarness) -> None:
+    rpc.bus.serve("conductor", {"bad": lambda context, payload: {"x": object()}})
     with pytest.raises(Invalid, match=r"answer of conductor.bad\[x\]"):
-        call(office.bus, "bad")
+        call(rpc.bus, "bad")
 
 
-def test_the_handler_receives_a_copy_with_plain_values(office: Office) -> None:
+def test_the_handler_receives_a_copy_with_plain_values(rpc: RpcHarness) -> None:
     received: list[Any] = []
-    office.bus.serve("conductor", {"take": lambda context, payload: received.append(payload)})
+    rpc.bus.serve("conductor", {"take": lambda context, payload: received.append(payload)})
     sent = {"state": TaskState.SPAWNING, "list": [1, 2.5, None, True], "deep": {"k": ["v"]}}
-    call(office.bus, "take", sent)
+    call(rpc.bus, "take", sent)
     assert received == [{"state": "spawning", "list": [1, 2.5, None, True], "deep": {"k": ["v"]}}]
     assert type(received[0]["state"]) is str
     received[0]["deep"]["k"].append("changed")
     assert sent["deep"] == {"k": ["v"]}
 
 
-def test_stop_waits_for_running_handlers_and_the_messages_they_send(office: Office) -> None:
+def test_stop_waits_for_running_handlers_and_the_messages_they_send(rpc: RpcHarness) -> None:
     started, go = threading.Event(), threading.Event()
 
     def build(context: RequestContext, payload: Payload) -> None:
         started.set()
         assert go.wait(WAIT)
-        cast(office.bus, "note", {"from": "build"})
+        cast(rpc.bus, "note", {"from": "build"})
 
-    office.bus.serve("conductor", {"build": build, "note": office.note})
-    cast(office.bus, "build")
+    rpc.bus.serve("conductor", {"build": build, "note": rpc.note})
+    cast(rpc.bus, "build")
     assert started.wait(WAIT)
-    stopper = threading.Thread(target=office.bus.stop)
+    stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
-    while not _refuses(office.bus):
+    while not _refuses(rpc.bus):
         stopper.join(0.001)
-    assert ("req-1", {"from": "build"}) not in office.arrived
+    assert ("req-1", {"from": "build"}) not in rpc.arrived
     go.set()
     stopper.join(WAIT)
     assert not stopper.is_alive()
-    assert office.arrived[-1] == ("req-1", {"from": "build"})
+    assert rpc.arrived[-1] == ("req-1", {"from": "build"})
 
 
 def _refuses(bus: Bus) -> bool:
@@ -231,51 +231,51 @@ def _refuses(bus: Bus) -> bool:
 
 
 def test_stop_drops_and_logs_messages_still_queued_after_the_drain_time(caplog: pytest.LogCaptureFixture) -> None:
-    office = Office(drain_seconds=0.01)
+    rpc = RpcHarness(drain_seconds=0.01)
     go = threading.Event()
     running = threading.Semaphore(0)
 
     def build(context: RequestContext, payload: Payload) -> None:
         running.release()
         assert go.wait(WAIT)
-        office.note(context, payload)
+        rpc.note(context, payload)
 
-    office.bus.serve("conductor", {"build": build})
+    rpc.bus.serve("conductor", {"build": build})
     for _ in range(5):
-        cast(office.bus, "build")
+        cast(rpc.bus, "build")
     for _ in range(2):
         assert running.acquire(timeout=WAIT)
     caplog.set_level(logging.WARNING)
-    stopper = threading.Thread(target=office.bus.stop)
+    stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
     while "unfinished" not in caplog.text:
         stopper.join(0.001)
     go.set()
     stopper.join(WAIT)
     assert not stopper.is_alive()
-    assert len(office.arrived) == 2
+    assert len(rpc.arrived) == 2
     assert "5 messages unfinished" in caplog.text
     assert caplog.text.count("Dropped build") == 3
-    office.pool.shutdown()
+    rpc.pool.shutdown()
 
 
 def test_stop_returns_although_a_handler_hangs() -> None:
     """A handler can wait minutes for another service, such as a frozen Placement."""
-    office = Office(drain_seconds=0.01, last_seconds=0.01)
+    rpc = RpcHarness(drain_seconds=0.01, last_seconds=0.01)
     running, go = threading.Event(), threading.Event()
 
     def build(context: RequestContext, payload: Payload) -> None:
         running.set()
         assert go.wait(WAIT)
 
-    office.bus.serve("conductor", {"build": build})
-    cast(office.bus, "build")
+    rpc.bus.serve("conductor", {"build": build})
+    cast(rpc.bus, "build")
     assert running.wait(WAIT)
-    stopper = threading.Thread(target=office.bus.stop)
+    stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
     stopper.join(WAIT)
     left = not stopper.is_alive()
     go.set()
     stopper.join()
     assert left
-    office.pool.shutdown()
+    rpc.pool.shutdown()

@@ -17,7 +17,7 @@ from websockets.sync.client import connect
 from jetbridge.config.settings import Settings
 from jetbridge.service.http import HttpServer
 
-PATIENCE = 60
+WAIT_SECONDS = 60
 
 
 @pytest.fixture
@@ -60,7 +60,7 @@ def serve(stack, **options):
 
 
 def opened(stack, server, sent=b""):
-    client = stack.enter_context(socket.create_connection(("127.0.0.1", server.port), PATIENCE))
+    client = stack.enter_context(socket.create_connection(("127.0.0.1", server.port), WAIT_SECONDS))
     client.sendall(sent)
     return client
 
@@ -75,7 +75,7 @@ def is_closed(client):
 
 
 def get(server, path="/", **more):
-    return httpx.get(server.base_url + path, timeout=PATIENCE, trust_env=False, verify=False, **more)
+    return httpx.get(server.base_url + path, timeout=WAIT_SECONDS, trust_env=False, verify=False, **more)
 
 
 def test_a_client_that_stalls_is_disconnected_but_slow_work_and_websockets_are_not(stack):
@@ -88,9 +88,9 @@ def test_a_client_that_stalls_is_disconnected_but_slow_work_and_websockets_are_n
     opened(stack, server, b"GET /download HTTP/1.1\r\nHost: a\r\n\r\n")
     assert get(server, "/?work=2.5").status_code == 200
     assert all(map(is_closed, stalled))
-    assert server.download_ended.wait(PATIENCE)
+    assert server.download_ended.wait(WAIT_SECONDS)
     session.send("still here")
-    assert session.recv(PATIENCE) == "still here"
+    assert session.recv(WAIT_SECONDS) == "still here"
 
 
 def test_a_new_connection_displaces_the_longest_idle_one(stack):

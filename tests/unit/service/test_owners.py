@@ -59,8 +59,8 @@ class Pauses:
 def test_the_services_of_a_live_process_cannot_be_taken_over(database: Database) -> None:
     served_by(database, "elsewhere:7:a1")
     pauses = Pauses(database, beating="elsewhere:7:a1")
-    told = r"nova-compute on box of this database: served by another process, number 7 on elsewhere, which is alive"
-    with pytest.raises(ServedByAnother, match=told):
+    expected = r"nova-compute on box of this database: served by another process, number 7 on elsewhere, which is alive"
+    with pytest.raises(ServedByAnother, match=expected):
         refuse_served(database, "me:1:a", 20, 60, pause=pauses)
     with pytest.raises(ServedByAnother):
         refuse_served(database, "me:1:a", 20, 60, "nova-compute", ["box"], pause=pauses)
@@ -87,16 +87,16 @@ def test_a_process_that_was_killed_on_this_machine_is_known_to_be_gone(database:
         assert pauses.count > 0
         killed.kill()
         os.waitid(os.P_PID, killed.pid, os.WEXITED | os.WNOWAIT)  # a zombie: dead, but not yet reaped
-        refuse_served(database, "me:1:a", 3, 60, pause=not_to_be_waited)
+        refuse_served(database, "me:1:a", 3, 60, pause=fail_on_sleep)
     finally:
         killed.kill()
         killed.wait()
-    refuse_served(database, "me:1:a", 3, 60, pause=not_to_be_waited)
+    refuse_served(database, "me:1:a", 3, 60, pause=fail_on_sleep)
     served_by(
         database, f"{socket.gethostname()}:{os.getpid()}:a1"
     )  # an earlier process had this pid, as after a container restart
-    refuse_served(database, new_owner(), 3, 60, pause=not_to_be_waited)
+    refuse_served(database, new_owner(), 3, 60, pause=fail_on_sleep)
 
 
-def not_to_be_waited(seconds: float) -> None:
+def fail_on_sleep(seconds: float) -> None:
     raise AssertionError("it waits")

@@ -52,9 +52,9 @@ def test_a_log_on_a_full_disk_warns_once_and_does_not_raise(capsys: pytest.Captu
     for _ in range(3):
         logging.getLogger("jetbridge.test").info("one")
     stop_logging(handler)
-    told = capsys.readouterr().err
-    assert told.count("/dev/full can't be written: [Errno 28] No space left on device") == 1
-    assert "Traceback" not in told
+    output = capsys.readouterr().err
+    assert output.count("/dev/full can't be written: [Errno 28] No space left on device") == 1
+    assert "Traceback" not in output
 
 
 def test_a_state_folder_is_for_one_process_at_a_time_and_names_it(tmp_path: Path) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from jetbridge.service.ticker import Ticker
 
 
-class Stage:
+class Harness:
     """A ticker with a manual clock that runs work synchronously."""
 
     def __init__(self) -> None:
@@ -26,44 +26,44 @@ class Stage:
 
 
 def test_each_task_runs_at_its_own_interval() -> None:
-    stage = Stage()
-    stage.ticker.add("slow", 10, stage.work("slow"))
-    stage.ticker.add("quick", 3, stage.work("quick"), after=1)
-    assert [stage.at(now) for now in (0, 1, 3, 4, 9, 10)] == [[], ["quick"], [], ["quick"], ["quick"], ["slow"]]
+    harness = Harness()
+    harness.ticker.add("slow", 10, harness.work("slow"))
+    harness.ticker.add("quick", 3, harness.work("quick"), after=1)
+    assert [harness.at(now) for now in (0, 1, 3, 4, 9, 10)] == [[], ["quick"], [], ["quick"], ["quick"], ["slow"]]
 
 
 def test_one_time_work_runs_once_and_may_ask_for_another_run() -> None:
-    stage = Stage()
-    stage.ticker.once("a", 1, stage.work("replaced"))
-    stage.ticker.once("a", 2, lambda: stage.ticker.once("a", 3, stage.work("again")))
-    assert [stage.at(now) for now in (1, 2, 5, 100)] == [[], [], ["again"], []]
+    harness = Harness()
+    harness.ticker.once("a", 1, harness.work("replaced"))
+    harness.ticker.once("a", 2, lambda: harness.ticker.once("a", 3, harness.work("again")))
+    assert [harness.at(now) for now in (1, 2, 5, 100)] == [[], [], ["again"], []]
 
 
 def test_a_removed_task_stops_and_a_replaced_task_runs_only_its_new_work() -> None:
-    stage = Stage()
+    harness = Harness()
     for name in ("gone", "other"):
-        stage.ticker.add(name, 5, stage.work(name))
-    stage.ticker.remove("gone")
-    stage.ticker.add("other", 7, stage.work("new"))
-    assert [stage.at(now) for now in (5, 7, 12, 14)] == [[], ["new"], [], ["new"]]
+        harness.ticker.add(name, 5, harness.work(name))
+    harness.ticker.remove("gone")
+    harness.ticker.add("other", 7, harness.work("new"))
+    assert [harness.at(now) for now in (5, 7, 12, 14)] == [[], ["new"], [], ["new"]]
 
 
 def test_a_task_removed_or_replaced_while_running_is_not_rescheduled() -> None:
-    stage = Stage()
-    stage.ticker.add("a", 5, lambda: stage.ticker.remove("a"))
-    stage.ticker.add("b", 5, lambda: stage.ticker.add("b", 50, stage.work("new b")))
-    assert [stage.at(now) for now in (5, 10, 55)] == [[], [], ["new b"]]
+    harness = Harness()
+    harness.ticker.add("a", 5, lambda: harness.ticker.remove("a"))
+    harness.ticker.add("b", 5, lambda: harness.ticker.add("b", 50, harness.work("new b")))
+    assert [harness.at(now) for now in (5, 10, 55)] == [[], [], ["new b"]]
 
 
 def test_a_task_is_not_submitted_again_while_it_runs() -> None:
-    stage, held = Stage(), list[Callable[[], None]]()
-    stage.ticker = Ticker(held.append, lambda: stage.now)
-    stage.ticker.add("a", 1, stage.work("a"))
+    harness, held = Harness(), list[Callable[[], None]]()
+    harness.ticker = Ticker(held.append, lambda: harness.now)
+    harness.ticker.add("a", 1, harness.work("a"))
     for now in (1, 2, 3):
-        stage.at(now)
+        harness.at(now)
     assert len(held) == 1
     held.pop()()
-    stage.at(4)
+    harness.at(4)
     assert len(held) == 1
 
 

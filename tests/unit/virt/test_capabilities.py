@@ -46,10 +46,10 @@ def test_wrong_cpu_sets_name_option_and_value(text: str) -> None:
 @given(st.text(alphabet="0123456789-^, x", max_size=12))
 def test_any_text_is_a_cpu_set_or_refused(text: str) -> None:
     try:
-        said = "option=" if parse_cpu_set(text, "option") else "blank"
+        message = "option=" if parse_cpu_set(text, "option") else "blank"
     except InvalidConfiguration as error:
-        said = str(error)
-    assert "option=" in said or not text.strip()
+        message = str(error)
+    assert "option=" in message or not text.strip()
 
 
 def test_resources_of_the_lab_host() -> None:

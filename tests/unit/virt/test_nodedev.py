@@ -174,10 +174,10 @@ def test_any_damaged_document_is_read_or_refused(data: st.DataObject) -> None:
     end = data.draw(st.integers(start, min(len(text), start + 40)))
     damaged = text[:start] + data.draw(st.text(max_size=10)) + text[end:]
     try:
-        said = f"Node device document {parse_node_device(damaged).name}"
+        message = f"Node device document {parse_node_device(damaged).name}"
     except InvalidNodeDevice as error:
-        said = str(error)
-    assert said.startswith("Node device document ")
+        message = str(error)
+    assert message.startswith("Node device document ")
 
 
 def test_the_report_of_the_lab(tmp_path: Path) -> None:

@@ -71,7 +71,7 @@ def test_the_lab_documents_are_served_unchanged(tmp_path: Path) -> None:
     # The simulated sysfs matches the lab machine's real sysfs for every function.
     for line in (LAB / "sysfs.txt").read_text().splitlines():
         address, *facts = line.removeprefix("== ").split(" ")
-        told = dict(fact.split("=", 1) for fact in facts if "=" in fact)
+        values = dict(fact.split("=", 1) for fact in facts if "=" in fact)
         folder = f"/sys/bus/pci/devices/{address}"
 
         def text(name: str, folder: str = folder) -> str:
@@ -90,7 +90,7 @@ def test_the_lab_documents_are_served_unchanged(tmp_path: Path) -> None:
             "totalvfs": text("sriov_totalvfs"),
             "numvfs": text("sriov_numvfs"),
             "physfn": link("physfn"),
-        } == {name: value for name, value in told.items() if name != "reset"}
+        } == {name: value for name, value in values.items() if name != "reset"}
 
 
 def test_a_vf_has_links_both_ways(tmp_path: Path) -> None:

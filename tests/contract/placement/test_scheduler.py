@@ -27,7 +27,7 @@ from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import PATIENCE_SECONDS, Transport
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
-from tests.contract.placement.conftest import Ledger
+from tests.contract.placement.conftest import RunningPlacement
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
 TOGETHER_SECONDS = 30.0
@@ -41,17 +41,17 @@ def cloud(tmp_path: Path) -> Iterator[Cloud]:
     cloud.database.close()
 
 
-def reported(cloud: Cloud, ledger: Ledger, name: str, gpus: int) -> None:
+def reported(cloud: Cloud, placement: RunningPlacement, name: str, gpus: int) -> None:
     """Add a host to the database and to Placement, with one provider per GPU."""
     providers = {f"0000:{bus:02x}:00.0": str(uuid4()) for bus in range(1, gpus + 1)}
     devices = [{"address": at, "resource_class": "PGPU", "extra_info": {"rp_uuid": rp}} for at, rp in providers.items()]
     node = cloud.host(name, devices=devices)
-    root = ledger.client.create_provider(node.uuid, name)
+    root = placement.client.create_provider(node.uuid, name)
     sizes = {"VCPU": {"total": 64}, "MEMORY_MB": {"total": 65536}, "DISK_GB": {"total": 1000}}
-    ledger.client.set_inventories(root.uuid, root.generation, sizes)
+    placement.client.set_inventories(root.uuid, root.generation, sizes)
     for address, provider in providers.items():
-        child = ledger.client.create_provider(provider, f"{name}_{address}", root.uuid)
-        ledger.client.set_inventories(child.uuid, child.generation, {"PGPU": {"total": 1}})
+        child = placement.client.create_provider(provider, f"{name}_{address}", root.uuid)
+        placement.client.set_inventories(child.uuid, child.generation, {"PGPU": {"total": 1}})
     cloud.database.write(partial(compute_nodes.set_reported, compute_node_id=node.id))
 
 
@@ -64,11 +64,13 @@ def built(cloud: Cloud, gpus: int, index: int = 0) -> str:
     return server_uuid
 
 
-def transport_of(ledger: Ledger, told: Callable[[HopEvent], None] = lambda event: None) -> Transport:
+def transport_of(placement: RunningPlacement, on_event: Callable[[HopEvent], None] = lambda event: None) -> Transport:
     """Return a transport that gives up at once if Placement is unreachable."""
-    adapter = placement_adapter(Settings(), Endpoint(ledger.server.url, ledger.server.own_token))
+    adapter = placement_adapter(Settings(), Endpoint(placement.server.url, placement.server.own_token))
     ticks = count(0, 1 + int(PATIENCE_SECONDS))
-    return Transport(adapter, HopTracer(events=told), monotonic=lambda: float(next(ticks)), pause=lambda seconds: None)
+    return Transport(
+        adapter, HopTracer(events=on_event), monotonic=lambda: float(next(ticks)), pause=lambda seconds: None
+    )
 
 
 def scheduler_of(cloud: Cloud, transport: Transport, **options: Any) -> SchedulerManager:
@@ -83,17 +85,19 @@ def scheduler_of(cloud: Cloud, transport: Transport, **options: Any) -> Schedule
     )
 
 
-def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(cloud: Cloud, ledger: Ledger) -> None:
+def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
+    cloud: Cloud, placement: RunningPlacement
+) -> None:
     """Each host has one device, and neither server has claimed one yet."""
     for name in ("h1", "h2"):
-        reported(cloud, ledger, name, gpus=1)
+        reported(cloud, placement, name, gpus=1)
     meeting = threading.Barrier(2)
 
-    def told(event: HopEvent) -> None:
+    def on_event(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations"):
             meeting.wait(TOGETHER_SECONDS)
 
-    scheduler = scheduler_of(cloud, transport_of(ledger, told))
+    scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     uuids = [cloud.server(spec(request())) for _ in range(2)]
     with ThreadPoolExecutor(2) as pool:
         chosen = list(pool.map(lambda uuid: scheduler.select(CONTEXT, [uuid])[0][0].host, uuids))
@@ -101,78 +105,82 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(cloud: 
     assert sorted(chosen) == ["h1", "h2"]
 
 
-def test_one_server_that_is_asked_for_twice_at_once_gets_a_host_both_times(cloud: Cloud, ledger: Ledger) -> None:
+def test_one_server_that_is_asked_for_twice_at_once_gets_a_host_both_times(
+    cloud: Cloud, placement: RunningPlacement
+) -> None:
     """The message bus can redeliver a request while the first delivery is being handled."""
-    reported(cloud, ledger, "h1", gpus=2)
+    reported(cloud, placement, "h1", gpus=2)
     meeting = threading.Barrier(2)
 
-    def told(event: HopEvent) -> None:
+    def on_event(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not meeting.broken:
             with suppress(threading.BrokenBarrierError):
                 meeting.wait(TOGETHER_SECONDS)
 
-    scheduler = scheduler_of(cloud, transport_of(ledger, told))
+    scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     server_uuid = cloud.server(spec(request()))
     with ThreadPoolExecutor(2) as pool:
         chosen = list(pool.map(lambda _: scheduler.select(CONTEXT, [server_uuid])[0][0].host, range(2)))
     assert chosen == ["h1", "h1"]
 
 
-def test_a_failed_request_leaves_no_pending_reservation(cloud: Cloud, ledger: Ledger) -> None:
-    reported(cloud, ledger, "h1", gpus=1)
-    reported(cloud, ledger, "h2", gpus=2)
-    transport = transport_of(ledger)
+def test_a_failed_request_leaves_no_pending_reservation(cloud: Cloud, placement: RunningPlacement) -> None:
+    reported(cloud, placement, "h1", gpus=1)
+    reported(cloud, placement, "h2", gpus=2)
+    transport = transport_of(placement)
     scheduler = scheduler_of(cloud, transport)
     with socket.create_server(("127.0.0.1", 0)) as taken:
         transport.adapter.endpoint_override = f"http://127.0.0.1:{taken.getsockname()[1]}"
     with pytest.raises(PlacementUnavailable):
         scheduler.select(CONTEXT, [cloud.server(spec(request()))])
-    transport.adapter.endpoint_override = ledger.server.url
+    transport.adapter.endpoint_override = placement.server.url
     # h1 is the tightest fit, and no pending server is counted on it.
     (hosts,) = scheduler.select(CONTEXT, [cloud.server(spec(request()))])
     assert hosts[0].host == "h1"
 
 
-def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, ledger: Ledger) -> None:
-    reported(cloud, ledger, "h1", gpus=1)
-    reported(cloud, ledger, "h2", gpus=2)
-    scheduler = scheduler_of(cloud, transport_of(ledger))
+def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, placement: RunningPlacement) -> None:
+    reported(cloud, placement, "h1", gpus=1)
+    reported(cloud, placement, "h2", gpus=2)
+    scheduler = scheduler_of(cloud, transport_of(placement))
     with pytest.raises(NoValidHost):
         scheduler.select(CONTEXT, [cloud.server(spec(request(2)), index) for index in range(2)])
     (hosts,) = scheduler.select(CONTEXT, [cloud.server(spec(request(2)))])
     assert hosts[0].host == "h2"
 
 
-def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, ledger: Ledger) -> None:
+def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, placement: RunningPlacement) -> None:
     """The allocation remains if the host never began the build or the claim failed."""
-    reported(cloud, ledger, "h1", gpus=3)
-    scheduler = scheduler_of(cloud, transport_of(ledger))
+    reported(cloud, placement, "h1", gpus=3)
+    scheduler = scheduler_of(cloud, transport_of(placement))
     server_uuid = built(cloud, gpus=2)
     for _ in range(2):
         (hosts,) = scheduler.select(CONTEXT, [server_uuid])
         assert hosts[0].host == "h1"
-        assert len(ledger.client.allocations(server_uuid).by_provider) == 3
+        assert len(placement.client.allocations(server_uuid).by_provider) == 3
 
 
-def test_a_refusal_names_the_failed_server_and_counts_pending_builds(cloud: Cloud, ledger: Ledger) -> None:
+def test_a_refusal_names_the_failed_server_and_counts_pending_builds(cloud: Cloud, placement: RunningPlacement) -> None:
     for name in ("h1", "h2"):
-        reported(cloud, ledger, name, gpus=1)
-    scheduler = scheduler_of(cloud, transport_of(ledger))
+        reported(cloud, placement, name, gpus=1)
+    scheduler = scheduler_of(cloud, transport_of(placement))
     scheduler.select(CONTEXT, [built(cloud, gpus=1)])
-    told = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server with pending builds counted"
-    with pytest.raises(NoValidHost, match=told):
+    on_event = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server with pending builds counted"
+    with pytest.raises(NoValidHost, match=on_event):
         scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
 
 
-def test_a_multi_server_request_that_does_not_fit_never_calls_placement(cloud: Cloud, ledger: Ledger) -> None:
+def test_a_multi_server_request_that_does_not_fit_never_calls_placement(
+    cloud: Cloud, placement: RunningPlacement
+) -> None:
     """Allocations written for it would block other requests until they were deleted."""
-    reported(cloud, ledger, "h1", gpus=2)
+    reported(cloud, placement, "h1", gpus=2)
     written: list[str] = []
 
-    def told(event: HopEvent) -> None:
+    def on_event(event: HopEvent) -> None:
         written.append(event.what)
 
-    scheduler = scheduler_of(cloud, transport_of(ledger, told))
+    scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     with pytest.raises(NoValidHost):
         scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(3)])
     assert written == []
@@ -181,68 +189,70 @@ def test_a_multi_server_request_that_does_not_fit_never_calls_placement(cloud: C
 
 
 def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocation(
-    cloud: Cloud, ledger: Ledger
+    cloud: Cloud, placement: RunningPlacement
 ) -> None:
-    reported(cloud, ledger, "h1", gpus=2)
-    reported(cloud, ledger, "h2", gpus=3)
+    reported(cloud, placement, "h1", gpus=2)
+    reported(cloud, placement, "h2", gpus=3)
     others: list[str] = []
 
-    def told(event: HopEvent) -> None:
+    def on_event(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not others:
             others.append("")
             with ThreadPoolExecutor(1) as pool:
                 others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0][0].host).result(TOGETHER_SECONDS)
 
-    scheduler = scheduler_of(cloud, transport_of(ledger, told))
+    scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     alone = built(cloud, gpus=1)
     chosen = scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
     assert [hosts[0].host for hosts in chosen] == ["h1", "h1"]
     assert others == ["h2"]
 
 
-def held_by_another(cloud: Cloud, ledger: Ledger, address: str) -> str:
+def allocate_to_other_consumer(cloud: Cloud, placement: RunningPlacement, address: str) -> str:
     """Allocate a device in Placement only, leaving it free in our database, and return the consumer."""
     with cloud.database.read() as conn:
         (device,) = [each for each in pci_devices.of_host(conn, 1) if each.address == address]
     consumer = str(uuid4())
-    ledger.client.put_allocations(consumer, {device.extra_info["rp_uuid"]: {"PGPU": 1}}, "p", "u")
+    placement.client.put_allocations(consumer, {device.extra_info["rp_uuid"]: {"PGPU": 1}}, "p", "u")
     return consumer
 
 
-def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud, ledger: Ledger) -> None:
+def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud, placement: RunningPlacement) -> None:
     """The first server was counted against its preferred device, which was not free in Placement at that time."""
-    reported(cloud, ledger, "h1", gpus=3)
-    holder = held_by_another(cloud, ledger, "0000:01:00.0")
+    reported(cloud, placement, "h1", gpus=3)
+    holder = allocate_to_other_consumer(cloud, placement, "0000:01:00.0")
     others: list[list[str]] = []
 
-    def told(event: HopEvent) -> None:
+    def on_event(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations") and not others:
             others.append([])
-            ledger.client.delete_allocations(holder)
+            placement.client.delete_allocations(holder)
             with ThreadPoolExecutor(1) as pool:
                 chosen = pool.submit(lambda: scheduler.select(CONTEXT, two)).result(TOGETHER_SECONDS)
             others[0] = [hosts[0].host for hosts in chosen]
 
-    scheduler = scheduler_of(cloud, transport_of(ledger, told), pci_in_placement=True)
+    scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
     first, two = built(cloud, gpus=1), [built(cloud, 1, index) for index in range(2)]
     scheduler.select(CONTEXT, [first])
     assert others == [["h1", "h1"]]
 
 
-def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(cloud: Cloud, ledger: Ledger) -> None:
+def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
+    cloud: Cloud, placement: RunningPlacement
+) -> None:
     """Placement accepts the first of two servers and refuses the second, whose device has another consumer."""
-    reported(cloud, ledger, "h1", gpus=2)
-    held_by_another(cloud, ledger, "0000:01:00.0")
+    reported(cloud, placement, "h1", gpus=2)
+    allocate_to_other_consumer(cloud, placement, "0000:01:00.0")
     with ThreadPoolExecutor(1) as pool:
         alone: list[Future[str]] = []
 
-        def told(event: HopEvent) -> None:
+        def on_event(event: HopEvent) -> None:
             if event.what.startswith("PUT /allocations") and not alone:
                 alone.append(pool.submit(lambda: scheduler.select(CONTEXT, [single])[0][0].host))
                 with suppress(TimeoutError):
                     alone[0].result(1)  # by now it has failed or is waiting
 
-        scheduler = scheduler_of(cloud, transport_of(ledger, told), pci_in_placement=True)
+        scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
         single = built(cloud, gpus=1)
         with pytest.raises(NoValidHost):
             scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])

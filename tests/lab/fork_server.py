@@ -1,6 +1,6 @@
 """A fork server in L1 that imports the service once, because imports take minutes in an emulator.
 
-A JSON line written to ``DOOR`` forks a process that runs ``jetbridge up`` with the given arguments. The embedded
+A JSON line written to ``REQUEST_FIFO`` forks a process that runs ``jetbridge up`` with the given arguments. The embedded
 Placement is forked from a second interpreter, so that both import in parallel. One scenario runs the real command
 instead (``Cloud.start(cold=True)``).
 """
@@ -21,8 +21,8 @@ import time
 from pathlib import Path
 from typing import Any
 
-DOOR = "/run/jetbridge-warm"
-PLACEMENT_DOOR = "/run/jetbridge-warm-placement"
+REQUEST_FIFO = "/run/jetbridge-warm"
+PLACEMENT_SOCKET = "/run/jetbridge-warm-placement"
 MODULES = (
     *("jetbridge.service.allinone", "jetbridge.cli.main", "jetbridge.cli.configuration", "jetbridge.cli.output"),
     *("jetbridge.config.fleet", "jetbridge.db.migrations.runner", "jetbridge.db.schema"),
@@ -36,16 +36,16 @@ MODULES = (
 def main(words: list[str]) -> None:
     if words == ["placement"]:
         become_placements()
-    subprocess.Popen([sys.executable, "-m", "tests.lab.warm", "placement"])
+    subprocess.Popen([sys.executable, "-m", "tests.lab.fork_server", "placement"])
     import_all(*MODULES)
     from jetbridge.service.allinone import AllInOne
 
     defaults: Any = AllInOne.__init__.__kwdefaults__
     defaults["spawn"] = spawn
-    os.mkfifo(DOOR)
+    os.mkfifo(REQUEST_FIFO)
     while True:
-        with open(DOOR, encoding="utf-8") as door:
-            for line in door:
+        with open(REQUEST_FIFO, encoding="utf-8") as fifo:
+            for line in fifo:
                 if os.fork() == 0:
                     become_service(json.loads(line))
 
@@ -60,17 +60,17 @@ def import_all(*modules: str) -> None:
 
 
 def become_service(order: dict[str, Any]) -> None:
-    """Run the CLI with ``order["words"]``. ``order["death"]`` is the step and moment at which it kills itself."""
+    """Run the CLI with ``order["words"]``. ``order["kill_point"]`` is the step and moment at which it kills itself."""
     take_over(os.open(order["output"], os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644))
     Path(order["pid_file"]).write_text(f"{os.getpid()}\n", encoding="ascii")
     sys.argv = ["jetbridge", *order["words"]]
     code = 1
     try:
-        if order["death"]:
-            from tests.kill.mortal import doom
+        if order["kill_point"]:
+            from tests.kill.self_kill import arm
 
-            step, moment = order["death"]
-            doom(step, moment, "0")
+            step, moment = order["kill_point"]
+            arm(step, moment, "0")
         from jetbridge.cli.main import main as command
 
         command()
@@ -97,7 +97,7 @@ def spawn(config: Any, listener: socket.socket, log: Path) -> Placement:
     lifeline, other_end = os.pipe()
     output = os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644)
     with socket.socket(socket.AF_UNIX) as caller:
-        while caller.connect_ex(PLACEMENT_DOOR):  # the fork server is still importing
+        while caller.connect_ex(PLACEMENT_SOCKET):  # the fork server is still importing
             time.sleep(0.5)
         socket.send_fds(caller, [config.to_json().encode()], [listener.fileno(), lifeline, output])
         pid = int(caller.recv(64))
@@ -132,11 +132,11 @@ class Placement:
 
 def become_placements() -> None:
     import_all("jetbridge.service.placement_child", "sqlalchemy.dialects.sqlite")
-    with socket.socket(socket.AF_UNIX) as door:
-        door.bind(PLACEMENT_DOOR)
-        door.listen()
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind(PLACEMENT_SOCKET)
+        listener.listen()
         while True:
-            caller, _ = door.accept()
+            caller, _ = listener.accept()
             with caller:
                 text, fds, *_ = socket.recv_fds(caller, 65536, 3)
                 pid = os.fork()

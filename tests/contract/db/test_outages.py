@@ -21,17 +21,17 @@ from tests.servers.databases import SERVERS, DatabaseServer
 
 pytestmark = pytest.mark.parametrize("kind", list(SERVERS), indirect=True)
 
-Hurt = Callable[[DatabaseServer, Database], object]
-HURTS: dict[str, Hurt] = {
+Outage = Callable[[DatabaseServer, Database], object]
+OUTAGES: dict[str, Outage] = {
     "connections killed": lambda server, database: server.kill_connections(name_of(database)),
     "restarted": lambda server, database: server.restart(),
     "crashed": lambda server, database: server.restart(crash=True),
 }
 
 
-@pytest.fixture(params=HURTS)
-def hurt(request: pytest.FixtureRequest, server: DatabaseServer, database: Database) -> Callable[[], object]:
-    return lambda: HURTS[request.param](server, database)
+@pytest.fixture(params=OUTAGES)
+def outage(request: pytest.FixtureRequest, server: DatabaseServer, database: Database) -> Callable[[], object]:
+    return lambda: OUTAGES[request.param](server, database)
 
 
 def name_of(database: Database) -> str:
@@ -44,24 +44,24 @@ def names(database: Database) -> list[str]:
         return [each.name for each in flavors.find(conn)]
 
 
-def test_a_connection_lost_between_transactions_is_reopened(database: Database, hurt: Callable[[], object]) -> None:
+def test_a_connection_lost_between_transactions_is_reopened(database: Database, outage: Callable[[], object]) -> None:
     database.write(lambda conn: flavors.create(conn, flavor("before")))
     assert names(database) == ["before"]
-    hurt()
+    outage()
     assert names(database) == ["before"]
-    hurt()
+    outage()
     database.write(lambda conn: flavors.create(conn, flavor("later")))
     assert names(database) == ["before", "later"]
 
 
-def test_a_transaction_that_loses_its_connection_is_run_again(database: Database, hurt: Callable[[], object]) -> None:
+def test_a_transaction_that_loses_its_connection_is_run_again(database: Database, outage: Callable[[], object]) -> None:
     runs: list[int] = []
 
     def fill(conn: Any) -> int:
         flavors.create(conn, flavor("first"))
         runs.append(1)
         if len(runs) == 1:
-            hurt()
+            outage()
         flavors.create(conn, flavor("second"))
         return len(runs)
 
@@ -69,11 +69,11 @@ def test_a_transaction_that_loses_its_connection_is_run_again(database: Database
     assert names(database) == ["first", "second"]
 
 
-def test_a_reader_that_loses_its_connection_continues(database: Database, hurt: Callable[[], object]) -> None:
+def test_a_reader_that_loses_its_connection_continues(database: Database, outage: Callable[[], object]) -> None:
     database.write(lambda conn: flavors.create(conn, flavor("a")))
     with database.read() as conn:
         assert len(flavors.find(conn)) == 1
-        hurt()
+        outage()
         assert [each.name for each in flavors.find(conn)] == ["a"]
         assert flavors.get(conn, "a").name == "a"
 

@@ -14,7 +14,7 @@ from tests.system.conftest import Launch
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 
-def again(cloud: Cloud, server_id: str, method: str, **payload: Any) -> None:
+def redeliver(cloud: Cloud, server_id: str, method: str, **payload: Any) -> None:
     """Send a message again under the server's create request, and wait until it is handled."""
     assert cloud.service is not None
     [(request_id,)] = cloud.sql(
@@ -34,9 +34,9 @@ def test_a_build_message_that_comes_again_builds_nothing(launch: Launch) -> None
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")
     [(build_id, node_id)] = cloud.sql("SELECT b.id, n.id FROM builds b, compute_nodes n")
-    before = cloud.ledgers()
-    again(cloud, server_id, "build_server", build_id=build_id, selection=Selection("h1", node_id, 1).to_message())
-    assert cloud.ledgers() == before
+    before = cloud.resource_snapshot()
+    redeliver(cloud, server_id, "build_server", build_id=build_id, selection=Selection("h1", node_id, 1).to_message())
+    assert cloud.resource_snapshot() == before
 
 
 def test_a_build_message_that_comes_again_while_it_is_built_is_one_build(launch: Launch) -> None:
@@ -44,7 +44,7 @@ def test_a_build_message_that_comes_again_while_it_is_built_is_one_build(launch:
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.until(lambda: "claimed" in cloud.statuses(), "a device is claimed")
     [(build_id, node_id)] = cloud.sql("SELECT b.id, n.id FROM builds b, compute_nodes n")
-    again(cloud, server_id, "build_server", build_id=build_id, selection=Selection("h1", node_id, 1).to_message())
+    redeliver(cloud, server_id, "build_server", build_id=build_id, selection=Selection("h1", node_id, 1).to_message())
     assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
     assert cloud.statuses() == ["allocated", "available"]
     assert len(cloud.domains("h1")) == 1
@@ -55,10 +55,10 @@ def test_a_task_that_comes_again_does_not_touch_a_server_in_use(launch: Launch, 
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")
-    before, told = cloud.ledgers(), actions(cloud)
-    again(cloud, server_id, method, **({"hard": True} if method == "reboot_server" else {}))
-    assert cloud.ledgers() == before
-    assert actions(cloud) == told
+    before, actions_before = cloud.resource_snapshot(), actions(cloud)
+    redeliver(cloud, server_id, method, **({"hard": True} if method == "reboot_server" else {}))
+    assert cloud.resource_snapshot() == before
+    assert actions(cloud) == actions_before
 
 
 def test_a_repeated_delete_changes_nothing(launch: Launch) -> None:
@@ -68,7 +68,7 @@ def test_a_repeated_delete_changes_nothing(launch: Launch) -> None:
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     cloud.until(lambda: cloud.sql("SELECT id FROM builds WHERE state = 'running'") == [], "the delete ended")
-    before, told = cloud.ledgers(), actions(cloud)
-    again(cloud, server_id, "delete_server")
-    assert cloud.ledgers() == before
-    assert actions(cloud) == told
+    before, actions_before = cloud.resource_snapshot(), actions(cloud)
+    redeliver(cloud, server_id, "delete_server")
+    assert cloud.resource_snapshot() == before
+    assert actions(cloud) == actions_before

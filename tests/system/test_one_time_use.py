@@ -30,7 +30,7 @@ def clean(bench: Bench, name: str) -> dict[str, Any]:
     return answer
 
 
-def told(bench: Bench, name: str) -> tuple[str, str | None]:
+def shown_state(bench: Bench, name: str) -> tuple[str, str | None]:
     """Return the status and advice that `jetbridge devices` shows for the host's only device."""
     found = bench.cloud.client.get(f"{bench.cloud.url}/jetbridge/v1/devices", params={"host": name}).json()["devices"]
     (device,) = found
@@ -53,13 +53,13 @@ def test_a_one_time_use_device_stays_reserved_until_an_operator_releases_it(
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     note = "used, and not cleaned yet: jetbridge devices clean once 0000:17:00.0"
     kept_by = "used" if request.node.callspec.id == "by-placement" else "cleaning"
-    assert told(bench, "once") == (f"available ({kept_by})", note)
+    assert shown_state(bench, "once") == (f"available ({kept_by})", note)
     refused = bench.boot("once", "GPU", status="ERROR")
     assert "No valid host was found" in bench.cloud.show(refused)["fault"]["message"]
     # An operator's own tool resets the reserved amount.
     bench.providers.set_reserved(card, T4_CLASS, 0)
     bench.settle("once")
-    assert told(bench, "once") == ("available", None)
+    assert shown_state(bench, "once") == ("available", None)
     again = bench.boot("once", "GPU")
     bench.delete(again)
     # Or the operator marks the device clean through Jetbridge.

@@ -6,16 +6,16 @@ from pathlib import Path
 
 from jetbridge.api.network import routes as network
 from jetbridge.network.embedded import network_id
-from tests.unit.api.doors import open_door
+from tests.unit.api.app import open_api
 from tests.unit.network.test_embedded import report
 
 
 def test_networks_are_found_by_the_filters_that_clients_use(tmp_path: Path) -> None:
-    with open_door(tmp_path, [network.router]) as door:
-        report(door.services.database, "h1", ("default", "network"), ("br0", "bridge"))
+    with open_api(tmp_path, [network.router]) as api:
+        report(api.services.database, "h1", ("default", "network"), ("br0", "bridge"))
 
         def names(query: str = "") -> list[str]:
-            answer = door.get(f"/network/v2.0/networks{query}")
+            answer = api.get(f"/network/v2.0/networks{query}")
             assert answer.status_code == 200
             return [found["name"] for found in answer.json()["networks"]]
 
@@ -26,7 +26,7 @@ def test_networks_are_found_by_the_filters_that_clients_use(tmp_path: Path) -> N
         assert names("?name=nope") == []
         assert names("?router:external=True") == []
         assert names("?router%3Aexternal=false&limit=5") == ["br0", "default"]
-        fields = door.get("/network/v2.0/networks?fields=id&fields=name").json()["networks"][0]
+        fields = api.get("/network/v2.0/networks?fields=id&fields=name").json()["networks"][0]
         assert set(fields) == {"id", "name"}
-        shown = door.get(f"/network/v2.0/networks/{network_id('default')}").json()["network"]
+        shown = api.get(f"/network/v2.0/networks/{network_id('default')}").json()["network"]
         assert (shown["name"], shown["description"]) == ("default", "libvirt network")

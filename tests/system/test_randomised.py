@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.long.driver import run
-from tests.long.fuzz import Fuzzer, told
+from tests.long.fuzz import Fuzzer, summary
 from tests.long.operations import Kill, operations
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
@@ -24,7 +24,7 @@ def test_every_seed_has_a_process_killed(seed: int) -> None:
     assert Kill() in operations(seed, OPERATIONS)
 
 
-def test_random_operations_break_nothing(request: pytest.FixtureRequest, tmp_path: Path) -> None:
+def test_the_invariants_hold_after_every_random_operation(request: pytest.FixtureRequest, tmp_path: Path) -> None:
     seed = request.config.getoption("--seed") or SEED
     count = request.config.getoption("--operations") or OPERATIONS
     counts = run(tmp_path, list(operations(seed, count)), f"pytest tests/long --seed {seed} --operations {count}")
@@ -32,11 +32,11 @@ def test_random_operations_break_nothing(request: pytest.FixtureRequest, tmp_pat
     assert counts["died"], counts
 
 
-def test_every_input_ends_in_a_clear_error_or_a_right_result(request: pytest.FixtureRequest) -> None:
+def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.FixtureRequest) -> None:
     seed = request.config.getoption("--seed") or SEED
     fuzzer = Fuzzer(seed)
     fuzzer.run(INPUTS)
-    assert not fuzzer.findings, told(fuzzer, seed)
+    assert not fuzzer.findings, summary(fuzzer, seed)
     assert all(count > INPUTS // 500 for count in fuzzer.accepted.values()), "it tries nothing that is right"
 
 

@@ -23,7 +23,7 @@ def providers(cloud: Cloud) -> dict[str, str]:
     return {provider.uuid: provider.name for provider in client_of(cloud).providers()}
 
 
-def books(cloud: Cloud) -> dict[str, tuple[object, ...]]:
+def placement_snapshot(cloud: Cloud) -> dict[str, tuple[object, ...]]:
     """Return each provider's inventories, traits and allocations, with the generation that any change increments."""
     client = client_of(cloud)
     return {
@@ -54,9 +54,7 @@ def check_allocations(cloud: Cloud, servers: Collection[str]) -> None:
     cloud.until(
         lambda: consumers(cloud) == set(servers),
         "only servers that live on a host have allocations",
-        lambda: (
-            f"without a right to it: {consumers(cloud) - set(servers)}; without any: {set(servers) - consumers(cloud)}"
-        ),
+        lambda: f"orphaned: {consumers(cloud) - set(servers)}; missing: {set(servers) - consumers(cloud)}",
     )
     assert over_allocated(cloud) == []
 

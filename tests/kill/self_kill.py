@@ -1,4 +1,4 @@
-"""Runs `jetbridge` in a process that kills itself: ``python -m tests.kill.mortal STEP MOMENT SPARED ARGUMENTS...``."""
+"""Runs `jetbridge` in a process that kills itself: ``python -m tests.kill.self_kill STEP MOMENT SKIP ARGUMENTS...``."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from tests.system import points
 from tests.system.child import SENT
 
 
-def doom(step: str, moment: str, spared: str) -> None:
-    """Make this process kill itself at the given step and moment, after passing it ``spared`` times."""
+def arm(step: str, moment: str, skip: str) -> None:
+    """Make this process kill itself at the given step and moment, after passing it ``skip`` times."""
     made = Process.__init__
-    left = [int(spared)]
+    left = [int(skip)]
 
     def observe(name: str, when: str) -> None:
         if (name, when) == (step, moment):
@@ -36,6 +36,6 @@ def doom(step: str, moment: str, spared: str) -> None:
 
 
 if __name__ == "__main__":
-    doom(*sys.argv[1:4])
+    arm(*sys.argv[1:4])
     sys.argv[1:] = sys.argv[4:]
     main()

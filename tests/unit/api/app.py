@@ -31,7 +31,7 @@ MakeRouter = Callable[[ApiServices], APIRouter]
 
 
 @dataclass(frozen=True)
-class Door:
+class Api:
     client: TestClient
     services: ApiServices
 
@@ -40,7 +40,7 @@ class Door:
 
 
 @contextmanager
-def open_door(
+def open_api(
     folder: Path,
     routers: Sequence[MakeRouter],
     *,
@@ -48,7 +48,7 @@ def open_door(
     listen: str = "127.0.0.1",
     url: str = URL,
     placement: PlacementClient | None = None,
-) -> Iterator[Door]:
+) -> Iterator[Api]:
     settings = settings or Settings()
     database = new_database(folder / "jetbridge.sqlite3")
     with ThreadPoolExecutor(2) as pool:
@@ -71,7 +71,7 @@ def open_door(
         app.add_middleware(HostGuard, listen=listen)
         app.add_middleware(RequestFrame)
         with TestClient(app, base_url=url) as client:
-            yield Door(client, services)
+            yield Api(client, services)
     database.close()
 
 
