@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import shutil
 import tarfile
@@ -13,10 +14,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from jetbridge.db.migrations.head import HEAD
-from jetbridge.errors import Invalid, JetbridgeError
+from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.image.permissions import restrict
 from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, Entry, Manifest, checksum
+from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.service.statedir import StateDir
+from jetbridge.space import measure
 
 
 def read_manifest(archive: Path) -> Manifest:
@@ -44,13 +47,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
     folder.take()
     try:
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
-            staged = _extract(archive, manifest, Path(scratch), progress)
+            staged = _extract(archive, manifest, state, Path(scratch), progress)
             folder.restored.touch()
             aside = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
-            done = [_install(entry, source, state, aside) for entry, source in zip(manifest.files, staged, strict=True)]
+            done = [_install(entry, source, state, aside) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             aside.rmdir()
-        return [sentence for sentence in done if sentence]
+        return done
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -70,7 +73,10 @@ def _opened(archive: Path) -> Iterator[tarfile.TarFile]:
         raise Invalid(f"Cannot unpack the backup {archive}: {error}. Nothing was restored.") from None
 
 
-def _extract(archive: Path, manifest: Manifest, scratch: Path, progress: Callable[[str], None]) -> list[Path]:
+def _extract(
+    archive: Path, manifest: Manifest, state: Path, scratch: Path, progress: Callable[[str], None]
+) -> list[tuple[Entry, Path]]:
+    """Verify every file, and unpack those that differ from what is in place."""
     staged = []
     with _opened(archive) as tar:
         tar.next()
@@ -79,18 +85,36 @@ def _extract(archive: Path, manifest: Manifest, scratch: Path, progress: Callabl
             member, path = tar.next(), scratch / f"{number}-{entry.path.name}"
             if member is None or not member.isfile() or (data := tar.extractfile(member)) is None:
                 raise ValueError(f"{entry.path} is missing")
+            target = state / entry.path
+            if entry.purpose != DATABASE and target.exists() and checksum(target) == entry.sha256:
+                _verify(entry, hashlib.file_digest(data, "sha256").hexdigest())  # type: ignore[arg-type]
+                continue
+            if entry.purpose == IMAGE:
+                _require_room(entry, member.size, state)
             with path.open("wb") as file:
                 shutil.copyfileobj(data, file)
-            if checksum(path) != entry.sha256:
-                raise ValueError(f"{entry.path} does not match its checksum")
+            _verify(entry, checksum(path))
             path.chmod(0o600 if entry.purpose == DATABASE else member.mode & 0o644)
             with suppress(LookupError, PermissionError):
                 shutil.chown(path, member.uname, member.gname)
-            staged.append(path)
+            staged.append((entry, path))
     return staged
 
 
-def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str | None:
+def _verify(entry: Entry, sha256: str) -> None:
+    if sha256 != entry.sha256:
+        raise ValueError(f"{entry.path} does not match its checksum")
+
+
+def _require_room(image: Entry, size: int, state: Path) -> None:
+    """Only images must leave the reserve: it exists to keep room for the databases."""
+    min_free_mb = settings_in(recorded(state)).min_free_disk_mb
+    for folder in (state, (state / image.path).parent):
+        if refusal := measure(folder, min_free_mb).refusal(size):
+            raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")
+
+
+def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str:
     target = state / entry.path
     restored = f"restored {entry.purpose} {target}"
     if entry.purpose == DATABASE:
@@ -105,8 +129,6 @@ def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str | None
         source.replace(target)
         return f"{restored}; the previous one is in {aside}" if old else restored
     if target.exists():
-        if checksum(target) == entry.sha256:
-            return None
         return (
             f"kept the changed {entry.purpose} {target}; the backup's version is {source.rename(aside / source.name)}"
         )

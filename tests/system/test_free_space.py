@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.config.load import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.service import ballast
 from tests.system.cloud import fleet, gpu, host, running
@@ -54,6 +55,22 @@ def test_a_backup_with_images_leaves_the_reserve(full, tmp_path, capsys):
     assert run([*backup, "--with-images"]) == 1
     assert ("another file system" in " ".join(capsys.readouterr().err.split()), list(folder.iterdir())) == (True, [])
     assert run(backup) == 0
+
+
+def test_a_restore_leaves_the_reserve_and_needs_no_room_for_images_that_are_in_place(launch, tmp_path, capsys):
+    (config := tmp_path / "jetbridge.conf").write_text("[jetbridge]\nmin_free_disk_mb = 1\n")
+    cloud = launch(fleet(host("h1", [gpu(1)])), load_settings([config]).settings)
+    image = cloud.image()
+    cloud.stop()
+    archive, state = str(tmp_path / "b.tar.gz"), ["--state-dir", str(cloud.state)]
+    assert run(["backup", archive, "--with-images", *state]) == 0
+    config.write_text(f"[jetbridge]\nmin_free_disk_mb = {2**30}\n")
+    assert run(["restore", archive, "--yes", *state]) == 0
+    (cloud.state / "images" / image).unlink()
+    before = sorted(cloud.state.iterdir())
+    assert run(["restore", archive, "--yes", *state]) == 1
+    assert "keeps a reserve" in " ".join(capsys.readouterr().err.split())
+    assert sorted(cloud.state.iterdir()) == before
 
 
 def test_a_server_can_be_deleted_after_guests_have_filled_the_disk(tmp_path):
