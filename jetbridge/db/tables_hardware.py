@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy import Column, Integer, Table
 
 from jetbridge.db.tables import metadata
-from jetbridge.db.types import long_text, short_text
+from jetbridge.db.types import long_text, moment, short_text
 
 device_health = Table(
     "device_health",
@@ -31,6 +31,10 @@ used_devices = Table(
     Column("clearance", short_text(16), nullable=False),
     Column("instance_uuid", short_text(36)),
     Column("claim_uuid", short_text(36)),
+)
+
+restores = Table(
+    "restores", metadata, Column("id", Integer, primary_key=True), Column("created_at", moment(), nullable=False)
 )
 
 restored_hosts = Table(

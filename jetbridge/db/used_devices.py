@@ -13,9 +13,10 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import cleanings, pci_devices
+from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import compute_nodes
 from jetbridge.db.tables_accelerator import accelerators, attach_handles
-from jetbridge.db.tables_hardware import restored_hosts, used_devices
+from jetbridge.db.tables_hardware import restored_hosts, restores, used_devices
 from jetbridge.model.accelerator import AcceleratorCondition
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import Clearance, Use, exposed_by, problem_of, with_conditions
@@ -88,10 +89,15 @@ def inherit(conn: Connection, node_id: int, host: str) -> None:
 
 def note_restore(conn: Connection) -> None:
     """Record that guests may have used any device since this database was saved."""
+    conn.execute(restores.insert().values(created_at=utcnow()))
     conn.execute(restored_hosts.delete())
     nodes = [{"compute_node_id": each} for each in conn.execute(sa.select(_n.id).where(_n.deleted == 0)).scalars()]
     if nodes:
         conn.execute(restored_hosts.insert(), nodes)
+
+
+def was_ever_restored(conn: Connection) -> bool:
+    return conn.execute(restores.select().limit(1)).first() is not None
 
 
 def is_restored(conn: Connection, node_id: int) -> bool:

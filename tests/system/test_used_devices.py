@@ -190,8 +190,9 @@ def test_a_restore_cleans_free_gpus_and_leaves_drives_to_an_admin(launch, cleane
     assert boot(cloud, {"pci_passthrough:alias": "DRIVE:1"})["status"] == "ACTIVE"
 
 
+@pytest.mark.parametrize("in_backup", [[gpu(1)], []], ids=["known", "added after the backup"])
 @pytest.mark.parametrize("model", ["alias", "accelerator"])
-def test_a_gpu_that_is_missing_at_a_restore_is_cleaned_when_it_returns(launch, cleaner, model):
+def test_a_gpu_that_is_missing_at_a_restore_is_cleaned_when_it_returns(launch, cleaner, model, in_backup):
     def with_devices(*devices):
         if model == "alias":
             return fleet(host("h1", devices), pci={"cleaner": cleaner.command})
@@ -199,7 +200,7 @@ def test_a_gpu_that_is_missing_at_a_restore_is_cleaned_when_it_returns(launch, c
         return fleet(host("h1", devices), pci=options, accelerator={"device_spec": [{**T4, "type": "GPU"}]})
 
     cleaner.repair()
-    cloud = launch(with_devices(gpu(1)))
+    cloud = launch(with_devices(*in_backup))
     cloud.stop()
     assert run(["db", "upgrade", "--restored", "--state-dir", str(cloud.state)]) == 0
     cloud.write_fleet(with_devices())
@@ -207,6 +208,18 @@ def test_a_gpu_that_is_missing_at_a_restore_is_cleaned_when_it_returns(launch, c
     assert cleaner.calls == []
     cloud.reload(with_devices(gpu(1)))
     cloud.update_resources("h1")
+    cloud.until(lambda: cleaner.calls == [ADDRESS], "the GPU is cleaned", lambda: cleaner.calls)
+    cloud.update_resources("h1")
+    assert cloud.sql("SELECT count(*) FROM device_cleanings") == [(1,)]
+
+
+def test_the_gpu_of_a_host_that_the_backup_does_not_know_is_cleaned(launch, cleaner):
+    cleaner.repair()
+    cloud = launch(fleet(host("h1", []), pci={"cleaner": cleaner.command}))
+    cloud.stop()
+    assert run(["db", "upgrade", "--restored", "--state-dir", str(cloud.state)]) == 0
+    cloud.write_fleet(fleet(host("h1", []), host("h2", [gpu(1)]), pci={"cleaner": cleaner.command}))
+    cloud.start()
     cloud.until(lambda: cleaner.calls == [ADDRESS], "the GPU is cleaned", lambda: cleaner.calls)
 
 

@@ -12,8 +12,9 @@ from jetbridge.db import accelerators, claims, pci_devices, server_arqs, used_de
 from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
 from jetbridge.pci.device import Condition, PciDevice
+from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports
-from jetbridge.pci.survey import Survey
+from jetbridge.pci.survey import Records, Survey
 from jetbridge.pci.used import Clearance, Use, family, reported_use, suspected, suspected_use, use_of
 
 logger = logging.getLogger(__name__)
@@ -93,13 +94,17 @@ class Update:
         return bool(self.save or self.drop or self.restored)
 
 
-def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Collection[str]) -> Update:
+def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Records) -> Update:
     """Return the changes that an inventory implies. ``known`` are the addresses that the host had before."""
     restored = used_devices.is_restored(conn, node_id)
-    if not (restored or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
+    reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
+    # A card or host that a restored database has never seen may have been added and used after the backup.
+    unseen = {each for each in offered if each not in known or known[each].ids != ids_of(reports[each])}
+    history_lost = offered if restored else unseen if unseen and used_devices.was_ever_restored(conn) else set()
+    if not (restored or history_lost or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
         return Update()
-    functions, reports = Functions.read(conn, node_id), survey.reports
-    uses, assigned, offered = functions.uses, functions.assigned(), {*survey.allowed, *survey.accelerators}
+    functions = Functions.read(conn, node_id)
+    uses, assigned = functions.uses, functions.assigned()
     free = {
         each: suspected_use(reports[each]) for each in sorted(offered) if not functions.disturbed_by(each, assigned)
     }
@@ -111,7 +116,8 @@ def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey,
     suspects = [
         use
         for address, use in free.items()
-        if (restored and _needs_cleaning(host, survey, address)) or any(each.describes(use) for each in moved)
+        if (address in history_lost and _needs_cleaning(host, survey, address))
+        or any(each.describes(use) for each in moved)
     ]
     absent = _absent_functions(host, conn, node_id, functions, reports) if restored else []
     save = [*absent, *suspects, *_unrecorded_accelerators(host, conn, functions, reports)]

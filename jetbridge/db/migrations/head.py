@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.schema import metadata
 
-HEAD = "0028"
+HEAD = "0029"
 """The last of ``versions/``."""
 
 VERSION_TABLE = "alembic_version"
