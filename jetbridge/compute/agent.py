@@ -69,7 +69,7 @@ class ComputeAgent:
         cleaners and workflow steps.
         """
         self.host = host
-        self._of_process = of_process or {}
+        self._process_handlers = of_process or {}
         self.providers = ProviderReport(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._background = background
@@ -80,7 +80,7 @@ class ComputeAgent:
         self._workflows = replace(workflow_runner(host, self._waits), stopping=lambda: self._retired)
         self._guard = threading.Lock()
         self._stopped: set[str] = set()  # domains that stopped while their server was busy
-        self._ended: set[str] = set()  # domains whose servers are being deleted
+        self._deleting: set[str] = set()  # domains whose servers are being deleted
         self._inventory_pending = False
         self._retired = False
 
@@ -99,13 +99,13 @@ class ComputeAgent:
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
         self._clean()
-        self._ask_report(self.providers.run)
+        self._queue_report(self.providers.run)
         self._background(self._run_start_checks)
         return failed
 
     def retry_resume(self, failed: resume.Failed) -> resume.Failed:
         """Try again to resume these servers, and return those that still fail."""
-        self._look_again()
+        self._refresh_inventory()
         failed = resume.retry(self.host, failed)
         self._follow_up()
         return failed
@@ -148,7 +148,7 @@ class ComputeAgent:
             cleaning.resume(self.host, gone, starting=False)
             reconcile(self.host, gone_owners=gone)
             self._clean()
-            self._ask_report(self.report)
+            self._queue_report(self.report)
         except JetbridgeError as error:
             logger.error("The periodic pass of host %s failed: %s", self.host.name, error)
         except Exception:
@@ -164,7 +164,7 @@ class ComputeAgent:
         self.inventory()
         self.providers.run()
 
-    def _ask_report(self, work: Callable[[], None]) -> None:
+    def _queue_report(self, work: Callable[[], None]) -> None:
         if self.host.placement is not None and not self._retired:
             self._reports.ask(f"host {self.host.name}", work)
 
@@ -173,7 +173,7 @@ class ComputeAgent:
         cleaning.clean_waiting(self.host, self._cleaning, self._report_providers)
 
     def _report_providers(self) -> None:
-        self._ask_report(self.providers.run)
+        self._queue_report(self.providers.run)
 
     def handlers(self) -> Mapping[str, Handler]:
         """Return the handlers for ``Bus.serve("compute", ..., server=HOST)``."""
@@ -202,7 +202,7 @@ class ComputeAgent:
             "set_device_enabled": self._set_device_enabled,
             "replace_devices": self._replace_devices,
             "audit": lambda context, payload: audit_message(self.host),
-            **self._of_process,
+            **self._process_handlers,
             "external_event": self._external_event,
         }
 
@@ -217,14 +217,14 @@ class ComputeAgent:
             selection = Selection.from_message(payload["selection"])
             build_server(self.host, context, payload["build_id"], uuid, selection, self.renew)
         self._follow_up()
-        self._catch_up(uuid)
+        self._record_pending_stop(uuid)
 
     def _delete_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
         uuid = payload["server_uuid"]
         with self.host.locks.hold(uuid):
             begun = self.host.database.write(lambda conn: self._begin_delete(conn, context, uuid))
             if isinstance(begun, DeleteContext):
-                with self._ending(begun.server.domain_name):
+                with self._ignoring_stop_events(begun.server.domain_name):
                     finish_delete(replace(begun, report=self.providers.run))
                 self._follow_up()
                 return
@@ -241,15 +241,15 @@ class ComputeAgent:
         return begin_delete(conn, self.host, context, server)
 
     @contextmanager
-    def _ending(self, domain: str) -> Iterator[None]:
+    def _ignoring_stop_events(self, domain: str) -> Iterator[None]:
         """Ignore the domain's stop events while its server is being deleted."""
         with self._guard:
-            self._ended.add(domain)
+            self._deleting.add(domain)
         try:
             yield
         finally:
             with self._guard:
-                self._ended.discard(domain)
+                self._deleting.discard(domain)
 
     def _stop_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
         def stop(server: Server) -> None:
@@ -311,7 +311,7 @@ class ComputeAgent:
                 return
             operation(server)
         self._follow_up()
-        self._catch_up(uuid)
+        self._record_pending_stop(uuid)
 
     # --- NICs ---
 
@@ -320,16 +320,18 @@ class ComputeAgent:
         uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
         requested = NicRequest(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
         with self._change_nics(context, uuid, interfaces.ATTACH_EVENT):
-            nic = interfaces.attach_interface(self.host, context, self._present(uuid, "attach_interface"), requested)
+            nic = interfaces.attach_interface(
+                self.host, context, self._require_local(uuid, "attach_interface"), requested
+            )
         self._follow_up()
-        self._catch_up(uuid)
+        self._record_pending_stop(uuid)
         return {"port_id": nic.port_id}
 
     def _detach_interface(self, context: RequestContext, payload: payloads.DetachInterface) -> None:
         uuid, port = payload["server_uuid"], payload["port_id"]
         try:
             with self._change_nics(context, uuid, interfaces.DETACH_EVENT):
-                interfaces.detach_interface(self.host, context, self._present(uuid, "detach_interface"), port)
+                interfaces.detach_interface(self.host, context, self._require_local(uuid, "detach_interface"), port)
         except JetbridgeError as error:
             logger.error(
                 "Could not detach port %s from server %s on host %s: %s",
@@ -340,7 +342,7 @@ class ComputeAgent:
                 extra=about(context, uuid),
             )
         self._follow_up()
-        self._catch_up(uuid)
+        self._record_pending_stop(uuid)
 
     @contextmanager
     def _change_nics(self, context: RequestContext, uuid: str, event: str) -> Iterator[None]:
@@ -355,9 +357,9 @@ class ComputeAgent:
             with action_event(self.host, context, uuid, event):
                 yield
 
-    def _present(self, uuid: str, action: str) -> Server:
+    def _require_local(self, uuid: str, action: str) -> Server:
         """Return the server. Raises ``ServerInvalidState`` if it is not on this host."""
-        server = self._existing(uuid)
+        server = self._require_server(uuid)
         if server.host != self.host.name:
             raise ServerInvalidState(action=action, server=uuid, attr="host", state=str(server.host))
         return server
@@ -365,7 +367,7 @@ class ComputeAgent:
     # --- queries and host maintenance ---
 
     def _console_output(self, context: RequestContext, payload: payloads.ConsoleOutput) -> replies.ConsoleLog:
-        server = self._existing(payload["server_uuid"])
+        server = self._require_server(payload["server_uuid"])
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
         with self.host.library(context, "console_log", server.uuid):
@@ -376,7 +378,7 @@ class ComputeAgent:
         return {"output": text}
 
     def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> replies.DomainXml:
-        server = self._existing(payload["server_uuid"])
+        server = self._require_server(payload["server_uuid"])
         with self.host.library(context, "domain_xml", server.uuid, domain=server.domain_name):
             return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
@@ -396,7 +398,7 @@ class ComputeAgent:
 
     def _discard_disk(self, context: RequestContext, payload: payloads.DiscardDisk) -> replies.Done:
         recovery.discard(self.host, context, payload)
-        self._look_again()  # the discarded disk's guest may have held devices
+        self._refresh_inventory()  # the discarded disk's guest may have held devices
         self._background(self.periodic)
         return {}
 
@@ -429,7 +431,7 @@ class ComputeAgent:
     def _follow_up(self) -> None:
         """Do the work that drivers requested during an operation."""
         work = {
-            FollowUp.INVENTORY: self._look_again,
+            FollowUp.INVENTORY: self._refresh_inventory,
             FollowUp.CLEAN: self._clean,
             FollowUp.REPORT: self._report_providers,
         }
@@ -446,7 +448,7 @@ class ComputeAgent:
             return
         if event.kind == "domain-stopped":
             with self._guard:
-                if event.name in self._ended:
+                if event.name in self._deleting:
                     return
                 self._stopped.add(event.name)
             self._waits.stopped(event.name)
@@ -464,9 +466,9 @@ class ComputeAgent:
     def _inventory_by_event(self) -> None:
         with self._guard:
             self._inventory_pending = False
-        self._look_again()
+        self._refresh_inventory()
 
-    def _look_again(self) -> None:
+    def _refresh_inventory(self) -> None:
         try:
             self.inventory()
         except JetbridgeError as error:
@@ -480,9 +482,11 @@ class ComputeAgent:
             with self._guard:
                 self._stopped.discard(name)
         elif server.task_state is None and server.vm_state is not VmState.BUILDING:
-            self._catch_up(server.uuid)  # for a busy server, the running operation calls _catch_up when it ends
+            self._record_pending_stop(
+                server.uuid
+            )  # for a busy server, the running operation calls _record_pending_stop when it ends
 
-    def _catch_up(self, uuid: str) -> None:
+    def _record_pending_stop(self, uuid: str) -> None:
         """Record a domain stop that happened while the server was busy."""
         with self._guard:
             if not self._stopped:
@@ -512,7 +516,7 @@ class ComputeAgent:
 
     # --- database lookups ---
 
-    def _existing(self, uuid: str) -> Server:
+    def _require_server(self, uuid: str) -> Server:
         server = store.server(self.host, uuid)
         if server is None:
             raise ServerNotFound(server=uuid)

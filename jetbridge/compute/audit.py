@@ -53,23 +53,23 @@ def _findings(host: AgentHost) -> list[Finding]:
 
 
 def _domains(
-    placed: Mapping[str, str], busy: frozenset[str], domains: Sequence[DomainInfo], strays: Sequence[DomainInfo]
+    placed: Mapping[str, str], busy: frozenset[str], domains: Sequence[DomainInfo], orphans: Sequence[DomainInfo]
 ) -> list[Finding]:
-    there = {info.uuid for info in domains}
-    left = [
+    defined = {info.uuid for info in domains}
+    orphan_findings = [
         Finding(
             "domains",
             info.name,
             f"is an orphan of server {info.uuid}, which is not on this host. Reconciliation will remove it",
         )
-        for info in strays
+        for info in orphans
     ]
-    return left + [
+    return orphan_findings + [
         Finding(
             "domains", name, f"of server {uuid} does not exist. If its folder does, `openstack server start` defines it"
         )
         for uuid, name in placed.items()
-        if uuid not in there and uuid not in busy
+        if uuid not in defined and uuid not in busy
     ]
 
 
@@ -196,13 +196,13 @@ def _provider_allocations(
     }
     findings = []
     for server in sorted((owned.keys() | allocated.keys()) - busy):
-        has, holds = allocated.get(server, 0), owned.get(server, 0)
-        if has != holds:
+        in_placement, in_database = allocated.get(server, 0), owned.get(server, 0)
+        if in_placement != in_database:
             findings.append(
                 Finding(
                     "allocations",
                     record.name,
-                    f"server {server} owns {holds} of its {noun} and has {has} of it allocated",
+                    f"server {server} owns {in_database} of its {noun} and has {in_placement} of it allocated",
                 )
             )
     return findings

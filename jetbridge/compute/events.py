@@ -7,26 +7,26 @@ import threading
 
 class ExternalEvents:
     def __init__(self) -> None:
-        self._told = threading.Condition()
+        self._arrived = threading.Condition()
         self._count: dict[str, int] = {}
 
     def tell(self, server_uuid: str) -> None:
-        with self._told:
+        with self._arrived:
             if server_uuid in self._count:
                 self._count[server_uuid] += 1
-                self._told.notify_all()
+                self._arrived.notify_all()
 
     def expect(self, server_uuid: str) -> int:
         """Start counting the server's events."""
-        with self._told:
+        with self._arrived:
             return self._count.setdefault(server_uuid, 0)
 
     def wait(self, server_uuid: str, seen: int, seconds: float) -> int:
         """Wait until the count exceeds ``seen`` or the timeout ends, and return the count."""
-        with self._told:
-            self._told.wait_for(lambda: self._count.get(server_uuid, 0) > seen, seconds)
+        with self._arrived:
+            self._arrived.wait_for(lambda: self._count.get(server_uuid, 0) > seen, seconds)
             return self._count.get(server_uuid, 0)
 
     def forget(self, server_uuid: str) -> None:
-        with self._told:
+        with self._arrived:
             self._count.pop(server_uuid, None)

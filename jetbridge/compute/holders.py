@@ -56,18 +56,18 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
     if not known:
         return known
     with host.database.read() as conn:
-        away = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
-        living = servers.get_many(conn, list(away))
-        unrecorded = {uuid for uuid, server in living.items() if not _was_sent_here(conn, host, server)}
-    if not (recorded := living.keys() - unrecorded):
+        elsewhere = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
+        undeleted = servers.get_many(conn, list(elsewhere))
+        unrecorded = {uuid for uuid, server in undeleted.items() if not _was_sent_here(conn, host, server)}
+    if not (recorded := undeleted.keys() - unrecorded):
         return known - unrecorded
     folders = host.connection.folders
-    theirs = {
+    used_folders = {
         name: uuid
         for name, uuid in folders.owners().items()
-        if uuid in recorded and (living[uuid].launched_at or folders.was_in_service(name))
+        if uuid in recorded and (undeleted[uuid].launched_at or folders.was_in_service(name))
     }
-    newer = {uuid for name, uuid in unrecorded_folders(host, theirs).items() if uses_folder(host, uuid, name)}
+    newer = {uuid for name, uuid in unrecorded_folders(host, used_folders).items() if uses_folder(host, uuid, name)}
     return known - unrecorded - newer
 
 
@@ -108,7 +108,7 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
 
 def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
     held: dict[str, DomainInfo] = {}
-    lent: dict[str, DomainInfo] = {}
+    by_path: dict[str, DomainInfo] = {}
     for info in sorted(domains, key=lambda info: info.state in RUNNING):  # a running guest wins
         try:
             xml = host.connection.domain_xml(info.name)
@@ -116,13 +116,13 @@ def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
             continue
         try:
             held.update(dict.fromkeys((*hostdevs_of(xml), *mdevs_of(xml)), info))
-            lent.update(dict.fromkeys(lent_paths(xml), info))
+            by_path.update(dict.fromkeys(lent_paths(xml), info))
         except JetbridgeError as error:
             logger.warning("Domain %s on host %s can't be read: %s", info.name, host.name, error)
-    if lent:
+    if by_path:
         documents = [parse_node_device(document) for document in host.connection.node_devices()]
-        behind = paths_of(documents, host.files)
-        held.update({behind[path]: info for path, info in lent.items() if path in behind})
+        addresses = paths_of(documents, host.files)
+        held.update({addresses[path]: info for path, info in by_path.items() if path in addresses})
     return held
 
 
@@ -130,9 +130,9 @@ def stray_domains(
     host: AgentHost, domains: Iterable[DomainInfo], here: Collection[str], busy: Collection[str]
 ) -> list[DomainInfo]:
     """Return the domains of known servers that are neither ``here`` nor ``busy``."""
-    strays = [info for info in domains if info.uuid not in here and info.uuid not in busy]
-    known = known_guests(host, (info.uuid for info in strays))
-    return [info for info in strays if info.uuid in known]
+    candidates = [info for info in domains if info.uuid not in here and info.uuid not in busy]
+    known = known_guests(host, (info.uuid for info in candidates))
+    return [info for info in candidates if info.uuid in known]
 
 
 def describe_use(holder: DomainInfo) -> str:

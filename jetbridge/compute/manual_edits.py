@@ -32,7 +32,7 @@ class Scope(enum.IntEnum):
     HOST = enum.auto()
 
 
-_FATES = {
+_LIFETIME_TEXTS = {
     Scope.RUN: "It is dropped when the guest stops",
     Scope.DEFINITION: "The next hard reboot, resize, move, shelve or rebuild drops it",
     Scope.FOLDER: "The next resize, move, shelve or rebuild drops it",
@@ -113,15 +113,15 @@ def findings(host: AgentHost, view: HostView) -> list[Finding]:
     for claim in view.live.values():
         if claim.role is Role.CURRENT and claim.server.uuid not in view.busy:
             for change in _changes(host, claim):
-                text = f"of server {claim.server.uuid} has {change.text}, added by hand. {_fate(change)}"
+                text = f"of server {claim.server.uuid} has {change.text}, added by hand. {_lifetime_text(change)}"
                 found.append(Finding("domains", claim.server.domain_name, text, notice=True))
     return found
 
 
-def _fate(change: _Change) -> str:
+def _lifetime_text(change: _Change) -> str:
     if change.blocks:
         return "A resize, move, shelve or rebuild would lose its data, and is refused"
-    return _FATES[change.scope]
+    return _LIFETIME_TEXTS[change.scope]
 
 
 def _names(changes: Sequence[_Change]) -> str:

@@ -43,9 +43,9 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
     for driver in host.drivers_of(claim):
         functions = driver.functions(claim)
         named += [address for key, address in functions.items() if key in error]
-        guilty = [functions[key] for key in health.blamed(error, functions)]
-        if guilty and (len(functions) == 1 or driver.independent_devices):
-            _change_holds(host, guilty, lambda address, hold: hold or health.start_failed(host.name, address, error))
+        blamed = [functions[key] for key in health.blamed(error, functions)]
+        if blamed and (len(functions) == 1 or driver.independent_devices):
+            _change_holds(host, blamed, lambda address, hold: hold or health.start_failed(host.name, address, error))
     return named
 
 

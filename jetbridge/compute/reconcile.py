@@ -142,10 +142,10 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
 def _resume_tasks(host: AgentHost, view: HostView, starting: bool) -> bool:
     """Finish lost deletes and end other lost tasks. Return whether there were any."""
     resumed = False
-    silent = host.now() - timedelta(seconds=host.settings.service_down_time)
+    cutoff = host.now() - timedelta(seconds=host.settings.service_down_time)
     for seen in view.servers.values():
-        touched = seen.updated_at or seen.created_at
-        if seen.task_state is None or seen.uuid in view.busy or not (starting or touched < silent):
+        last_change = seen.updated_at or seen.created_at
+        if seen.task_state is None or seen.uuid in view.busy or not (starting or last_change < cutoff):
             continue
         with host.locks.try_hold(seen.uuid) as free:
             server = store.server(host, seen.uuid) if free else None
@@ -176,9 +176,9 @@ def _end_actions(host: AgentHost, server: Server) -> None:
 
 def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
     """Fail the unfinished actions of servers that have no task."""
-    silent = host.now() - timedelta(seconds=host.settings.service_down_time)
+    cutoff = host.now() - timedelta(seconds=host.settings.service_down_time)
     with host.database.read() as conn:
-        found = actions.forgotten(conn, compute_node_id=view.node.id, before=None if starting else silent)
+        found = actions.forgotten(conn, compute_node_id=view.node.id, before=None if starting else cutoff)
     for uuid in sorted(found.keys() - view.busy):
 
         def write(conn: Connection, uuid: str = uuid) -> bool:

@@ -54,18 +54,18 @@ def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
 def report(host: AgentHost) -> None:
     """Store the free space. A failure is only logged, so that the periodic pass can still resume paused guests."""
     try:
-        now = _measure(host, None)
+        current = _measure(host, None)
         with host.database.read() as conn:
             stored = host_space.by_host(conn, host.name).get(host.name)
-        if stored is None or _differs(stored, now):
-            host.database.write(lambda conn: host_space.save(conn, compute_nodes.of_host(conn, host.name).id, now))
+        if stored is None or _differs(stored, current):
+            host.database.write(lambda conn: host_space.save(conn, compute_nodes.of_host(conn, host.name).id, current))
     except (JetbridgeError, OSError) as error:
         logger.warning("Could not report the free space of host %s; will retry: %s", host.name, error)
 
 
-def _differs(stored: Space, now: Space) -> bool:
-    settings = [(each.path, each.total, each.reserve, each.is_low) for each in (stored, now)]
-    return settings[0] != settings[1] or abs(now.free - stored.free) > stored.free * _REPORTED_CHANGE
+def _differs(stored: Space, current: Space) -> bool:
+    settings = [(each.path, each.total, each.reserve, each.is_low) for each in (stored, current)]
+    return settings[0] != settings[1] or abs(current.free - stored.free) > stored.free * _REPORTED_CHANGE
 
 
 def _measure(host: AgentHost, folder: Path | None) -> Space:

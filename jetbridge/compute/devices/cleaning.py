@@ -168,11 +168,11 @@ def _begin(
     begun = host.database.write(write)
     if begun is None:
         return False
-    background(lambda: _run_on_record(host, node_id, address, command, begun, changed))
+    background(lambda: _run_or_requeue(host, node_id, address, command, begun, changed))
     return True
 
 
-def _run_on_record(
+def _run_or_requeue(
     host: AgentHost, node_id: int, address: str, command: str, cleaning_id: int, changed: Callable[[], None]
 ) -> None:
     try:

@@ -46,7 +46,7 @@ def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consume
         )
         # Claims that a move is about to create or has released. The conductor removes their allocations.
         of_moves = noted_consumers.among(conn, others - known.keys())
-    strays = frozenset(uuid for uuid in known if uuid not in busy and _settled(known[uuid], node.id))
+    strays = frozenset(uuid for uuid in known if uuid not in busy and _is_elsewhere_or_deleted(known[uuid], node.id))
     changing = {uuid for uuid, claim in here.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
     return Consumers(
         strays=strays,
@@ -74,11 +74,11 @@ def reconcile_allocations(host: AgentHost) -> None:
         return
     consumers = client.provider_allocations(node.uuid)
     found = judge(host, node, consumers)
-    _take_back_all(host, client, node, found.strays)
+    _remove_allocations(host, client, node, found.strays)
     for uuid in sorted(found.lacking):
         with host.locks.try_hold(uuid) as free:
             if free and uuid in judge(host, node, []).lacking:
-                _give(host, client, node, uuid)
+                _restore_allocation(host, client, node, uuid)
 
 
 @dataclass(frozen=True)
@@ -96,27 +96,31 @@ def take_back_strays(
     if node.probe_error is not None or not consumers:
         return TakenBack()
     found = judge(host, node, consumers)
-    taken = _take_back_all(host, client, node, found.strays)
+    taken = _remove_allocations(host, client, node, found.strays)
     return TakenBack(taken, complete=not found.moving and taken == found.strays)
 
 
-def _take_back_all(
+def _remove_allocations(
     host: AgentHost, client: PlacementClient, node: ComputeNode, strays: Collection[str]
 ) -> frozenset[str]:
     """Remove the allocations of the consumers that are not busy, and return those consumers."""
     if not strays:
         return frozenset()
     with host.database.read() as conn:
-        ours = {record.uuid for record in providers.of_node(conn, node.id)}
+        host_providers = {record.uuid for record in providers.of_node(conn, node.id)}
     taken = set()
     for uuid in sorted(strays):
         with host.locks.try_hold(uuid) as free:
-            if free and uuid in judge(host, node, [uuid]).strays and _take_back(host, client, ours, uuid):
+            if (
+                free
+                and uuid in judge(host, node, [uuid]).strays
+                and _remove_allocation(host, client, host_providers, uuid)
+            ):
                 taken.add(uuid)
     return frozenset(taken)
 
 
-def _settled(server: Server, node_id: int) -> bool:
+def _is_elsewhere_or_deleted(server: Server, node_id: int) -> bool:
     """Return whether the server certainly does not live on this host."""
     if server.deleted:
         return True
@@ -125,10 +129,10 @@ def _settled(server: Server, node_id: int) -> bool:
     return server.compute_node_id is not None or server.vm_state is not VmState.BUILDING
 
 
-def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], uuid: str) -> bool:
+def _remove_allocation(host: AgentHost, client: PlacementClient, host_providers: Collection[str], uuid: str) -> bool:
     """Remove the consumer's allocations on this host. Return False after a concurrent change."""
     held = client.allocations(uuid)
-    elsewhere = {provider: amounts for provider, amounts in held.by_provider.items() if provider not in ours}
+    elsewhere = {provider: amounts for provider, amounts in held.by_provider.items() if provider not in host_providers}
     if len(elsewhere) == len(held.by_provider):
         return True
     logger.warning(
@@ -148,7 +152,7 @@ def _take_back(host: AgentHost, client: PlacementClient, ours: Collection[str], 
     return True
 
 
-def _give(host: AgentHost, client: PlacementClient, node: ComputeNode, uuid: str) -> None:
+def _restore_allocation(host: AgentHost, client: PlacementClient, node: ComputeNode, uuid: str) -> None:
     complete = complete_allocations(host, client, node, uuid)
     if complete is None:
         return

@@ -75,7 +75,9 @@ class ProviderWriter:
         _, traits = self._client.traits(record.uuid)
         generation, inventories = self._client.inventories(record.uuid)
         seen = replace(
-            record, generation=generation, inventories={name: _plain(each) for name, each in inventories.items()}
+            record,
+            generation=generation,
+            inventories={name: _without_generation(each) for name, each in inventories.items()},
         )
         return Placed(seen, allocations, traits)
 
@@ -94,7 +96,7 @@ class ProviderWriter:
         ``PlacementPciException`` if an inventory in use would be removed, and the client's errors.
         """
         if placed is None:
-            placed = Placed(self._made(record, parent), traits=frozenset())
+            placed = Placed(self._create(record, parent), traits=frozenset())
         inventories = merged_inventories(wanted.inventories, placed.record.inventories, wanted.traits)
         if hold_inventories:
             placed = replace(placed, held=inventories)
@@ -105,17 +107,19 @@ class ProviderWriter:
     def reshape(self, placed: Iterable[Placed], allocations: Mapping[str, ConsumerAllocations]) -> dict[str, Placed]:
         """Write the deferred inventories and the allocations atomically. Return the providers by name."""
         held = [(each, each.held) for each in placed if each.held is not None]
-        open_for = {each.record.uuid: _with_room(each, inventories, allocations) for each, inventories in held}
+        relaxed = {
+            each.record.uuid: _with_reservations_lowered(each, inventories, allocations) for each, inventories in held
+        }
         for _, inventories in held:
             self._ensure_classes(inventories)
         if allocations:
             self._client.reshape(
-                {each.record.uuid: (_generation(each), open_for[each.record.uuid]) for each, _ in held}, allocations
+                {each.record.uuid: (_generation(each), relaxed[each.record.uuid]) for each, _ in held}, allocations
             )
         after = {}
         for each, inventories in held:
             generation = self._client.inventories(each.record.uuid)[0] if allocations else _generation(each)
-            if not allocations or open_for[each.record.uuid] != inventories:
+            if not allocations or relaxed[each.record.uuid] != inventories:
                 generation = self._client.set_inventories(each.record.uuid, generation, inventories)
             record = replace(each.record, generation=generation, inventories=inventories)
             after[each.record.name] = replace(each, record=record, held=None)
@@ -133,7 +137,7 @@ class ProviderWriter:
             return False
         return True
 
-    def _made(self, record: ProviderRecord, parent: str | None) -> ProviderRecord:
+    def _create(self, record: ProviderRecord, parent: str | None) -> ProviderRecord:
         try:
             created = self._client.create_provider(record.uuid, record.name, parent)
         except PlacementRefused:
@@ -180,7 +184,7 @@ def _generation(placed: Placed) -> int:
     return placed.record.generation
 
 
-def _with_room(
+def _with_reservations_lowered(
     placed: Placed, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
 ) -> Mapping[str, Mapping[str, Any]]:
     """Return the ``held`` inventories with ``reserved`` lowered just enough for ``allocations`` to fit.
@@ -188,18 +192,24 @@ def _with_room(
     Placement would otherwise refuse the allocations, although their devices are already in use. The caller restores the
     operator's reservation right after it writes them.
     """
-    mine = [has.by_provider.get(placed.record.uuid, {}) for has in allocations.values()]
+    new_allocations = [
+        consumer_allocations.by_provider.get(placed.record.uuid, {}) for consumer_allocations in allocations.values()
+    ]
     others = [amounts for consumer, amounts in placed.allocations.items() if consumer not in allocations]
     return {
         name: {
             **each,
             "reserved": max(
-                0, min(each["reserved"], each["total"] - sum(amounts.get(name, 0) for amounts in (*mine, *others)))
+                0,
+                min(
+                    each["reserved"],
+                    each["total"] - sum(amounts.get(name, 0) for amounts in (*new_allocations, *others)),
+                ),
             ),
         }
         for name, each in held.items()
     }
 
 
-def _plain(inventory: Mapping[str, Any]) -> dict[str, Any]:
+def _without_generation(inventory: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in inventory.items() if name != "resource_provider_generation"}

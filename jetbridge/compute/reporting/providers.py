@@ -46,7 +46,7 @@ ATTEMPTS = 4
 
 
 @dataclass(frozen=True)
-class _Wanted:
+class _DesiredTree:
     tree: ProviderTree
     kinds: Mapping[str, str] = field(default_factory=dict)  # the driver kind of each child, by name
     warnings: tuple[str, ...] = ()
@@ -54,17 +54,16 @@ class _Wanted:
 
 
 @dataclass(frozen=True)
-class _Facts:
+class _StoredState:
     """A host's state before Placement is read.
 
-    ``first`` is the desired tree according to the database alone, and ``digest`` is its hash. ``stands`` is the stored
-    result of the last report.
+    ``desired`` is the provider tree according to the database alone, and ``digest`` is its hash.
     """
 
     node: ComputeNode
     records: Mapping[str, ProviderRecord]  # by UUID
-    stands: Report
-    first: _Wanted
+    last_report: Report
+    desired: _DesiredTree
     digest: str
 
 
@@ -74,7 +73,7 @@ class ProviderReport:
     def __init__(self, host: AgentHost) -> None:
         self._host = host
         self._lock = threading.Lock()
-        self._told: frozenset[str] = frozenset()
+        self._logged_warnings: frozenset[str] = frozenset()
         self._unsupported: frozenset[str] = frozenset()  # standard traits that are newer than Placement
 
     def check(self) -> None:
@@ -83,11 +82,11 @@ class ProviderReport:
         If a device kind was newly enabled, mark the host as unreported. It then gets no servers until its devices are
         in Placement.
         """
-        facts = self._facts()
-        new = set(facts.first.kinds.values()) - {record.kind for record in facts.records.values()}
-        if facts.node.reported and new:
+        stored = self._read_stored_state()
+        new = set(stored.desired.kinds.values()) - {record.kind for record in stored.records.values()}
+        if stored.node.reported and new:
             self._host.database.write(
-                partial(compute_nodes.set_reported, compute_node_id=facts.node.id, reported=False)
+                partial(compute_nodes.set_reported, compute_node_id=stored.node.id, reported=False)
             )
 
     def run(self) -> None:
@@ -121,7 +120,7 @@ class ProviderReport:
         try:
             self._pass(client)
         except PlacementRefused:
-            tree = self._facts().first.tree
+            tree = self._read_stored_state().desired.tree
             wanted = tree.root.traits.union(*(child.traits for child in tree.children))
             # Without its owner's trait, a provider could be used by the wrong service.
             unsupported = client.unknown_traits(
@@ -138,41 +137,46 @@ class ProviderReport:
             self._pass(client)
 
     def _pass(self, client: PlacementClient, *, after_healing: bool = False) -> None:
-        facts = self._facts()
-        if facts.node.vcpus == 0:
+        stored = self._read_stored_state()
+        if stored.node.vcpus == 0:
             raise HostNotFound(
                 f"Host {self._host.name} cannot be reported to Placement before its first device discovery"
             )
-        live = {provider.uuid: provider for provider in client.in_tree(facts.node.uuid)}
+        live = {provider.uuid: provider for provider in client.in_tree(stored.node.uuid)}
         unchanged = all(
-            uuid in live and live[uuid].generation == record.generation for uuid, record in facts.records.items()
+            uuid in live and live[uuid].generation == record.generation for uuid, record in stored.records.items()
         )
-        if facts.node.reported and facts.digest == facts.stands.digest and not facts.stands.waiting and unchanged:
-            self._tell(facts.first.warnings)
-            if facts.stands.error is not None:
-                self._save(facts, facts.records.values(), Report(facts.digest))
+        if (
+            stored.node.reported
+            and stored.digest == stored.last_report.digest
+            and not stored.last_report.waiting
+            and unchanged
+        ):
+            self._log_new_warnings(stored.desired.warnings)
+            if stored.last_report.error is not None:
+                self._save(stored, stored.records.values(), Report(stored.digest))
             return
         writer = ProviderWriter(
             client,
             self._host.name,
             live,
-            changed=facts.digest != facts.stands.digest,
-            gone=self._retire_namesake,
+            changed=stored.digest != stored.last_report.digest,
+            gone=self._delete_orphan_named,
             unsupported=self._unsupported,
         )
-        placed = {uuid: writer.look(record) for uuid, record in facts.records.items() if uuid in live}
+        placed = {uuid: writer.look(record) for uuid, record in stored.records.items() if uuid in live}
         consumers = {consumer for each in placed.values() for consumer in each.allocations}
-        taken = take_back_strays(self._host, client, facts.node, consumers)
+        taken = take_back_strays(self._host, client, stored.node, consumers)
         placed = {uuid: each.without(taken.consumers) for uuid, each in placed.items()}
-        if drop_misplaced(self._host, client, facts.node, facts.first.owned, placed.values()):
+        if drop_misplaced(self._host, client, stored.node, stored.desired.owned, placed.values()):
             self._pass(client, after_healing=after_healing)  # the generations have changed
             return
-        wanted = self._wanted(facts.node, _seen(placed.values()))
-        if _heals_new_devices(wanted, facts.first):
+        wanted = self._desired_tree(stored.node, _index_by_kind(placed.values()))
+        if _heals_new_devices(wanted, stored.desired):
             self._pass(client, after_healing=after_healing)  # the old allocations must be removed first
             return
-        self._tell(wanted.warnings)
-        healed = self._write(client, writer, facts, wanted, placed, settled=taken.complete)
+        self._log_new_warnings(wanted.warnings)
+        healed = self._write(client, writer, stored, wanted, placed, settled=taken.complete)
         if healed and not after_healing:
             self._pass(client, after_healing=True)  # write the changes that waited for healing
 
@@ -180,8 +184,8 @@ class ProviderReport:
         self,
         client: PlacementClient,
         writer: ProviderWriter,
-        facts: _Facts,
-        wanted: _Wanted,
+        stored: _StoredState,
+        wanted: _DesiredTree,
         placed: Mapping[str, Placed],
         *,
         settled: bool,
@@ -190,7 +194,7 @@ class ProviderReport:
 
         ``settled`` is False if some consumers must be checked again in the next pass.
         """
-        records = self._recorded(facts, wanted, placed)
+        records = self._record_providers(stored, wanted, placed)
         by_name = {record.name: record for record in records}
         after: dict[str, Placed] = {}
         to_heal = {name for _, name, _, _ in wanted.tree.heal}
@@ -200,11 +204,11 @@ class ProviderReport:
                 record,
                 provider,
                 placed.get(record.uuid),
-                parent=None if record.kind == ROOT else facts.node.uuid,
+                parent=None if record.kind == ROOT else stored.node.uuid,
                 hold_inventories=provider.name in to_heal,
             )
-        healed = self._heal(client, writer, facts.node, wanted.tree, after)
-        kept, retired = self._retire(writer, facts.node, records, after, placed)
+        healed = self._heal(client, writer, stored.node, wanted.tree, after)
+        kept, retired = self._delete_obsolete(writer, stored.node, records, after, placed)
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
         waiting = (
@@ -212,37 +216,39 @@ class ProviderReport:
             or bool(kept)
             or not healed
             or bool(to_heal)
-            or any(name not in facts.first.kinds for name in wanted.kinds)
+            or any(name not in stored.desired.kinds for name in wanted.kinds)
         )
         self._save(
-            facts,
+            stored,
             [*(each.record for each in after.values()), *kept],
-            Report(facts.digest, waiting=waiting),
+            Report(stored.digest, waiting=waiting),
             retired=retired,
         )
-        self._notify_drivers(facts.node, wanted, after)
+        self._notify_drivers(stored.node, wanted, after)
         return bool(to_heal) and healed
 
-    def _notify_drivers(self, node: ComputeNode, wanted: _Wanted, after: Mapping[str, Placed]) -> None:
+    def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, Placed]) -> None:
         for driver in self._host.drivers:
-            mine = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
+            of_driver = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
             driver.reported(
                 node,
-                {each.record.name: each.record.uuid for each in mine},
-                _seen(mine).get(driver.kind, {}),
+                {each.record.name: each.record.uuid for each in of_driver},
+                _index_by_kind(of_driver).get(driver.kind, {}),
             )
 
     # --- desired state ---
 
-    def _facts(self) -> _Facts:
+    def _read_stored_state(self) -> _StoredState:
         with self._host.database.read() as conn:
             node = compute_nodes.of_host(conn, self._host.name)
             records = {record.uuid: record for record in providers.of_node(conn, node.id)}
-            stands = providers.report(conn, node.id)
-        first = self._wanted(node, None)
-        return _Facts(node, records, stands, first, _digest(first.tree, self._unsupported))
+            last_report = providers.report(conn, node.id)
+        desired = self._desired_tree(node, None)
+        return _StoredState(node, records, last_report, desired, _digest(desired.tree, self._unsupported))
 
-    def _wanted(self, node: ComputeNode, seen: Mapping[str, Mapping[str, ObservedProvider]] | None) -> _Wanted:
+    def _desired_tree(
+        self, node: ComputeNode, seen: Mapping[str, Mapping[str, ObservedProvider]] | None
+    ) -> _DesiredTree:
         parts: dict[str, Contribution] = {
             driver.kind: driver.providers(node, None if seen is None else seen.get(driver.kind, {}))
             for driver in self._host.drivers
@@ -261,7 +267,7 @@ class ProviderReport:
             traits=compute_nodes.traits_of(node).union(*(part.root_traits for part in parts.values())),
         )
         children = tuple(child for part in parts.values() for child in part.children)
-        return _Wanted(
+        return _DesiredTree(
             tree=ProviderTree(
                 root,
                 children,
@@ -269,7 +275,7 @@ class ProviderReport:
                     heal
                     for kind, part in parts.items()
                     for heal in part.heal
-                    if seen is None or not _has(seen.get(kind, {}), *heal)
+                    if seen is None or not _has_allocation(seen.get(kind, {}), *heal)
                 ),
             ),
             kinds={child.name: kind for kind, part in parts.items() for child in part.children},
@@ -277,50 +283,52 @@ class ProviderReport:
             owned={kind: part.owned for kind, part in parts.items()},
         )
 
-    def _tell(self, warnings: Iterable[str]) -> None:
-        now = frozenset(warnings)
-        for warning in sorted(now - self._told):
+    def _log_new_warnings(self, warnings: Iterable[str]) -> None:
+        current = frozenset(warnings)
+        for warning in sorted(current - self._logged_warnings):
             logger.warning("update_provider_tree: host %s: %s", self._host.name, warning)
-        self._told = now
+        self._logged_warnings = current
 
     # --- records ---
 
-    def _recorded(self, facts: _Facts, wanted: _Wanted, placed: Mapping[str, Placed]) -> list[ProviderRecord]:
+    def _record_providers(
+        self, stored: _StoredState, wanted: _DesiredTree, placed: Mapping[str, Placed]
+    ) -> list[ProviderRecord]:
         """Record new providers and traits before they are written to Placement, and return all of the host's records.
 
         Jetbridge then recognises them as its own even if the pass is interrupted.
         """
-        records = {record.name: record for record in facts.records.values()}
-        moved = []
+        records = {record.name: record for record in stored.records.values()}
+        changed = []
         for provider in (wanted.tree.root, *wanted.tree.children):
             kind = wanted.kinds.get(provider.name, ROOT)
             known = records.get(provider.name)
             record = known or ProviderRecord(
-                facts.node.uuid if kind == ROOT else self._host.new_id(), facts.node.id, kind, provider.name
+                stored.node.uuid if kind == ROOT else self._host.new_id(), stored.node.id, kind, provider.name
             )
-            there = placed[record.uuid].traits if record.uuid in placed else frozenset()
-            if there is not None:
-                record = replace(record, traits=record.traits | (provider.traits - there))
+            present = placed[record.uuid].traits if record.uuid in placed else frozenset()
+            if present is not None:
+                record = replace(record, traits=record.traits | (provider.traits - present))
             if record != known:
                 records[provider.name] = record
-                moved.append(record)
-        if moved:
-            self._host.database.write(lambda conn: providers.save(conn, moved, now=self._host.now()))
+                changed.append(record)
+        if changed:
+            self._host.database.write(lambda conn: providers.save(conn, changed, now=self._host.now()))
         return list(records.values())
 
     def _save(
-        self, facts: _Facts, records: Iterable[ProviderRecord], stands: Report, retired: Sequence[str] = ()
+        self, stored: _StoredState, records: Iterable[ProviderRecord], report: Report, retired: Sequence[str] = ()
     ) -> None:
-        moved = [record for record in records if facts.records.get(record.uuid) != record]
-        if not moved and not retired and stands == facts.stands and facts.node.reported:
+        changed = [record for record in records if stored.records.get(record.uuid) != record]
+        if not changed and not retired and report == stored.last_report and stored.node.reported:
             return
 
         def write(conn: Connection) -> None:
-            providers.save(conn, moved, now=self._host.now())
+            providers.save(conn, changed, now=self._host.now())
             providers.forget(conn, retired)
-            providers.save_report(conn, facts.node.id, stands, now=self._host.now())
-            if not facts.node.reported:
-                compute_nodes.set_reported(conn, facts.node.id)
+            providers.save_report(conn, stored.node.id, report, now=self._host.now())
+            if not stored.node.reported:
+                compute_nodes.set_reported(conn, stored.node.id)
 
         self._host.database.write(write)
 
@@ -340,7 +348,7 @@ class ProviderReport:
 
     # --- obsolete providers and missing allocations ---
 
-    def _retire(
+    def _delete_obsolete(
         self,
         writer: ProviderWriter,
         node: ComputeNode,
@@ -400,7 +408,7 @@ class ProviderReport:
                 )
         return True
 
-    def _retire_namesake(self, name: str, client: PlacementClient) -> bool:
+    def _delete_orphan_named(self, name: str, client: PlacementClient) -> bool:
         """Delete the providers of a removed host that had a provider of this name.
 
         Return whether the name is now free.
@@ -419,10 +427,10 @@ def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int
     with database.read() as conn:
         orphans = providers.orphans(conn)
     wanted = None if only is None else set(only)
-    mine = [record for record in orphans if wanted is None or record.compute_node_id in wanted]
+    selected = [record for record in orphans if wanted is None or record.compute_node_id in wanted]
     complete = True
     # Children first: Placement refuses to delete a provider that has children.
-    for record in sorted(mine, key=lambda record: record.kind == ROOT):
+    for record in sorted(selected, key=lambda record: record.kind == ROOT):
         try:
             client.delete_provider(record.uuid)
         except PlacementInventoryInUse as error:
@@ -430,19 +438,19 @@ def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int
             logger.warning("Could not delete provider %s of a removed host from Placement: %s", record.name, error)
             continue
         database.write(partial(providers.forget, uuids=[record.uuid]))
-    for node_id in {record.compute_node_id for record in mine} if complete else ():
+    for node_id in {record.compute_node_id for record in selected} if complete else ():
         database.write(partial(providers.forget_report, compute_node_id=node_id))
     return complete
 
 
-def _heals_new_devices(wanted: _Wanted, before: _Wanted) -> bool:
+def _heals_new_devices(wanted: _DesiredTree, before: _DesiredTree) -> bool:
     """Return whether a consumer that had devices when the pass began now lacks the allocation of another."""
     old, new = (frozenset[tuple[str, str]]().union(*each.owned.values()) for each in (before, wanted))
-    moved = {consumer for consumer, _ in old - new}
-    return any(consumer in moved for consumer, *_ in wanted.tree.heal)
+    changed = {consumer for consumer, _ in old - new}
+    return any(consumer in changed for consumer, *_ in wanted.tree.heal)
 
 
-def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, ObservedProvider]]:
+def _index_by_kind(placed: Iterable[Placed]) -> dict[str, dict[str, ObservedProvider]]:
     """Index the providers' state by kind and name."""
     found: dict[str, dict[str, ObservedProvider]] = {}
     for each in placed:
@@ -454,7 +462,9 @@ def _seen(placed: Iterable[Placed]) -> dict[str, dict[str, ObservedProvider]]:
     return found
 
 
-def _has(seen: Mapping[str, ObservedProvider], consumer: str, name: str, resource_class: str, amount: int) -> bool:
+def _has_allocation(
+    seen: Mapping[str, ObservedProvider], consumer: str, name: str, resource_class: str, amount: int
+) -> bool:
     return name in seen and seen[name].allocations.get(consumer, {}).get(resource_class) == amount
 
 

@@ -29,23 +29,23 @@ class ReportQueue:
         self._guard = threading.Lock()
         self._waiting: dict[str, Callable[[], None]] = {}
         self._running: set[str] = set()
-        self._again: dict[str, Callable[[], None]] = {}
+        self._rerun: dict[str, Callable[[], None]] = {}
         self._idle = threading.Condition(self._guard)
         self._held = 0
-        self._asked = 0
+        self._requested = 0
         self._done = 0
 
     def ask(self, key: str, work: Callable[[], None]) -> None:
         """Queue ``work``. It replaces waiting work of the same key. If the key is running, it runs again afterwards."""
         with self._guard:
             if key in self._running:
-                self._again[key] = work
+                self._rerun[key] = work
                 return
             if key not in self._waiting:
-                self._asked += 1
+                self._requested += 1
             self._waiting[key] = work
-            items = self._due()
-        self._begin(items)
+            items = self._take_ready()
+        self._submit(items)
 
     @contextmanager
     def held(self) -> Iterator[None]:
@@ -57,15 +57,15 @@ class ReportQueue:
         finally:
             with self._guard:
                 self._held -= 1
-                items = self._due()
-            self._begin(items)
+                items = self._take_ready()
+            self._submit(items)
 
     def settle(self, timeout: float | None = None) -> bool:
         """Wait until the queue is idle. Return False on timeout."""
         with self._idle:
             return self._idle.wait_for(lambda: not self._waiting and not self._running, timeout)
 
-    def _due(self) -> list[_Item]:
+    def _take_ready(self) -> list[_Item]:
         """Return the items that may start now, and mark them as running."""
         items: list[_Item] = []
         while self._waiting and not self._held and len(self._running) < self._at_once:
@@ -74,7 +74,7 @@ class ReportQueue:
             items.append((key, self._waiting.pop(key)))
         return items
 
-    def _begin(self, items: list[_Item]) -> None:
+    def _submit(self, items: list[_Item]) -> None:
         for item in items:
             self._background(partial(self._run, *item))
 
@@ -88,18 +88,18 @@ class ReportQueue:
             logger.exception("The report of %s to Placement failed", key)
         with self._guard:
             self._running.discard(key)
-            if key in self._again:
-                self._waiting.setdefault(key, self._again.pop(key))
-                self._asked += 1
+            if key in self._rerun:
+                self._waiting.setdefault(key, self._rerun.pop(key))
+                self._requested += 1
             self._done += 1
-            self._tell()
-            items = self._due()
+            self._log_progress()
+            items = self._take_ready()
             if not self._waiting and not self._running:
-                self._asked = self._done = 0
+                self._requested = self._done = 0
             self._idle.notify_all()
-        self._begin(items)
+        self._submit(items)
 
-    def _tell(self) -> None:
-        step = max(self._asked // STEPS, 1)
-        if self._asked >= MANY and (self._done % step == 0 or self._done == self._asked):
-            logger.info("%d of %d hosts have reported their providers to Placement", self._done, self._asked)
+    def _log_progress(self) -> None:
+        step = max(self._requested // STEPS, 1)
+        if self._requested >= MANY and (self._done % step == 0 or self._done == self._requested):
+            logger.info("%d of %d hosts have reported their providers to Placement", self._done, self._requested)

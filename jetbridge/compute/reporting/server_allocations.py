@@ -30,8 +30,8 @@ def healed_allocations(
                 continue
             healed[consumer] = complete
         held = healed[consumer]
-        mine = {**held.by_provider.get(uuids[name], {}), resource_class: amount}
-        healed[consumer] = replace(held, by_provider={**held.by_provider, uuids[name]: mine})
+        amounts = {**held.by_provider.get(uuids[name], {}), resource_class: amount}
+        healed[consumer] = replace(held, by_provider={**held.by_provider, uuids[name]: amounts})
     return healed
 
 

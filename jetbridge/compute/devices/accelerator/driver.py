@@ -99,9 +99,9 @@ class AcceleratorDriver(DeviceDriver):
             return
         uses = used_devices.of_node(tx.conn, claim.compute_node_id).values()
         passed = {device.address for device in pci_devices.of_instance(tx.conn, claim.server.uuid)} if uses else ()
-        mine = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in passed]
-        used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in mine])
-        if mine:
+        of_claim = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in passed]
+        used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in of_claim])
+        if of_claim:
             tx.follow_ups.update((FollowUp.CLEAN, FollowUp.REPORT))
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:

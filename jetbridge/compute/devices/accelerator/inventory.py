@@ -73,8 +73,8 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
         return change
 
     with host.database.read() as conn:
-        nothing = not wanted(conn).any and (reports is not None or not accelerators.any_known(conn, node.id))
-    if nothing:
+        unchanged = not wanted(conn).any and (reports is not None or not accelerators.any_known(conn, node.id))
+    if unchanged:
         return
     change = host.database.write(write)
     if change.any:

@@ -52,7 +52,7 @@ def attach_accelerators(
     _check_complete(server, rows)
     if not rows:
         return
-    arqs = _resolved(host, context, server, rows, still_wanted)
+    arqs = _wait_until_resolved(host, context, server, rows, still_wanted)
     reports = device_reports(host, context, server.uuid)
     for row in rows:
         arq = arqs.get(str(row.arq_uuid))
@@ -65,7 +65,7 @@ def attach_accelerators(
         identity = _identity(server, arq, reports)
         if row.port_id is not None:
             _check_port(server, row.port_id, arq)
-        _note_attached(host, server, arq, identity, reports, row.claim_uuid)
+        _record_attached(host, server, arq, identity, reports, row.claim_uuid)
     make_mdevs(host, context, server)
 
 
@@ -86,9 +86,9 @@ def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], 
         if not rows:
             return False
         busy = operations.busy_servers(conn)
-    strays = sorted({row.instance_uuid for row in rows} - placed - domains - busy)
+    orphans = sorted({row.instance_uuid for row in rows} - placed - domains - busy)
     dropped = False
-    for uuid in strays:
+    for uuid in orphans:
         with host.locks.try_hold(uuid) as free:
             if not free or store.may_hold(host, uuid):
                 continue
@@ -105,7 +105,7 @@ def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], 
 # --- waiting ---
 
 
-def _resolved(
+def _wait_until_resolved(
     host: AgentHost,
     context: RequestContext,
     server: Server,
@@ -121,15 +121,15 @@ def _resolved(
         missing = wanted - found.keys()
         if not missing:
             return found
-        limit = time.monotonic() + host.settings.arq_binding_timeout
+        deadline = time.monotonic() + host.settings.arq_binding_timeout
         while missing:
-            told = {str(row.arq_uuid) for row in _rows(host, server.uuid) if row.event is not None}
-            missing -= told
-            rest = limit - time.monotonic()
-            if not missing or rest <= 0:
+            notified = {str(row.arq_uuid) for row in _rows(host, server.uuid) if row.event is not None}
+            missing -= notified
+            remaining = deadline - time.monotonic()
+            if not missing or remaining <= 0:
                 break
             still_wanted()
-            seen = host.events.wait(server.uuid, seen, min(rest, LOOK_SECONDS))
+            seen = host.events.wait(server.uuid, seen, min(remaining, LOOK_SECONDS))
         if missing:
             raise BuildAborted(
                 server=server.uuid,
@@ -148,7 +148,7 @@ def _resolved(
 # --- attach handles ---
 
 
-def _note_attached(
+def _record_attached(
     host: AgentHost,
     server: Server,
     arq: BoundArq,
@@ -189,12 +189,12 @@ def _check_complete(server: Server, rows: Sequence[ServerArq]) -> None:
 
     The server would otherwise boot without its device.
     """
-    have = {row.port_id for row in rows}
+    ports_with_arqs = {row.port_id for row in rows}
     profile = server.flavor.extra_specs.get(PROFILE)
-    if profile and None not in have:
+    if profile and None not in ports_with_arqs:
         raise BuildAborted(server=server.uuid, reason=f"it has no accelerator requests of device profile {profile!r}")
     for nic in server.networks:
-        if nic.vnic_type in ACCELERATOR_VNICS and nic.port_id not in have:
+        if nic.vnic_type in ACCELERATOR_VNICS and nic.port_id not in ports_with_arqs:
             raise BuildAborted(server=server.uuid, reason=f"it has no accelerator request for port {nic.port_id}")
 
 
@@ -238,7 +238,7 @@ def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None
     for row in _rows(host, server.uuid):
         if row.attach_type != AttachType.MDEV or row.handle_uuid is None or row.handle_uuid in existing:
             continue
-        if not _is_ours(host, row.handle_uuid):
+        if not _is_embedded_handle(host, row.handle_uuid):
             raise BuildAborted(
                 server=server.uuid, reason=f"host {host.name} has no mediated device {row.handle_uuid}, which was bound"
             )
@@ -248,12 +248,12 @@ def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None
 
 
 def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequence[ServerArq]) -> None:
-    ours = {row.handle_uuid for row in rows if row.handle_uuid and _is_ours(host, row.handle_uuid)}
-    if not ours:
+    embedded = {row.handle_uuid for row in rows if row.handle_uuid and _is_embedded_handle(host, row.handle_uuid)}
+    if not embedded:
         return
     held = unknown_holders(host)
     for uuid, name in _mdevs(host):
-        if uuid in ours and uuid not in held:
+        if uuid in embedded and uuid not in held:
             try:
                 with host.library(context, "destroy_mdev", rows[0].instance_uuid, uuid=uuid):
                     host.connection.destroy_mdev(name)
@@ -266,7 +266,7 @@ def _mdevs(host: AgentHost) -> list[tuple[str, str]]:
     return [found for document in host.connection.node_devices() if (found := mdev_name_of(document)) is not None]
 
 
-def _is_ours(host: AgentHost, uuid: str) -> bool:
+def _is_embedded_handle(host: AgentHost, uuid: str) -> bool:
     with host.database.read() as conn:
         return accelerators.handle(conn, uuid) is not None
 

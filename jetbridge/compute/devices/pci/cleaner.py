@@ -60,8 +60,8 @@ def run_cleaner(
         except (OSError, ValueError) as error:
             return Outcome(None, time.monotonic() - began, "", f"the cleaner {command!r} can't be run: {error}")
         cut = False
-        if _ended(process, timeout, stopping):
-            reason = None if process.returncode == 0 else f"the cleaner ended with {_ending(process.returncode)}"
+        if _wait_for_exit(process, timeout, stopping):
+            reason = None if process.returncode == 0 else f"the cleaner ended with {_describe_exit(process.returncode)}"
         else:
             cut = stopping.is_set()
             with contextlib.suppress(ProcessLookupError):
@@ -72,7 +72,7 @@ def run_cleaner(
         return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
 
 
-def _ended(process: subprocess.Popen[bytes], timeout: float, stopping: threading.Event) -> bool:
+def _wait_for_exit(process: subprocess.Popen[bytes], timeout: float, stopping: threading.Event) -> bool:
     end = time.monotonic() + timeout
     while not stopping.is_set():
         left = end - time.monotonic()
@@ -84,7 +84,7 @@ def _ended(process: subprocess.Popen[bytes], timeout: float, stopping: threading
     return process.poll() is not None
 
 
-def _ending(returncode: int) -> str:
+def _describe_exit(returncode: int) -> str:
     if returncode >= 0:
         return f"exit code {returncode}"
     try:

@@ -143,10 +143,12 @@ def _warn_of_unknown_node(context: RequestContext | None, claim: Claim, device: 
     )
 
 
-def _group_members(host: AgentHost, context: RequestContext, server: Server, mine: Collection[str]) -> list[str]:
+def _group_members(host: AgentHost, context: RequestContext, server: Server, assigned: Collection[str]) -> list[str]:
     """Name the functions that block the devices' IOMMU groups (https://docs.kernel.org/driver-api/vfio.html)."""
     reports = device_reports(host, context, server.uuid)
-    addresses = sorted(reports.keys() & mine)
-    usage = read_usage(related(addresses, reports).difference(mine), host.files)
-    problems = (group_in_use(each, reports, usage, mine) or group_not_viable(each, reports, mine) for each in addresses)
+    addresses = sorted(reports.keys() & assigned)
+    usage = read_usage(related(addresses, reports).difference(assigned), host.files)
+    problems = (
+        group_in_use(each, reports, usage, assigned) or group_not_viable(each, reports, assigned) for each in addresses
+    )
     return [problem.text.rstrip(".") for problem in problems if problem]

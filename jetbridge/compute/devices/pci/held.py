@@ -44,15 +44,15 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
 
     if (marked or uses) and not host.database.write(write):
         return  # the next pass retries
-    news = {device.address: device for device in marked}
+    changed = {device.address: device for device in marked}
     for device in devices:
-        now = news.get(device.address, device)
-        if now.condition is Condition.HELD and (device.address in news or starting):
-            _tell_held(host, now, held)
-        elif device.address in news:
+        current = changed.get(device.address, device)
+        if current.condition is Condition.HELD and (device.address in changed or starting):
+            _log_held(host, current, held)
+        elif device.address in changed:
             logger.info("Device %s of host %s is no longer held by another guest", device.identity, host.name)
     if not marked:
-        _tell_missing(host, devices, held, domains)
+        _log_missing(host, devices, held, domains)
 
 
 def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
@@ -62,12 +62,12 @@ def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
     in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
     changed = []
     for device in devices:
-        out_of_hand = device.address in foreign | cards or device.parent_addr in foreign
+        is_held = device.address in foreign | cards or device.parent_addr in foreign
         group = json.loads(device.extra_info.get("iommu_members", "[]")) if in_foreign_guests else ()
-        out_of_hand |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in group)
-        if out_of_hand and device.condition in (Condition.OK, Condition.CLEANING):
+        is_held |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in group)
+        if is_held and device.condition in (Condition.OK, Condition.CLEANING):
             changed.append(replace(device, condition=Condition.HELD))
-        elif not out_of_hand and device.condition is Condition.HELD:
+        elif not is_held and device.condition is Condition.HELD:
             changed.append(replace(device, condition=Condition.OK))
     return tuple(changed)
 
@@ -77,7 +77,7 @@ def _is_foreign(device: PciDevice, held: Holders) -> bool:
     return holder is not None and holder.uuid != device.instance_uuid
 
 
-def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
+def _log_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     holder = held.get(device.address)
     owner = f"owned by server {device.instance_uuid}" if device.owned else "not assigned to a server"
     use = "its PF, one of its VFs or part of its IOMMU group is assigned to an unknown guest"
@@ -96,7 +96,7 @@ def _tell_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     )
 
 
-def _tell_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
+def _log_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
     """Log the guests that run without one of their devices. A VF behind a virtio forwarder is never in the guest."""
     running = {info.uuid: info for info in domains if info.state in RUNNING}
     missing = [

@@ -75,7 +75,7 @@ def reported(
         devices = pci_devices.of_host(conn, node.id)
     if _linked(host, node, devices, uuids, seen):
         devices = host.database.write(write)
-    _tell(host, _tree(host, node, devices, seen), devices, uuids)
+    _log_providers(host, _tree(host, node, devices, seen), devices, uuids)
 
 
 def _host_traits(devices: Iterable[PciDevice]) -> frozenset[str]:
@@ -134,7 +134,7 @@ def _linked(
     return changed
 
 
-def _tell(host: AgentHost, tree: PciTree, devices: Iterable[PciDevice], uuids: Mapping[str, str]) -> None:
+def _log_providers(host: AgentHost, tree: PciTree, devices: Iterable[PciDevice], uuids: Mapping[str, str]) -> None:
     classes = {provider.name: provider for provider in tree.providers}
     for device in devices:
         name = tree.devices.get(device.address)

@@ -54,7 +54,7 @@ def nics_of(host: AgentHost, claim: Claim) -> Iterator[tuple[NetworkRequest, Fun
             continue
         device = devices.get(nic.request_id) if nic.request_id else None
         arq = arqs.get(nic.port_id) if nic.port_id else None
-        yield nic, function_of(host, nic, device) if device else _accelerated(host, nic, arq) if arq else None
+        yield nic, function_of(host, nic, device) if device else _function_of_arq(host, nic, arq) if arq else None
 
 
 def function_of(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> Function:
@@ -64,19 +64,19 @@ def function_of(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> Func
     )
 
 
-def _accelerated(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Function:
+def _function_of_arq(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Function:
     """Describe the ARQ's device. Raises ``PortBindingFailed`` if it is on another physical network, which Cyborg does not check."""
     address = address_of(arq.attach_info)
     assert address is not None
     assert arq.arq_uuid is not None
     profile = accelerator_ports.binding_profile(arq.arq_uuid, arq.attach_info)
-    wired, asked = profile["physical_network"], host.ports.network(nic.network_id).physical_network
-    if wired != asked:
+    actual, expected = profile["physical_network"], host.ports.network(nic.network_id).physical_network
+    if actual != expected:
         raise PortBindingFailed(
             port=nic.port_id,
             host=host.name,
-            reason=f"accelerator request {arq.arq_uuid} gave {address} on physical network {wired}, and network {nic.network} is on"
-            f" {asked or 'none'}: tell them apart by a trait in device profile {arq.profile!r}",
+            reason=f"accelerator request {arq.arq_uuid} gave {address} on physical network {actual}, and network {nic.network} is on"
+            f" {expected or 'none'}: tell them apart by a trait in device profile {arq.profile!r}",
         )
     return Function(address, arq.identity or address, profile)
 
@@ -150,7 +150,7 @@ def unbind_ports(
 def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, nic: NetworkRequest) -> None:
     addresses.release(host, nic, forget=True)
     with host.network(context, "release", server_uuid, port=nic.port_id or nic.mac):
-        port_id = nic.port_id or _unnoted(host, server_uuid, nic)
+        port_id = nic.port_id or _find_unrecorded_port(host, server_uuid, nic)
         if port_id is not None:
             host.ports.release(port_id, server_uuid, delete=nic.made)
     plugging.unplug(host, nic)
@@ -168,7 +168,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
         )
 
 
-def _unnoted(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | None:
+def _find_unrecorded_port(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> str | None:
     """Find a port that was created just before a crash, so that its ID was never recorded."""
     for port in host.ports.ports_of(server_uuid):
         if (port.network_id, port.mac) == (nic.network_id, nic.mac):
@@ -186,13 +186,13 @@ def tell_changed_ports(host: AgentHost) -> None:
     if not bound:
         return
     try:
-        now = host.ports.vnic_types(host.name)
+        current = host.ports.vnic_types(host.name)
     except NetworkServiceFailed as error:
         logger.warning("Could not check the ports of host %s for changes: %s", host.name, error)
         return
     for server_uuid, nics in bound.items():
         for nic in nics:
-            found = now.get(nic.port_id or "", nic.vnic_type)
+            found = current.get(nic.port_id or "", nic.vnic_type)
             if found != nic.vnic_type:
                 logger.warning(
                     "Port %s of server %s on host %s was of VNIC type %s when the server got it, and is %s now: the server keeps what"
@@ -209,36 +209,38 @@ def tell_changed_ports(host: AgentHost) -> None:
 def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, function: Function | None) -> GuestNic:
     """Return the guest's NIC for a bound port. Raises ``HypervisorError`` if the host lacks its network or interface."""
     vlan = str(port.vif_details.get("vlan") or "")
-    made = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
+    described = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
     if function is not None:
-        made = replace(made, address=function.address, managed=function.managed)
+        described = replace(described, address=function.address, managed=function.managed)
     match nic.vnic_type:
         case VnicType.NORMAL if plug := nic.plug:
             bridge = NetworkInfo(plug.guest_bridge, "bridge")
-            return replace(made, network=bridge, ovs_port=None if plug.hybrid else port.id, tap=plug.tap, mtu=plug.mtu)
+            return replace(
+                described, network=bridge, ovs_port=None if plug.hybrid else port.id, tap=plug.tap, mtu=plug.mtu
+            )
         case VnicType.NORMAL if port.vif_type == "ovs":  # bound by an earlier release
             bridge = NetworkInfo(str(port.vif_details.get("bridge_name") or "br-int"), "bridge")
-            return replace(made, network=bridge, ovs_port=port.id)
+            return replace(described, network=bridge, ovs_port=port.id)
         case VnicType.NORMAL if port.vif_details.get("bridge_name"):
-            return replace(made, network=NetworkInfo(str(port.vif_details["bridge_name"]), "bridge"))
+            return replace(described, network=NetworkInfo(str(port.vif_details["bridge_name"]), "bridge"))
         case VnicType.NORMAL if host.neutron is not None:
             # Projects name their Neutron networks, so the name must not select a bridge of the host.
             raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
         case VnicType.NORMAL:
-            return replace(made, network=_network(host, server, nic))
+            return replace(described, network=_network(host, server, nic))
         case VnicType.MACVTAP:
             assert function is not None
-            return replace(made, path=_interface(host, nic, function.address))
+            return replace(described, path=_interface(host, nic, function.address))
         case VnicType.VDPA:
             assert function is not None
-            return replace(made, path=_vdpa(host, nic, function.address))
+            return replace(described, path=_vdpa(host, nic, function.address))
         case VnicType.VIRTIO_FORWARDER:
             socket = port.vif_details.get("vhostuser_socket")
             if not socket:
                 raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no vhostuser_socket")
-            return replace(made, path=str(socket))
+            return replace(described, path=str(socket))
         case _:
-            return made
+            return described
 
 
 def _pf_mac(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> str | None:

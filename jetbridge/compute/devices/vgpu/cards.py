@@ -55,11 +55,11 @@ def look(host: AgentHost, context: RequestContext | None = None, server: str | N
 
 def current_shares(host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus) -> tuple[Share, ...]:
     """Return each card's capacity, from the scan and the database."""
-    given = {device.address for device in pci_devices.of_host(conn, node_id)}
-    given |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
-    given |= device_health.problems(conn, node_id).keys()
-    given |= {use.parent_addr or use.address for use in used_devices.of_node(conn, node_id).values()}
-    return shares(read_vgpu_config(host), seen, vgpus.of_node(conn, node_id), given)
+    excluded = {device.address for device in pci_devices.of_host(conn, node_id)}
+    excluded |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
+    excluded |= device_health.problems(conn, node_id).keys()
+    excluded |= {use.parent_addr or use.address for use in used_devices.of_node(conn, node_id).values()}
+    return shares(read_vgpu_config(host), seen, vgpus.of_node(conn, node_id), excluded)
 
 
 def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
@@ -84,7 +84,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
         stored = vgpu_cards.of_node(conn, node.id)
         wanted = _cards(host, conn, node.id, seen, documents)
     if starting:
-        _tell(host, config, wanted, seen)
+        _warn_of_unused_options(host, config, wanted, seen)
     if stored == wanted:
         return
 
@@ -102,18 +102,18 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
 def _cards(
     host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus, documents: Sequence[str]
 ) -> tuple[Card, ...]:
-    ours, enabled = vgpus.of_node(conn, node_id), host.settings.enabled_mdev_types
-    if not (seen.parents or ours or enabled):
+    recorded, enabled = vgpus.of_node(conn, node_id), host.settings.enabled_mdev_types
+    if not (seen.parents or recorded or enabled):
         return ()
-    cards = cards_of(seen, current_shares(host, conn, node_id, seen), ours)
+    cards = cards_of(seen, current_shares(host, conn, node_id, seen), recorded)
     present = {parse_node_device(document).name for document in documents} if enabled else set()
-    return with_history(cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(seen, ours)})
+    return with_history(cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(seen, recorded)})
 
 
-def _tell(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: HostVgpus) -> None:
-    there = {address for parent in seen.parents for address in (parent.address, parent.card_address)}
+def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: HostVgpus) -> None:
+    present = {address for parent in seen.parents for address in (parent.address, parent.card_address)}
     for address, name in config.by_address.items():
-        if address not in there:
+        if address not in present:
             logger.warning(
                 "Host %s: [mdev_%s]device_addresses lists %s, where it has nothing that carries vGPUs: correct the address, or take it"
                 " out. See `jetbridge vgpu types`",

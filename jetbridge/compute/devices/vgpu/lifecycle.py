@@ -44,20 +44,20 @@ def allocated_vgpus(
     with host.database.read() as conn:
         node = compute_nodes.get(conn, selection.compute_node_id)
         known = providers.of_node(conn, node.id)
-        asked = _asked(host, flavor_groups(claim.spec.flavor.extra_specs), selection)
+        requested = _requested_classes(host, flavor_groups(claim.spec.flavor.extra_specs), selection)
     cards = {record.uuid: record.name for record in known if record.kind == providers.VGPU_CARD}
-    strange = {uuid: classes for uuid, classes in asked.items() if uuid not in cards}
-    if not strange and not chosen & cards.keys():
+    not_cards = {uuid: classes for uuid, classes in requested.items() if uuid not in cards}
+    if not not_cards and not chosen & cards.keys():
         return ()
     held = (
         selection.allocation
         or host.placement.by(host.source, context, claim.server.uuid).allocations(claim.consumer).by_provider
     )
-    for uuid, classes in strange.items():
-        if given := sorted(classes & held.get(uuid, {}).keys()):
+    for uuid, classes in not_cards.items():
+        if allocated := sorted(classes & held.get(uuid, {}).keys()):
             name = next((record.name for record in known if record.uuid == uuid), uuid)
             raise ComputeResourcesUnavailable(
-                reason=f"Placement gave {', '.join(given)} of provider {name}, which is no card of host {host.name} that carries vGPUs: take"
+                reason=f"Placement gave {', '.join(allocated)} of provider {name}, which is no card of host {host.name} that carries vGPUs: take"
                 " that inventory away (`openstack resource provider inventory delete`)"
             )
     prefix = provider_name(node, "")
@@ -70,16 +70,18 @@ def allocated_vgpus(
     )
 
 
-def _asked(host: AgentHost, groups: Iterable[RequestGroup], selection: Selection) -> dict[str, frozenset[str]]:
+def _requested_classes(
+    host: AgentHost, groups: Iterable[RequestGroup], selection: Selection
+) -> dict[str, frozenset[str]]:
     """Return the requested vGPU classes by chosen provider."""
     options = host.settings.mdev_types
     kinds = {DEFAULT_CLASS, *(options[name].mdev_class for name in host.settings.enabled_mdev_types if name in options)}
-    asked: dict[str, frozenset[str]] = {}
+    requested: dict[str, frozenset[str]] = {}
     for group in groups:
         for uuid in selection.providers.get(group.requester_id, ()):
             if classes := kinds & group.resources.keys():
-                asked[uuid] = asked.get(uuid, frozenset()) | classes
-    return asked
+                requested[uuid] = requested.get(uuid, frozenset()) | classes
+    return requested
 
 
 def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple[Vgpu, ...]:
@@ -88,19 +90,19 @@ def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple
     Raises ``HypervisorError``, or ``InvalidLibvirtMdevConfig`` for a duplicate UUID.
     """
     with host.database.read() as conn:
-        mine = vgpus.of_claim(conn, claim)
-    if mine:
+        owned = vgpus.of_claim(conn, claim)
+    if owned:
         seen = look(host, context, claim.server.uuid)
-        mine = tuple(_follow_driver(host, claim, seen, vgpu) for vgpu in mine)
-        for vgpu in mine:
+        owned = tuple(_follow_driver(host, claim, seen, vgpu) for vgpu in owned)
+        for vgpu in owned:
             try:
-                _make(host, context, seen, vgpu)
+                _create(host, context, seen, vgpu)
             except HypervisorError as error:
                 if (cause := _explain(look(host, context, claim.server.uuid), vgpu)) is None:
                     raise
                 raise HypervisorError(f"{cause} {error.message}", **error.facts) from error
-        _note(host, mine, State.READY, before=ALIVE)
-    return mine
+        _set_state(host, owned, State.READY, before=ALIVE)
+    return owned
 
 
 def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
@@ -109,28 +111,28 @@ def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
         make(host, context, claim)
     except HypervisorError as error:
         with host.database.read() as conn:
-            mine = vgpus.of_claim(conn, claim)
-        if _have_room(look(host, context, claim.server.uuid), mine):
+            owned = vgpus.of_claim(conn, claim)
+        if _have_capacity(look(host, context, claim.server.uuid), owned):
             raise
         raise PlacementOutdated(
-            reason=f"card {mine[0].card} carries no more vGPUs of type {mine[0].type}: {error.message}"
+            reason=f"card {owned[0].card} carries no more vGPUs of type {owned[0].type}: {error.message}"
         ) from error
 
 
-def _have_room(seen: HostVgpus, mine: Iterable[Vgpu]) -> bool:
+def _have_capacity(seen: HostVgpus, owned: Iterable[Vgpu]) -> bool:
     """Return whether the cards can create more vGPUs of these types."""
-    wanted = {(vgpu.card, vgpu.type) for vgpu in mine}
-    open_now = {(parent.card, offer.type) for parent in seen.parents for offer in parent.offers if offer.available > 0}
-    return wanted <= open_now
+    wanted = {(vgpu.card, vgpu.type) for vgpu in owned}
+    available = {(parent.card, offer.type) for parent in seen.parents for offer in parent.offers if offer.available > 0}
+    return wanted <= available
 
 
 def unmake(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
     """Clear the vendor types of the claim's VFs. Mediated devices are kept for reuse."""
     with host.database.read() as conn:
-        mine = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
-    for vgpu in mine:
+        owned = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
+    for vgpu in owned:
         _clear(host, context, vgpu)
-    _note(host, mine, State.REMOVED, before=tuple(State))
+    _set_state(host, owned, State.REMOVED, before=tuple(State))
 
 
 def free(host: AgentHost, node_id: int, server_uuid: str, claim_uuid: str | None, tx: HostTransaction) -> None:
@@ -138,7 +140,7 @@ def free(host: AgentHost, node_id: int, server_uuid: str, claim_uuid: str | None
     tx.after_commit.append(lambda: log_change(host, tx.context, "Freed", freed, server_uuid))
 
 
-def guest_vgpus(host: AgentHost, mine: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
+def guest_vgpus(host: AgentHost, owned: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
     """Describe the vGPUs for the domain XML."""
     options = host.settings.mdev_types
     return tuple(
@@ -149,14 +151,14 @@ def guest_vgpus(host: AgentHost, mine: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
             display=vgpu.type in options and options[vgpu.type].display,
             ramfb=vgpu.type in options and options[vgpu.type].ramfb,
         )
-        for vgpu in mine
+        for vgpu in owned
     )
 
 
-def log_change(host: AgentHost, context: RequestContext | None, what: str, mine: Sequence[Vgpu], server: str) -> None:
-    if mine:
-        names = ", ".join(f"{vgpu.type} {vgpu.uuid} on {vgpu.parent}" for vgpu in mine)
-        logger.info("%s %s of host %s for server %s", what, names, host.name, server, extra=about(context, server))
+def log_change(host: AgentHost, context: RequestContext | None, verb: str, owned: Sequence[Vgpu], server: str) -> None:
+    if owned:
+        names = ", ".join(f"{vgpu.type} {vgpu.uuid} on {vgpu.parent}" for vgpu in owned)
+        logger.info("%s %s of host %s for server %s", verb, names, host.name, server, extra=about(context, server))
 
 
 # --- one vGPU ---
@@ -212,7 +214,7 @@ def _explain(seen: HostVgpus, vgpu: Vgpu) -> str | None:
     )
 
 
-def _make(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu: Vgpu) -> None:
+def _create(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu: Vgpu) -> None:
     if vgpu.parent != vgpu.card and all(parent.name != vgpu.parent for parent in seen.parents):
         card = address_of(vgpu.card)
         raise HypervisorError(
@@ -240,14 +242,14 @@ def _make(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu
 
 def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
     address = _vf(host, vgpu)
-    carried = current_type(address, host.files)
-    if carried == vgpu.type:
+    actual_type = current_type(address, host.files)
+    if actual_type == vgpu.type:
         return
-    if carried is not None:
+    if actual_type is not None:
         raise HypervisorError(
             operation=f"giving type {vgpu.type} to {address}",
             host=host.name,
-            reason=f"it carries {carried}, which was set outside Jetbridge: clear it with `echo 0 >{type_file(address)}`",
+            reason=f"it carries {actual_type}, which was set outside Jetbridge: clear it with `echo 0 >{type_file(address)}`",
         )
     with host.library(context, "set_vgpu_type", vgpu.server, device=address, type=vgpu.type):
         host.files.write_text(type_file(address), vendor_number(vgpu.type))
@@ -271,8 +273,8 @@ def _vf(host: AgentHost, vgpu: Vgpu) -> str:
     return vgpu.address
 
 
-def _note(host: AgentHost, mine: Iterable[Vgpu], state: State, *, before: Sequence[State]) -> None:
-    changed = [vgpu.uuid for vgpu in mine if vgpu.state is not state]
+def _set_state(host: AgentHost, owned: Iterable[Vgpu], state: State, *, before: Sequence[State]) -> None:
+    changed = [vgpu.uuid for vgpu in owned if vgpu.state is not state]
     if changed:
         host.database.write(lambda conn: vgpus.set_state(conn, changed, state, before=before, now=host.now()))
 

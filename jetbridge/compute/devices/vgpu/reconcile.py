@@ -29,8 +29,8 @@ logger = logging.getLogger(__name__)
 def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
     """Run one pass. A failed repair is logged and retried later. Raises ``HypervisorError`` if the host cannot be read."""
     with host.database.read() as conn:
-        ours = vgpus.of_node(conn, node_id)
-    if not ours:
+        recorded = vgpus.of_node(conn, node_id)
+    if not recorded:
         return
     try:
         config = read_vgpu_config(host)
@@ -39,13 +39,13 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
         return
     seen = look(host)
     held = holders_of(host, host.connection.domains())
-    _free_orphans(host, node_id, ours, held)
+    _free_orphans(host, node_id, recorded, held)
     with host.database.read() as conn:
-        ours = vgpus.of_node(conn, node_id)
-    for vgpu in ours:
+        recorded = vgpus.of_node(conn, node_id)
+    for vgpu in recorded:
         try:
             if vgpu.server is None:
-                _tidy(host, node_id, config, seen, vgpu, held)
+                _reconcile_unassigned(host, node_id, config, seen, vgpu, held)
             else:
                 _restore(host, seen, vgpu)
         except (HypervisorError, InvalidLibvirtMdevConfig) as error:
@@ -60,12 +60,12 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
             )
 
 
-def _free_orphans(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Holders) -> None:
+def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], held: Holders) -> None:
     """Free the vGPUs whose claim is gone, unless a guest runs with them."""
     with host.database.read() as conn:
         live = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live}
     by_owner: dict[tuple[str, str | None], list[Vgpu]] = {}
-    for vgpu in ours:
+    for vgpu in recorded:
         if vgpu.server is not None and vgpu.claim_uuid not in live:
             by_owner.setdefault((vgpu.server, vgpu.claim_uuid), []).append(vgpu)
     for (server, claim_uuid), orphans in by_owner.items():
@@ -87,9 +87,9 @@ def _free_orphans(host: AgentHost, node_id: int, ours: Iterable[Vgpu], held: Hol
 def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Sequence[str]:
     """Create the vGPUs that a host reboot removed, before capacity is counted. Return the current node devices."""
     with host.database.read() as conn:
-        ours = vgpus.of_node(conn, node_id)
-    seen = host_vgpus(documents, host.files) if ours else HostVgpus()
-    missing = [vgpu for vgpu in lost(seen, ours) if any(parent.name == vgpu.parent for parent in seen.parents)]
+        recorded = vgpus.of_node(conn, node_id)
+    seen = host_vgpus(documents, host.files) if recorded else HostVgpus()
+    missing = [vgpu for vgpu in lost(seen, recorded) if any(parent.name == vgpu.parent for parent in seen.parents)]
     for vgpu in missing:
         with suppress(HypervisorError, InvalidLibvirtMdevConfig):  # reconciliation retries and logs it
             _restore(host, seen, vgpu)
@@ -115,7 +115,7 @@ def _restore(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
                     life.make(host, None, claim)
 
 
-def _tidy(
+def _reconcile_unassigned(
     host: AgentHost,
     node_id: int,
     config: VgpuConfig,
@@ -124,11 +124,11 @@ def _tidy(
     held: Holders,
 ) -> None:
     """Keep an unassigned vGPU if its type is still offered, and otherwise remove it."""
-    if (runs := held.get(vgpu.held_as)) is not None:
-        _leave_to(host, node_id, vgpu, runs)
+    if (holder := held.get(vgpu.held_as)) is not None:
+        _mark_held(host, node_id, vgpu, holder)
         return
     if vgpu.state is State.HELD:
-        if not _mark(host, node_id, vgpu, State.READY):
+        if not _set_state_if_unassigned(host, node_id, vgpu, State.READY):
             return
         vgpu = replace(vgpu, state=State.READY)
         logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
@@ -143,35 +143,37 @@ def _tidy(
                 lambda conn: vgpus.set_state(conn, [vgpu.uuid], State.READY, before=[State.RESERVED], now=host.now())
             )
         return
-    if not _mark(host, node_id, vgpu, State.REMOVING):
+    if not _set_state_if_unassigned(host, node_id, vgpu, State.REMOVING):
         return  # a server claimed the vGPU meanwhile
     # rescan: a short-lived server may have created the vGPU since the first scan
     life.take_down(host, look(host), vgpu)
     host.database.write(lambda conn: vgpus.delete(conn, [vgpu.uuid]))
 
 
-def _leave_to(host: AgentHost, node_id: int, vgpu: Vgpu, runs: DomainInfo) -> None:
+def _mark_held(host: AgentHost, node_id: int, vgpu: Vgpu, holder: DomainInfo) -> None:
     """Mark an unassigned vGPU that a foreign guest uses as held."""
-    if vgpu.state is State.HELD or (vgpu.state in life.ALIVE and not _mark(host, node_id, vgpu, State.HELD)):
+    if vgpu.state is State.HELD or (
+        vgpu.state in life.ALIVE and not _set_state_if_unassigned(host, node_id, vgpu, State.HELD)
+    ):
         return
     logger.error(
         "vGPU %s on %s of host %s is unassigned, but domain %s uses it: it is withheld until that guest releases it",
         vgpu.uuid,
         vgpu.parent,
         host.name,
-        runs.name,
+        holder.name,
     )
 
 
-def _mark(host: AgentHost, node_id: int, vgpu: Vgpu, state: State) -> bool:
+def _set_state_if_unassigned(host: AgentHost, node_id: int, vgpu: Vgpu, state: State) -> bool:
     """Store the state if the vGPU is still unassigned. Return whether it is."""
 
     def write(conn: Connection) -> bool:
         compute_nodes.lock(conn, node_id)
-        now = next((one for one in vgpus.of_node(conn, node_id) if one.uuid == vgpu.uuid), None)
-        if now is None or now.server is not None:
+        stored = next((one for one in vgpus.of_node(conn, node_id) if one.uuid == vgpu.uuid), None)
+        if stored is None or stored.server is not None:
             return False
-        vgpus.save(conn, node_id, [replace(now, state=state)], now=host.now())
+        vgpus.save(conn, node_id, [replace(stored, state=state)], now=host.now())
         return True
 
     return host.database.write(write)
