@@ -40,7 +40,7 @@ logger = logging.getLogger(__name__)
 
 LIVE_MIGRATION_LIBVIRT = 10_000_000
 LIVE_MIGRATION_QEMU = 8_002_002
-"""From these versions on a guest can move with a VFIO device (release notes of libvirt 10.0 and QEMU 8.2)."""
+"""The first versions that can live-migrate a VFIO device (release notes of libvirt 10.0 and QEMU 8.2)."""
 
 Reports = Sequence[Mapping[str, Any]]
 
@@ -73,7 +73,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     if starting:
         read_nvlink_options(host.settings)
         used.warn_of_uncovered_kinds(host)
-        with suppress(HypervisorError):  # the probe tells
+        with suppress(HypervisorError):  # probe_host reports an unreachable hypervisor
             check_live_migratable(specs, host.connection.version)
     probe = probe_host(host)
     if starting and probe.reports is not None:
@@ -94,7 +94,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     )
     log_health(host, {} if starting else changes.old_health, changes.health)
     result = changes.devices
-    for driver in reversed(host.drivers):  # a card of the accelerator service carries no vGPUs
+    for driver in reversed(host.drivers):  # accelerators first: the vGPU driver skips their cards
         driver.discover(node, Scan(probe.documents, probe.reports), starting=starting)
     for warning in result.warnings:
         if warning.new or starting:
@@ -131,8 +131,10 @@ def probe_host(host: AgentHost) -> Probe:
 
 
 def check_live_migratable(specs: Sequence[DeviceSpec], version: Callable[[], HypervisorVersion]) -> None:
-    """Raises ``InvalidConfiguration`` when a line speaks of live migration and the hypervisor can't do it with devices, whether
-    the line says yes or no. ``version`` is asked only where there is such a line."""
+    """Raise ``InvalidConfiguration`` if a line sets ``live_migratable`` and the hypervisor is too old for it.
+
+    The tag's value does not matter. ``version`` is called only if a line has the tag.
+    """
     spec = next((spec for spec in specs if spec.tags.get("live_migratable")), None)
     if spec is None:
         return
@@ -196,7 +198,7 @@ def _foreign_memory(host: AgentHost) -> list[ForeignMemory]:
 
 
 def _undescribed(host: AgentHost) -> ComputeNode:
-    """Return a host with its options and no capacity."""
+    """Return a node with the configured ratios and reservations, and no capacity."""
     settings = host.settings
     return ComputeNode(
         uuid=host.new_id(),

@@ -1,4 +1,4 @@
-"""Keeps the records of used functions in step with a host's hardware, and with uses that no claim recorded."""
+"""Updates the used-device records after hardware changes, and adds the uses that no claim recorded."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Functions:
-    """A host's functions that guests get whole, and the records of the used ones. All by address."""
+    """A host's PCI functions that are passed through whole, and their used-device records.
+
+    Each mapping is by address.
+    """
 
     devices: Mapping[str, PciDevice]
     handles: Mapping[str, AttachHandle]
@@ -64,7 +67,7 @@ class Functions:
         return handle is not None and not handle.arq_uuid and handle.condition is AcceleratorCondition.CLEANING
 
     def covered_by(self, address: str) -> list[Use]:
-        """Return the records that cleaning the function ends: its own and those of its VFs."""
+        """Return the records that cleaning the function clears: its own and those of its VFs."""
         return [use for use in self.uses.values() if address in (use.address, use.parent_addr)]
 
     def awaits_admin(self, address: str) -> bool:
@@ -178,7 +181,7 @@ def orphaned(conn: Connection, node_id: int, functions: Functions) -> list[Use]:
 
 
 def due(functions: Functions) -> list[str]:
-    """Return the functions for the cleaner. One that is no longer offered is left out: the host may be using it."""
+    """Return the functions to clean now. Skip any that is no longer offered, because the host may be using it."""
     released = [use for use in functions.uses.values() if use.released]
     targets = {use.address if use.address in functions.offered else use.parent_addr for use in released}
     ready = {each for each in targets if each and functions.is_waiting(each) and not functions.awaits_admin(each)}
