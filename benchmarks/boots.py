@@ -28,7 +28,7 @@ PARTS = (0.5, 0.75, 1.1)
 SMALL_FLEET = 10
 NOVA_BOOTS = 12
 WINDOW_SECONDS = 5.0
-RESTS = 0.15
+IDLE_CPU = 0.15
 """Placement counts as idle below this fraction of a core."""
 
 
@@ -73,7 +73,7 @@ def settled(service: Service) -> float:
     while True:
         before = service.cpu_s()["placement"]
         time.sleep(WINDOW_SECONDS)
-        if service.cpu_s()["placement"] - before < RESTS * WINDOW_SECONDS:
+        if service.cpu_s()["placement"] - before < IDLE_CPU * WINDOW_SECONDS:
             return time.monotonic() - start
 
 

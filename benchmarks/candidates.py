@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 RESOURCE_CLASS = "CUSTOM_PCI_10DE_1EB8"
-WAYS: dict[str, dict[str, Any]] = {
+VARIANTS: dict[str, dict[str, Any]] = {
     "default": {},
     "advised": {
         "max_allocation_candidates": 1000,
@@ -22,14 +22,14 @@ WAYS: dict[str, dict[str, Any]] = {
 
 
 def in_time(database: Path, devices: int, limit_s: float) -> dict[str, Any]:
-    """Run one query with Nova's limit=1000 for each of ``WAYS``.
+    """Run one query with Nova's limit=1000 for each of ``VARIANTS``.
 
     Return its CPU seconds and host count, or ``over_s`` on timeout.
     """
-    return {way: _asked(database, devices, way, limit_s) for way in WAYS}
+    return {way: _run_query(database, devices, way, limit_s) for way in VARIANTS}
 
 
-def _asked(database: Path, devices: int, way: str, limit_s: float) -> dict[str, Any]:
+def _run_query(database: Path, devices: int, way: str, limit_s: float) -> dict[str, Any]:
     command = [sys.executable, "-m", "benchmarks.candidates", str(database), str(devices), way]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
     try:
@@ -63,7 +63,7 @@ def main() -> None:
     config.set_default("connection", f"sqlite:///{database}", group="placement_database")
     config([], project="placement", default_config_files=[], default_config_dirs=[])
     config.set_override("auth_strategy", "noauth2", group="api")
-    for name, value in WAYS[way].items():
+    for name, value in VARIANTS[way].items():
         group = "workarounds" if name.startswith("optimize") else "placement"
         config.set_override(name, value, group=group)
     db_api.configure(config)

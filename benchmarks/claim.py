@@ -48,7 +48,7 @@ def request(properties: dict[str, str], count: int) -> PciRequest:
     return PciRequest("r1", count, (properties,), alias_name="gpu")
 
 
-def take_and_give_back(devices: list[PciDevice], wanted: PciRequest) -> None:
+def claim_and_free(devices: list[PciDevice], wanted: PciRequest) -> None:
     choice = fit(pools_of(devices), [wanted])
     assert isinstance(choice, Choice)
     book = {device.address: device for device in devices}
@@ -60,7 +60,7 @@ def take_and_give_back(devices: list[PciDevice], wanted: PciRequest) -> None:
 
 def case(nova: Any, name: str, devices: list[PciDevice], properties: dict[str, str], count: int) -> dict[str, Any]:
     wanted = request(properties, count)
-    own = cpu_seconds(lambda: [take_and_give_back(devices, wanted) for _ in range(TIMES)]) / TIMES
+    own = cpu_seconds(lambda: [claim_and_free(devices, wanted) for _ in range(TIMES)]) / TIMES
     keys = ("address", "vendor_id", "product_id", "numa_node", "parent_addr")
     rows = [{**{key: getattr(one, key) for key in keys}, "dev_type": one.dev_type.value} for one in devices]
     theirs = nova.ask("time_claim", specs=LINES, devices=rows, requests=[request_for_peer(wanted)], repeat=TIMES)[

@@ -31,7 +31,7 @@ from benchmarks.running import GPUS, Client, Service, all_in_one
 
 COUNTS = (1, 2, 4, 8)
 KEPT = Path(__file__).parents[1] / ".bench"
-PATIENCE_S = 3600.0
+TIMEOUT_S = 3600.0
 
 
 @dataclass(frozen=True)
@@ -49,14 +49,14 @@ class Boot:
 def await_reports(log: Path, since: int, hosts: int) -> float:
     """Wait until the log shows that every host has reported to Placement, and return the seconds waited."""
     start = time.monotonic()
-    while time.monotonic() < start + PATIENCE_S:
+    while time.monotonic() < start + TIMEOUT_S:
         with log.open() as stream:
             stream.seek(since)
             told = re.findall(r"(\d+) of \d+ hosts have reported", stream.read())
         if any(int(done) >= hosts for done in told):
             return time.monotonic() - start
         time.sleep(0.2)
-    raise SystemExit(f"The hosts have not reported within {PATIENCE_S:g} s: {log}")
+    raise SystemExit(f"The hosts have not reported within {TIMEOUT_S:g} s: {log}")
 
 
 def journey(service: Service, server: str) -> tuple[float, tuple[str, ...]]:

@@ -15,8 +15,8 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-A_SECOND = 200
-MOST = 40
+SAMPLES_PER_SECOND = 200
+MAX_ROWS = 40
 _WORD = r"[^;()\x00-\x1f\x7f-\uffff]+"
 STACK = re.compile(rf"({_WORD} \({_WORD}:\d+\);?)+ \d+")
 
@@ -37,7 +37,7 @@ def profiled(pid: int, file: Path) -> Iterator[None]:
             "--gil",
             "--nonblocking",
         ]
-        command += ["--rate", str(A_SECOND), "--format", "raw", "--output", str(stacks)]
+        command += ["--rate", str(SAMPLES_PER_SECOND), "--format", "raw", "--output", str(stacks)]
         sampler = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
         try:
             yield
@@ -63,8 +63,8 @@ def summary(stacks: Iterable[str]) -> str:
             with_callees[name] += int(count)
     total = max(own.total(), 1)
     lines = [f"{own.total()} samples", "", "own %  function"]
-    lines += [f"{100 * count / total:5.1f}  {name}" for name, count in own.most_common(MOST)]
+    lines += [f"{100 * count / total:5.1f}  {name}" for name, count in own.most_common(MAX_ROWS)]
     lines += ["", "with callees %  function of ours"]
     ours = [(name, count) for name, count in with_callees.most_common() if "(jetbridge/" in name]
-    lines += [f"{100 * count / total:5.1f}  {name}" for name, count in ours[:MOST]]
+    lines += [f"{100 * count / total:5.1f}  {name}" for name, count in ours[:MAX_ROWS]]
     return "\n".join(lines) + "\n"

@@ -92,13 +92,32 @@ MOVED = {
 }
 
 RENAMED: dict[str, dict[str, str]] = {
-    "jetbridge.api.compute.server_create": {"wish_of": "nic_request_of"},
+    "jetbridge.api.compute.server_create": {"wish_of": "nic_request_of", "Placement": "Destination"},
+    "jetbridge.api.compute.server_requests": {"MOST_SERVERS": "MAX_SERVERS", "MOST_TAGS": "MAX_TAGS"},
+    "jetbridge.api.compute.server_views": {"Surroundings": "RelatedData", "surroundings": "related_data"},
+    "jetbridge.api.compute.usage": {"Asked": "UsageQuery"},
+    "jetbridge.api.middleware.guards": {"complaint_about": "refusal_reason"},
+    "jetbridge.api.middleware.http": {"RequestFrame": "RequestMiddleware"},
+    "jetbridge.api.network.ports": {"MOST_PROFILE": "MAX_PROFILE_LENGTH"},
+    "jetbridge.api.network.routes": {
+        "MOST_VLANS": "MAX_VLAN_ID",
+        "MOST_TUNNELS": "MAX_TUNNEL_ID",
+        "NOTHING_INSTEAD": "UNSUPPORTED_REASON",
+    },
     "jetbridge.cli.demo.accelerator": {
         "AcceleratorStory": "AcceleratorResults",
         "tell_of_accelerators": "run_accelerator_demo",
     },
     "jetbridge.cli.demo.passthrough": {"Story": "DemoResults", "Journey": "DemoRun"},
     "jetbridge.cli.demo.printer": {"Teller": "Printer"},
+    "jetbridge.compute.reporting.outdated": {"is_put_right": "refresh_excludes_selection"},
+    "jetbridge.db.operations": {
+        "go_on": "advance",
+        "give_back": "return_build",
+        "accept_back": "accept_returned_build",
+        "take_unbegun": "withdraw_unstarted",
+        "quiet": "stalled",
+    },
     "jetbridge.errors": {"in_words": "error_text"},
     "jetbridge.journey.spans": {"Seams": "HopTracer", "Crossing": "HopSpan"},
     "jetbridge.mdev.choice": {"Wanted": "VgpuRequest"},
@@ -127,7 +146,11 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.pci.port": {"PortWish": "PortAttributes", "request_of_port(wish)": "port"},
     "jetbridge.placement.auth": {"Door": "AuthMiddleware"},
     "jetbridge.rpc.rabbit_bus": {"OsloBus": "RabbitBus", "anyone": "serves_all"},
-    "jetbridge.service.allinone": {"AllInOne.seams": "hops"},
+    "jetbridge.service.allinone": {
+        "AllInOne.seams": "hops",
+        "NAMED": "MAX_NAMED",
+        "AllInOne.builds_under_way": "running_operations",
+    },
     "jetbridge.service.conductor_tasks": {"Conducting": "ConductorTasks"},
     "jetbridge.service.http_api": {"open_front": "start_http_api"},
     "jetbridge.service.liveness": {"gone_owners": "dead_owners", "LOOK_SECONDS": "POLL_SECONDS", "NAMED": "MAX_NAMED"},

@@ -229,7 +229,7 @@ class AcceleratorClient:
             if answer.status_code >= 400:
                 hop.fail(f"HTTP {answer.status_code}")
                 raise _Refused(
-                    f"invalid response of the accelerator service: {answer.status_code} {_said(answer)}",
+                    f"invalid response of the accelerator service: {answer.status_code} {_error_message(answer)}",
                     answer.status_code,
                 )
             content = _content(answer)
@@ -259,7 +259,7 @@ def _content(answer: Response) -> dict[str, Any]:
     return content if isinstance(content, dict) else {}
 
 
-def _said(answer: Response) -> str:
+def _error_message(answer: Response) -> str:
     """Extract the error message from a response of any format."""
     try:
         error = answer.json().get("error_message", {})

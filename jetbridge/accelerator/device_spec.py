@@ -28,7 +28,7 @@ CLASS_OF_TYPE: Mapping[str, str] = {
 MDEV_CLASS = "VGPU"
 _KEYS = ("type", "resource_class", "traits", "mdev_type", "mdev_count", "physical_network")
 _MDEV_TYPE = re.compile(r"[A-Za-z0-9_.-]{1,64}")
-_MOST_MDEVS = 256
+_MAX_MDEVS = 256
 
 
 @dataclass(frozen=True)
@@ -92,8 +92,8 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
         raise wrong(
             "mdev_count", "mdev_type and mdev_count belong together: the type, and how many each function offers"
         )
-    if count is not None and not (count.isascii() and count.isdecimal() and 1 <= int(count[:5]) <= _MOST_MDEVS):
-        raise wrong("mdev_count", f"write a whole number from 1 to {_MOST_MDEVS}")
+    if count is not None and not (count.isascii() and count.isdecimal() and 1 <= int(count[:5]) <= _MAX_MDEVS):
+        raise wrong("mdev_count", f"write a whole number from 1 to {_MAX_MDEVS}")
     resource_class = tags.get("resource_class") or (MDEV_CLASS if mdev_type else CLASS_OF_TYPE[device_type])
     if not is_resource_class(resource_class):
         raise wrong(

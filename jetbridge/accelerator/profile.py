@@ -19,7 +19,7 @@ PROFILE = "accel:device_profile"
 _NAME = re.compile(r"[a-zA-Z0-9_-]{1,255}")
 _AMOUNT = re.compile(r"[0-9]{1,9}")
 _KIND = re.compile(r"(resources|trait)[^:]*:(.*)", re.DOTALL)
-_MOST_DEVICES = 64
+_MAX_DEVICES = 64
 """The maximum number of devices in one profile. No guest can have more."""
 
 
@@ -73,8 +73,8 @@ def check_profile(name: str, groups: Sequence[Mapping[str, str]]) -> tuple[Mappi
     if not groups:
         raise Invalid(f"Device profile {name}: groups is empty: write at least one, such as {{'resources:PGPU': '1'}}.")
     checked = tuple(_checked(name, index, group) for index, group in enumerate(groups))
-    if sum(devices_of(group) for group in checked) > _MOST_DEVICES:
-        raise Invalid(f"Device profile {name} asks for more than {_MOST_DEVICES} devices: no guest can have so many.")
+    if sum(devices_of(group) for group in checked) > _MAX_DEVICES:
+        raise Invalid(f"Device profile {name} asks for more than {_MAX_DEVICES} devices: no guest can have so many.")
     return checked
 
 

@@ -178,12 +178,12 @@ class AcceleratorService:
     ) -> tuple[Arq, ...]:
         states = [state for state in ArqState if state.resolved] if only_resolved else None
         with self._database.read() as conn:
-            return arqs.listing(conn, project_id=_sees(context), instance_uuid=instance_uuid, states=states)
+            return arqs.listing(conn, project_id=_project_scope(context), instance_uuid=instance_uuid, states=states)
 
     def get(self, context: RequestContext, uuid: str) -> Arq:
         """Return an ARQ. Raises ``NotFound``, also if the caller cannot see its project."""
         with self._database.read() as conn:
-            return arqs.get(conn, uuid, project_id=_sees(context))
+            return arqs.get(conn, uuid, project_id=_project_scope(context))
 
     def bind(self, context: RequestContext, bindings: Mapping[str, Binding | None]) -> None:
         """Bind ARQs by UUID, or unbind those mapped to None. Then report all results to the Compute service.
@@ -248,7 +248,7 @@ class AcceleratorService:
 # --- authorisation ---
 
 
-def _sees(context: RequestContext) -> str | None:
+def _project_scope(context: RequestContext) -> str | None:
     """Return the project whose ARQs the caller can see, or None for all projects."""
     return None if allowed(context, "cyborg:arq:all_projects") else context.project
 
@@ -261,7 +261,7 @@ def _require_service(context: RequestContext, what: str) -> None:
 def _check_delete(conn: Connection, context: RequestContext, uuid: str) -> Arq | None:
     """Return the ARQ, or None if the caller cannot see it. Raises ``Forbidden`` or ``Conflict`` if it must stay."""
     try:
-        arq = arqs.get(conn, uuid, project_id=_sees(context))
+        arq = arqs.get(conn, uuid, project_id=_project_scope(context))
     except NotFound:
         return None
     if arq.instance_uuid is not None:
@@ -369,7 +369,7 @@ def _free_handles(
 
 def _unbind(conn: Connection, uuid: str) -> None:
     arq = arqs.get(conn, uuid)
-    _give_back(conn, arq, _lock_host(conn, arq))
+    _release_handle(conn, arq, _lock_host(conn, arq))
     arqs.change(conn, uuid, ArqState.UNBOUND, hostname=None, device_rp_uuid=None, instance_uuid=None)
 
 
@@ -380,7 +380,7 @@ def _delete(conn: Connection, uuid: str, context: RequestContext) -> bool:
         return False
     host = _lock_host(conn, arq)
     _refuse_in_use(conn, uuid)
-    _give_back(conn, arq, host)
+    _release_handle(conn, arq, host)
     return arqs.delete(conn, uuid)
 
 
@@ -395,10 +395,10 @@ def _lock_host(conn: Connection, arq: Arq) -> int | None:
     return None
 
 
-def _give_back(conn: Connection, arq: Arq, host: int | None) -> None:
+def _release_handle(conn: Connection, arq: Arq, host: int | None) -> None:
     """Release the ARQ's handle. ``host`` is the result of ``_lock_host``."""
     if arq.handle is None:
         return
-    accelerators.give_back(conn, arq.uuid, now=utcnow())
+    accelerators.release_handle(conn, arq.uuid, now=utcnow())
     if host is not None:
         accelerators.mark_relatives(conn, host)

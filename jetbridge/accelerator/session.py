@@ -26,7 +26,7 @@ NEEDS_ENDPOINT = (
 )
 
 
-class OwnToken(BaseAuthPlugin):
+class InternalTokenAuth(BaseAuthPlugin):
     """Authenticates to the embedded service. ``issue`` creates a new token of ``project`` for each request."""
 
     def __init__(self, url: str, issue: Callable[[], str], project: str) -> None:
@@ -49,7 +49,7 @@ def embedded_adapter(url: str, issue: Callable[[], str], project: str) -> adapte
     connection = pooled_connection()
     connection.trust_env = False  # requests to this process must not go through an HTTP proxy
     return _adapter(
-        session.Session(auth=OwnToken(url, issue, project), session=connection, timeout=TIMEOUT_SECONDS), url
+        session.Session(auth=InternalTokenAuth(url, issue, project), session=connection, timeout=TIMEOUT_SECONDS), url
     )
 
 

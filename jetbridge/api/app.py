@@ -32,7 +32,7 @@ from jetbridge.api.jetbridge import (
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
-from jetbridge.api.middleware.http import RequestFrame
+from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
 from jetbridge.db.tokens import StoredTokens
@@ -53,14 +53,14 @@ def _application() -> FastAPI:
     )
 
 
-def create_accelerator_door(service: AcceleratorService, authenticator: Authenticator) -> FastAPI:
+def create_accelerator_app(service: AcceleratorService, authenticator: Authenticator) -> FastAPI:
     """Build an application that serves only the embedded accelerator service. Its callers record the spans."""
     app = _application()
     errors.install(app)
     app.include_router(accelerator.router(service))
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
     app.add_middleware(HostGuard, listen="127.0.0.1")
-    app.add_middleware(RequestFrame)
+    app.add_middleware(RequestMiddleware)
     return app
 
 
@@ -78,7 +78,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     errors.install(app)
     openapi.install(app)
     compute_routes.install(app)
-    for door in (
+    for module in (
         identity,
         image,
         network,
@@ -97,7 +97,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         console,
         metrics,
     ):
-        app.include_router(door.router(services))
+        app.include_router(module.router(services))
     app.include_router(placement.router(services))
     if services.accelerators is not None:
         app.include_router(accelerator.router(services.accelerators))
@@ -106,5 +106,5 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
     app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
-    app.add_middleware(RequestFrame, hops=services.hops)
+    app.add_middleware(RequestMiddleware, hops=services.hops)
     return app

@@ -35,7 +35,7 @@ def require_method(context: RequestContext, method: str) -> None:
         require(context, "project_member_or_admin")
 
 
-def own(context: RequestContext, project: str, noun: str, key: str) -> None:
+def require_own_project(context: RequestContext, project: str, noun: str, key: str) -> None:
     """Raise ``NotFound`` for another project's object, so that its existence stays hidden."""
     if not context.sees(project):
         raise NotFound(noun=noun, key=key)

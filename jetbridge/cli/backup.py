@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.failures import USAGE, CliError
-from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_asked
+from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_to_query
 
 Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")]
 
@@ -39,7 +39,7 @@ def backup(
     from jetbridge.service import operator_files
     from jetbridge.service.backup import write_backup
 
-    state = state_dir_asked(state_dir)
+    state = state_dir_to_query(state_dir)
     files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
     images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
     files.pop(images, None)
@@ -70,7 +70,7 @@ def restore(
     from jetbridge.cli.output import note, print_json
     from jetbridge.service.restore import read_manifest, restore_backup
 
-    state, manifest = state_dir_asked(state_dir), read_manifest(file)
+    state, manifest = state_dir_to_query(state_dir), read_manifest(file)
     if not yes:
         for entry in manifest.files:
             note(f"{entry.purpose}: {state / entry.path}")

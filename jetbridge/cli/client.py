@@ -13,7 +13,7 @@ from urllib.parse import quote, urlsplit
 
 from jetbridge.cli.clouds import DEFAULT_CLOUD, Login, read_cloud
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.cli.options import clouds_asked, state_dir_or_default
+from jetbridge.cli.options import clouds_to_query, state_dir_or_default
 from jetbridge.cli.output import warn
 
 if TYPE_CHECKING:
@@ -195,13 +195,13 @@ def _message(body: Any) -> str | None:
 
 
 def connect(url: str | None, state_dir: Path | None, user: str | None = None, password: str | None = None) -> Client:
-    """Return a client for ``url``, else for the service in clouds.yaml (``clouds_asked``), else for the default
+    """Return a client for ``url``, else for the service in clouds.yaml (``clouds_to_query``), else for the default
     address.
 
     Raises ``CliError`` if the user named a folder or file that does not exist: another service may be listening at the
     default address.
     """
-    path = clouds_asked(state_dir)
+    path = clouds_to_query(state_dir)
     name = (None if state_dir else os.environ.get("OS_CLOUD")) or DEFAULT_CLOUD
     cloud = {} if url else read_cloud(path, name)
     if cloud is None and name != DEFAULT_CLOUD:

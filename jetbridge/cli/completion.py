@@ -14,7 +14,7 @@ STATUSES = ("available", "claimed", "allocated", "unclaimable", "unavailable", "
 CONDITIONS = ("ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable")
 """The other values that ``devices --status`` accepts."""
 
-_PATIENCE_SECONDS = 1.0
+_TIMEOUT_SECONDS = 1.0
 
 
 def hosts(incomplete: str) -> list[str]:
@@ -40,6 +40,6 @@ def _names(path: str, collection: str, key: str) -> list[str]:
             os.environ.get("JETBRIDGE_USER"),
             os.environ.get("JETBRIDGE_PASSWORD"),
         )
-        return [entry[key] for entry in replace(client, seconds=_PATIENCE_SECONDS).get(path)[collection]]
+        return [entry[key] for entry in replace(client, seconds=_TIMEOUT_SECONDS).get(path)[collection]]
     except CliError:
         return []

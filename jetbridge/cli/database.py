@@ -11,7 +11,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.failures import NOT_FOUND, CliError
-from jetbridge.cli.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_asked
+from jetbridge.cli.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_to_query
 
 db = typer.Typer(no_args_is_help=True, help="Upgrade or purge the database.")
 
@@ -48,7 +48,7 @@ def _existing_url(config_file: ConfigFile, database: str | None, state_dir: Path
     from jetbridge.cli.configuration import database_url, settings_of
     from jetbridge.service.statedir import StateDir
 
-    folder = state_dir_asked(state_dir)
+    folder = state_dir_to_query(state_dir)
     url = database_url(settings_of(config_file, database), folder)
     if url == StateDir(folder).database_url and not (folder / "jetbridge.sqlite3").is_file():
         raise CliError(
@@ -92,7 +92,7 @@ def upgrade(
     from jetbridge.db import used_devices
     from jetbridge.db.engine import Database
 
-    folder = state_dir_asked(state_dir)
+    folder = state_dir_to_query(state_dir)
     settings = settings_of(config_file, database)
     url = database_url(settings, folder)
     if settings.database_connection is None:

@@ -76,7 +76,7 @@ def listing(
         )
         for each in found
     ]
-    print_table(columns, rows, empty=_nothing(host or status or server))
+    print_table(columns, rows, empty=_empty_message(host or status or server))
     for each in found:
         note = deleted_note(each) or cleaning_note(each) or health_note(each)
         if note:
@@ -126,7 +126,7 @@ def cleaning_note(device: Mapping[str, Any]) -> str | None:
     return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){lines}; fix the cause, then run: {clean}"
 
 
-def _nothing(narrowed: object) -> str:
+def _empty_message(narrowed: object) -> str:
     if narrowed:
         return "no devices match"
     return "there are no devices: name some in [pci]device_spec (`jetbridge scan --host HOST` prints the lines)"

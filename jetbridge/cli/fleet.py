@@ -10,7 +10,7 @@ import typer
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.reasons import some
 
-MOST_NAMED = 10
+MAX_NAMED = 10
 """How many hosts are named for each kind of change. The rest are counted, and ``--json`` lists all."""
 
 fleet = typer.Typer(no_args_is_help=True, help="Change the simulated fleet, and see what hardware can be simulated.")
@@ -47,7 +47,7 @@ def reload(
 def reload_lines(answer: Mapping[str, Sequence[str]]) -> list[str]:
     kept = answer.get("kept", ())
     shown = {**answer, "removed": [name for name in answer["removed"] if name not in kept]}
-    lines = [f"{what}: {some(shown[what], MOST_NAMED)}" for what in ("added", "removed", "changed") if shown.get(what)]
+    lines = [f"{what}: {some(shown[what], MAX_NAMED)}" for what in ("added", "removed", "changed") if shown.get(what)]
     lines += [f"{name} left the fleet but has servers: counts as down" for name in kept]
     if answer.get("waiting"):
         lines.append(f"waiting: {', '.join(answer['waiting'])} (restart the service to apply these options)")

@@ -145,7 +145,7 @@ def run(arguments: list[str]) -> int:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return FAILURE
     except Exception as error:  # noqa: BLE001  the last stop: a person gets a sentence, not a traceback
-        return _unforeseen(error)
+        return _unexpected_error(error)
     return code if isinstance(code, int) else 0
 
 
@@ -157,7 +157,7 @@ def _is_text(argument: str) -> bool:
     return True
 
 
-def _unforeseen(error: Exception) -> int:
+def _unexpected_error(error: Exception) -> int:
     message = getattr(error, "format_message", None)
     if message is not None:  # a usage error from the parser
         context: Any = getattr(error, "ctx", None)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import gc
 
-YOUNG = 10_000
+YOUNG_THRESHOLD = 10_000
 """The collector's threshold for young objects.
 
 Each request exceeds Python's default of 700 several times, without creating any cycles.
@@ -18,4 +18,4 @@ def settle() -> None:
     """
     gc.collect()
     gc.freeze()
-    gc.set_threshold(YOUNG, 20, 20)
+    gc.set_threshold(YOUNG_THRESHOLD, 20, 20)

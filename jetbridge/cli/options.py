@@ -22,7 +22,7 @@ def state_dir_or_default(state_dir: Path | None) -> Path:
     return (state_dir or default_state_dir()).absolute()
 
 
-def state_dir_asked(state_dir: Path | None) -> Path:
+def state_dir_to_query(state_dir: Path | None) -> Path:
     """Return the state folder to query: ``state_dir``, else that of the clients' clouds.yaml, else the default.
 
     The folder of the clouds.yaml counts only if it holds a database.
@@ -33,7 +33,7 @@ def state_dir_asked(state_dir: Path | None) -> Path:
     return state_dir_or_default(state_dir)
 
 
-def clouds_asked(state_dir: Path | None) -> Path:
+def clouds_to_query(state_dir: Path | None) -> Path:
     """Return the clouds.yaml with the service's address.
 
     It is the one in ``state_dir`` if that is given, else the OpenStack clients' file, which may describe a remote

@@ -52,7 +52,7 @@ def console(
         with open_socket(address, ssl=_tls(client, address), proxy=None, open_timeout=client.seconds) as socket:
             note(f"connected to {server}. Press Enter for a prompt, and Ctrl-] to leave")
             with _raw_terminal():
-                _converse(socket)
+                _relay(socket)
     except InvalidStatus as error:
         raise CliError(bytes(error.response.body).decode(errors="replace") or str(error)) from None
     except (WebSocketException, OSError) as error:
@@ -67,7 +67,7 @@ def _tls(client: Client, address: str) -> SSLContext | None:
     return httpx.create_ssl_context(client.trust()) if address.startswith("wss:") else None
 
 
-def _converse(socket: ClientConnection) -> None:
+def _relay(socket: ClientConnection) -> None:
     from websockets.exceptions import ConnectionClosed, ConnectionClosedOK
 
     def send_input() -> None:

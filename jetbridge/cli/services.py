@@ -174,7 +174,7 @@ def _serve(process: Process, stop: StopSignal) -> None:
         memory.settle()
         typer.echo(f"ready {where}")
         stop.wait(process.hangup)
-        note(stopping(process.builds_under_way()))
+        note(stopping(process.running_operations()))
     finally:
         process.stop()
     note("stopped")

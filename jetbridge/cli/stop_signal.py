@@ -10,7 +10,7 @@ from collections.abc import Callable
 from queue import Empty, SimpleQueue
 from types import FrameType
 
-LOOK_SECONDS = 1.0
+POLL_SECONDS = 1.0
 
 
 class StopSignal:
@@ -32,7 +32,7 @@ class StopSignal:
         while True:
             try:
                 # Wake regularly: if another thread receives the signal, its handler runs only once this thread does.
-                if self._asked.get(timeout=LOOK_SECONDS) != signal.SIGHUP:
+                if self._asked.get(timeout=POLL_SECONDS) != signal.SIGHUP:
                     return
             except Empty:
                 continue

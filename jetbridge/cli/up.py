@@ -135,7 +135,7 @@ def up(
         typer.echo(f"ready {base_url}")
         notify_ready()
         stop.wait(service.hangup)
-        note(stopping(service.builds_under_way()))
+        note(stopping(service.running_operations()))
     finally:
         service.stop()
     note("stopped")

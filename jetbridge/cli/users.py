@@ -10,7 +10,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.failures import USAGE, CliError
-from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_asked
+from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_to_query
 
 SYSTEM_CONFIG = Path("/etc/jetbridge/jetbridge.conf")
 
@@ -122,7 +122,7 @@ def _password_file(file: Path | None, config_files: list[Path] | None, state_dir
     if file:
         return file
     if not config_files:
-        for path, purpose in recorded(state_dir_asked(state_dir)).items():
+        for path, purpose in recorded(state_dir_to_query(state_dir)).items():
             if purpose == USERS:
                 return path
         if state_dir is None and SYSTEM_CONFIG.parent.is_dir():

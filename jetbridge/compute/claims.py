@@ -62,7 +62,7 @@ def reserve(
         fit = fit_claim(host, tx.conn, wanted.spec, selection, predecessor)
         claim = replace(wanted, server=server, topology=fit.topology)
         time_limits.start(tx.conn, claim, host.now())
-        claims.create(tx.conn, claim, now=host.now(), beside=predecessor)
+        claims.create(tx.conn, claim, now=host.now(), current=predecessor)
         for driver, plan in zip(host.drivers, plans, strict=True):
             driver.reserve(tx, claim, fit, plan)
         if places and fit.topology != wanted.spec.numa_topology:

@@ -23,7 +23,7 @@ _t = accelerators.c
 _h = attach_handles.c
 
 
-def _asking(*conditions: sa.ColumnElement[bool]) -> tuple[Select[Any], Select[Any]]:
+def _queries(*conditions: sa.ColumnElement[bool]) -> tuple[Select[Any], Select[Any]]:
     """Build the queries for the matching accelerators and for their handles."""
     ids = sa.select(_t.id).where(*conditions)
     return (
@@ -32,12 +32,12 @@ def _asking(*conditions: sa.ColumnElement[bool]) -> tuple[Select[Any], Select[An
     )
 
 
-_OF_HOST = _asking(_t.compute_node_id == sa.bindparam("node"))
+_OF_HOST = _queries(_t.compute_node_id == sa.bindparam("node"))
 
 
 def of_host(conn: Connection, compute_node_id: int) -> tuple[Accelerator, ...]:
     """Return the host's accelerators by address. The agent calls this on every periodic pass."""
-    return _answered(conn, _OF_HOST, {"node": compute_node_id})
+    return _run_queries(conn, _OF_HOST, {"node": compute_node_id})
 
 
 def listing(
@@ -85,7 +85,7 @@ def take(conn: Connection, handle_id: int, arq_uuid: str, *, now: datetime | Non
     return conn.execute(query.values(arq_uuid=arq_uuid, updated_at=now or utcnow())).rowcount == 1
 
 
-def give_back(conn: Connection, arq_uuid: str, *, now: datetime | None = None) -> None:
+def release_handle(conn: Connection, arq_uuid: str, *, now: datetime | None = None) -> None:
     """Release the request's handle, or delete it if its device is gone from the host."""
     lost = _h.condition == AcceleratorCondition.LOST.value
     conn.execute(attach_handles.delete().where(_h.arq_uuid == arq_uuid, lost))
@@ -221,13 +221,13 @@ def _save_handle(conn: Connection, handle: AttachHandle, at: datetime) -> None:
 
 
 def _find(conn: Connection, *conditions: sa.ColumnElement[bool]) -> tuple[Accelerator, ...]:
-    return _answered(conn, _asking(*conditions), {})
+    return _run_queries(conn, _queries(*conditions), {})
 
 
-def _answered(
+def _run_queries(
     conn: Connection, asked: tuple[Select[Any], Select[Any]], values: Mapping[str, object]
 ) -> tuple[Accelerator, ...]:
-    """Run the queries of ``_asking``. The handle query is skipped if there are no accelerators, as on most hosts."""
+    """Run the queries of ``_queries``. The handle query is skipped if there are no accelerators, as on most hosts."""
     of_accelerators, of_handles = asked
     rows = conn.execute(of_accelerators, values).all()
     if not rows:

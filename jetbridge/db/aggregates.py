@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import locks
-from jetbridge.db.batches import Narrowed, Rows, batches
+from jetbridge.db.batches import FilterableQuery, Rows, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import compute_nodes, instances
 from jetbridge.db.tables_sharing import aggregate_hosts, aggregate_metadata, aggregates
@@ -21,7 +21,7 @@ from jetbridge.model.aggregate import TENANT_KEY, ZONE_KEY, Aggregate, Membershi
 _a, _h, _m, _n = aggregates.c, aggregate_hosts.c, aggregate_metadata.c, compute_nodes.c
 
 _WITH_METADATA = aggregate_hosts.join(aggregate_metadata, _m.aggregate_id == _h.aggregate_id)
-_MEMBERSHIPS = Narrowed(
+_MEMBERSHIPS = FilterableQuery(
     sa.select(_n.id, _m.key, _m.value).select_from(_WITH_METADATA.join(compute_nodes, _n.host == _h.host)), _n.id
 )
 _ZONES = sa.select(_h.host, _m.value, _h.aggregate_id).select_from(_WITH_METADATA).where(_m.key == ZONE_KEY)

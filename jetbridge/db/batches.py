@@ -11,14 +11,14 @@ from sqlalchemy.sql import Select
 
 T = TypeVar("T")
 
-MOST = 500
+MAX_IDS = 500
 
 
 def batches(values: Sequence[T]) -> Iterator[Sequence[T]]:
-    return (values[start : start + MOST] for start in range(0, len(values), MOST))
+    return (values[start : start + MAX_IDS] for start in range(0, len(values), MAX_IDS))
 
 
-class Narrowed:
+class FilterableQuery:
     """A prebuilt query that returns all rows, or only those whose ``column`` is among some ids."""
 
     def __init__(self, query: Select[Any], column: sa.Column[Any]) -> None:
@@ -30,7 +30,7 @@ class Narrowed:
 
         If ``ids`` is None or too long for one statement, all rows are returned and the caller must filter them.
         """
-        if ids is None or len(ids) > MOST:
+        if ids is None or len(ids) > MAX_IDS:
             return conn.execute(self._all).all()
         return conn.execute(self._some, {"wanted": list(ids)}).all()
 

@@ -42,12 +42,12 @@ _INSERT = claims.insert()
 _DELETE = claims.delete().where(_t.uuid == sa.bindparam("claim"))
 
 
-def create(conn: Connection, claim: Claim, *, now: datetime, beside: Claim | None = None) -> None:
-    conn.execute(_INSERT, {"uuid": claim.uuid, "created_at": now, **_columns(claim, beside)})
+def create(conn: Connection, claim: Claim, *, now: datetime, current: Claim | None = None) -> None:
+    conn.execute(_INSERT, {"uuid": claim.uuid, "created_at": now, **_columns(claim, current)})
 
 
-def save(conn: Connection, claim: Claim, *, beside: Claim | None = None) -> None:
-    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim, beside)))
+def save(conn: Connection, claim: Claim, *, current: Claim | None = None) -> None:
+    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim, current)))
 
 
 def delete(conn: Connection, uuid: str) -> bool:
@@ -58,7 +58,7 @@ def delete(conn: Connection, uuid: str) -> bool:
 def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> None:
     """Make ``entering`` the current claim, and copy its host, flavor and folder to the server. None means no host."""
     if leaving is not None:
-        save(conn, replace(leaving, role=Role.OUTGOING), beside=entering)
+        save(conn, replace(leaving, role=Role.OUTGOING), current=entering)
         servers.unplace(conn, leaving.server.uuid)
     if entering is None:
         return
@@ -128,11 +128,11 @@ def _sizes(claim: Claim) -> dict[str, int]:
     return {"vcpus": flavor.vcpus, "memory_mb": flavor.memory_mb, "disk_gb": disk_gb(flavor)}
 
 
-def _columns(claim: Claim, beside: Claim | None) -> dict[str, Any]:
-    """``beside`` is the server's current claim. On the same host, only the surplus over it counts."""
+def _columns(claim: Claim, current: Claim | None) -> dict[str, Any]:
+    """``current`` is the server's current claim. On the same host, only the surplus over it counts."""
     sizes, is_current = _sizes(claim), claim.role is Role.CURRENT
-    if beside is not None and beside.compute_node_id == claim.compute_node_id:
-        sizes = {name: max(0, sizes[name] - held) for name, held in _sizes(beside).items()}
+    if current is not None and current.compute_node_id == claim.compute_node_id:
+        sizes = {name: max(0, sizes[name] - held) for name, held in _sizes(current).items()}
     return {
         "instance_uuid": claim.server.uuid,
         "role": claim.role.value,

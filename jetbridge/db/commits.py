@@ -23,5 +23,5 @@ def insert(conn: Connection, token: str) -> None:
 
 
 def purge(conn: Connection, older_than: datetime) -> int:
-    """Delete older tokens and return their number. No retry needs a token older than ``engine.PATIENCE_SECONDS``."""
+    """Delete older tokens and return their number. No retry needs a token older than ``engine.RETRY_SECONDS``."""
     return conn.execute(commits.delete().where(commits.c.created_at < older_than)).rowcount

@@ -11,7 +11,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Narrowed, batches
+from jetbridge.db.batches import FilterableQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
 from jetbridge.db.tables import claims, compute_nodes, pci_devices
@@ -30,8 +30,8 @@ _NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(g
 _GENERATION = sa.select(_t.generation).where(_THIS)
 _ONE = sa.select(compute_nodes).where(_THIS, _t.deleted == 0)
 _OF_HOST = sa.select(compute_nodes).where(_t.host == sa.bindparam("host"), _t.deleted == 0).order_by(_t.id)
-_LISTED = Narrowed(sa.select(compute_nodes).where(_t.deleted == 0).order_by(_t.id), _t.id)
-_USAGE = Narrowed(
+_LISTED = FilterableQuery(sa.select(compute_nodes).where(_t.deleted == 0).order_by(_t.id), _t.id)
+_USAGE = FilterableQuery(
     sa.select(
         _c.compute_node_id,
         sa.func.sum(_c.vcpus).label("vcpus"),
@@ -49,11 +49,11 @@ _USAGE = Narrowed(
 _HAS_DEVICES = sa.or_(
     *(sa.exists().where(table.c.instance_uuid == _c.instance_uuid) for table in (pci_devices, vgpus, server_arqs))
 )
-_PINNED = Narrowed(
+_PINNED = FilterableQuery(
     sa.select(_c.compute_node_id, sa.func.sum(_c.memory_mb)).where(_LIVE, _HAS_DEVICES).group_by(_c.compute_node_id),
     _c.compute_node_id,
 )
-_GUESTS = Narrowed(
+_GUESTS = FilterableQuery(
     sa.select(_c.compute_node_id, _c.numa_topology).where(_LIVE, _c.numa_topology.is_not(None)).order_by(_c.id),
     _c.compute_node_id,
 )

@@ -24,7 +24,7 @@ POOL: dict[str, Any] = {"pool_size": 10, "max_overflow": 50}
 NO_PREPARED_STATEMENTS: dict[str, Any] = {"prepare_threshold": None}
 """For psycopg. Behind PgBouncer in transaction mode, the next transaction runs on another server connection."""
 CONNECT_SECONDS = 10
-ANSWER_SECONDS = 120
+IO_TIMEOUT_SECONDS = 120
 """MariaDB's read and write timeout. It must exceed ``MARIADB_LOCK_WAIT_SECONDS``."""
 MARIADB_LOCK_WAIT_SECONDS = 20
 
@@ -75,8 +75,8 @@ def mariadb_engine(url: URL, *, writes: bool) -> Engine:
     """Raises ``DatabaseUnusable``."""
     defaults = {
         "connect_timeout": CONNECT_SECONDS,
-        "read_timeout": ANSWER_SECONDS,
-        "write_timeout": ANSWER_SECONDS,
+        "read_timeout": IO_TIMEOUT_SECONDS,
+        "write_timeout": IO_TIMEOUT_SECONDS,
     }
     arguments: dict[str, Any] = {name: value for name, value in defaults.items() if name not in url.query}
     engine = _server_engine(url, writes, arguments)

@@ -41,7 +41,7 @@ def forget_unless_building(conn: Connection, instance_uuid: str) -> None:
     )
 
 
-def entitled(conn: Connection, instance_uuids: Collection[str]) -> frozenset[str]:
+def may_keep_allocation(conn: Connection, instance_uuids: Collection[str]) -> frozenset[str]:
     """Return those of the servers that may keep an allocation: not deleted, and on a host or being built."""
     return frozenset(row.uuid for row in _ENTITLED.among(conn, list(instance_uuids)))
 
@@ -56,12 +56,12 @@ def abandoned(conn: Connection) -> tuple[str, ...]:
     return tuple(conn.execute(query).scalars())
 
 
-def leaving(conn: Connection, since: datetime) -> dict[str, int]:
+def being_deleted(conn: Connection, since: datetime) -> dict[str, int]:
     """Return the compute node id of each server whose deletion began after ``since`` and is still running."""
     return {row.uuid: row.compute_node_id for row in conn.execute(_LEAVING, {"since": since})}
 
 
-def left(conn: Connection, since: datetime) -> dict[str, int]:
+def deleted_since(conn: Connection, since: datetime) -> dict[str, int]:
     """Return the former compute node id of each server that was deleted after ``since``."""
     return {row.uuid: row.compute_node_id for row in conn.execute(_LEFT, {"since": since})}
 

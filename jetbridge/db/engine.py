@@ -28,13 +28,13 @@ from sqlalchemy.exc import DBAPIError, IntegrityError
 from jetbridge.db import commits
 from jetbridge.db.connect import mariadb_engine, postgresql_engine, sqlite_engine
 from jetbridge.db.migrations.head import is_at_head
-from jetbridge.db.retry import Failure, Patience, failure_of, persistently
+from jetbridge.db.retry import Failure, RetryBudget, failure_of, with_retries
 from jetbridge.db.url import parse, shown
 from jetbridge.errors import DatabaseUnusable
 
 T = TypeVar("T")
 
-PATIENCE_SECONDS = 60.0
+RETRY_SECONDS = 60.0
 """How long reads and writes retry while the database server is unreachable. Long enough for a restart with recovery."""
 
 
@@ -86,13 +86,13 @@ class _Work(Generic[T]):
 class Database:
     """One database, given by an SQLAlchemy URL (``sqlite:///FILE``, ``postgresql://...``, ``mariadb://...``).
 
-    Reads and writes retry for ``patience_seconds`` while the server is unreachable. Raises ``DatabaseUnusable`` if the
+    Reads and writes retry for ``retry_seconds`` while the server is unreachable. Raises ``DatabaseUnusable`` if the
     URL is invalid or its driver is missing.
     """
 
-    def __init__(self, url: str, *, patience_seconds: float = PATIENCE_SECONDS) -> None:
+    def __init__(self, url: str, *, retry_seconds: float = RETRY_SECONDS) -> None:
         self.url = parse(url)
-        self._patience_seconds = patience_seconds
+        self._retry_seconds = retry_seconds
         self._latest: float | None = None
         self.engine, self._reader = _engines(self.url)
         self._writer = FairLock() if self.is_sqlite else None
@@ -112,7 +112,7 @@ class Database:
         """The URL without its password, for messages."""
         return shown(self.url)
 
-    def hurry(self, seconds: float) -> None:
+    def set_shutdown_deadline(self, seconds: float) -> None:
         """Limit all retries on an unreachable server, running ones included, to one deadline ``seconds`` from now.
 
         At shutdown, many reads and writes would otherwise each wait their full time. Only the first call has an effect.
@@ -134,7 +134,7 @@ class Database:
             with self._reader.connect() as connection:
                 yield connection
             return
-        reader = persistently(lambda: _ReadingConnection(self._reader, self._patience), self._patience())
+        reader = with_retries(lambda: _ReadingConnection(self._reader, self._retry_budget), self._retry_budget())
         try:
             yield reader
         finally:
@@ -160,7 +160,7 @@ class Database:
         self._writing.active = True
         work = _Work(fn)
         try:
-            return persistently(lambda: self._write_once(work), self._patience())
+            return with_retries(lambda: self._write_once(work), self._retry_budget())
         finally:
             self._writing.active = False
 
@@ -215,8 +215,8 @@ class Database:
         if connection.exec_driver_sql(lock).scalar() != 1:
             raise DatabaseUnusable(url=self.shown_url, reason="another upgrade of it is running; try again later")
 
-    def _patience(self) -> Patience:
-        return Patience(self.shown_url, self._patience_seconds, lambda: self._latest)
+    def _retry_budget(self) -> RetryBudget:
+        return RetryBudget(self.shown_url, self._retry_seconds, lambda: self._latest)
 
     def use_wal(self) -> None:
         """Switch an SQLite file to WAL mode, permanently. Not done on opening: the file may be another program's."""
@@ -229,7 +229,7 @@ class Database:
                 assert driver is not None
                 driver.execute("PRAGMA journal_mode = WAL")
 
-        persistently(switch, self._patience())
+        with_retries(switch, self._retry_budget())
 
     @contextmanager
     def statement_hook(self, callback: Callable[[str], None]) -> Iterator[None]:
@@ -276,15 +276,15 @@ class Database:
 class _ReadingConnection(Connection):
     """A connection that retries a statement after a disconnect. Only for readers: earlier writes would be lost."""
 
-    def __init__(self, engine: Engine, patience: Callable[[], Patience]) -> None:
+    def __init__(self, engine: Engine, budget: Callable[[], RetryBudget]) -> None:
         super().__init__(engine)
-        self._new_patience = patience
+        self._new_budget = budget
 
     def execute(self, *arguments: Any, **options: Any) -> CursorResult[Any]:
-        return self._again(lambda: super(_ReadingConnection, self).execute(*arguments, **options))
+        return self._retrying(lambda: super(_ReadingConnection, self).execute(*arguments, **options))
 
     def exec_driver_sql(self, *arguments: Any, **options: Any) -> CursorResult[Any]:
-        return self._again(lambda: super(_ReadingConnection, self).exec_driver_sql(*arguments, **options))
+        return self._retrying(lambda: super(_ReadingConnection, self).exec_driver_sql(*arguments, **options))
 
     def end(self) -> None:
         """Close the connection. A disconnect is ignored, because all reads are complete."""
@@ -296,16 +296,16 @@ class _ReadingConnection(Connection):
         finally:
             self.close()
 
-    def _again(self, act: Callable[[], CursorResult[Any]]) -> CursorResult[Any]:
-        patience: Patience | None = None
+    def _retrying(self, act: Callable[[], CursorResult[Any]]) -> CursorResult[Any]:
+        budget: RetryBudget | None = None
         while True:
             try:
                 return act()
             except DBAPIError as error:
                 if failure_of(error) is not Failure.LOST:
                     raise
-                patience = patience or self._new_patience()
-                patience.wait(error)
+                budget = budget or self._new_budget()
+                budget.wait(error)
                 self.invalidate()
                 self.rollback()  # SQLAlchemy reconnects once the lost transaction is rolled back
 

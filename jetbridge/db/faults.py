@@ -16,7 +16,7 @@ from jetbridge.db.tables import instance_faults
 from jetbridge.model.server import TaskState, VmState
 
 _t = instance_faults.c
-LONGEST_MESSAGE = 255
+MAX_MESSAGE_LENGTH = 255
 
 SERVER_ERROR = 500
 """The code of a fault that the server's owner did not cause, as Compute API clients expect it."""
@@ -39,7 +39,7 @@ class Fault:
 
 
 def shortened(message: str) -> str:
-    return message if len(message) <= LONGEST_MESSAGE else message[: LONGEST_MESSAGE - 3] + "..."
+    return message if len(message) <= MAX_MESSAGE_LENGTH else message[: MAX_MESSAGE_LENGTH - 3] + "..."
 
 
 def add(

@@ -55,7 +55,7 @@ class Generations:
         return frozenset(node for node, number in zip(self.ids, self.numbers, strict=True) if known.get(node) != number)
 
 
-def look(conn: Connection, since: Generations = Generations()) -> Generations:
+def read(conn: Connection, since: Generations = Generations()) -> Generations:
     """Return the current generations, or ``since`` itself if nothing changed."""
     if conn.dialect.name == "sqlite":  # there the checksum costs as much as the strings
         ids, numbers = sign = tuple(conn.execute(_TEXTS["sqlite"]).one())

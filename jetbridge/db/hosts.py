@@ -35,7 +35,7 @@ from jetbridge.errors import HostInUse, HostNotFound, NotFound
 from jetbridge.pci.device import OWNED, Condition
 from jetbridge.reasons import some
 
-NAMED = 5
+MAX_NAMED = 5
 """How many servers a refusal names."""
 
 
@@ -105,7 +105,7 @@ def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None 
     begun = [build for build in operations.running(conn, host=host) if build.step not in (None, RETURNED, unclaimed)]
     held |= set(servers.get_many(conn, [build.instance_uuid for build in begun]))
     if held:
-        raise HostInUse(host=host, servers=some(held, NAMED))
+        raise HostInUse(host=host, servers=some(held, MAX_NAMED))
     for build in begun:
         # These belong to deleted servers. The host will never roll them back, so they would keep their allocations.
         operations.fail(conn, build.id, f"host {host} was removed", now=now)

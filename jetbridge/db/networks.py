@@ -8,13 +8,13 @@ from dataclasses import dataclass
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Narrowed
+from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.tables import compute_nodes, host_networks
 
 _t = host_networks.c
 
 _OF_NODE = sa.select(_t.name, _t.kind).where(_t.compute_node_id == sa.bindparam("node")).order_by(_t.name)
-_NAMES = Narrowed(sa.select(_t.compute_node_id, _t.name), _t.compute_node_id)
+_NAMES = FilterableQuery(sa.select(_t.compute_node_id, _t.name), _t.compute_node_id)
 
 
 @dataclass(frozen=True)

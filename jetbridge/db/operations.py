@@ -27,7 +27,7 @@ _SET_STEP = (
     .where(_t.id == sa.bindparam("build"), _t.state == "running")
     .values(step=sa.bindparam("to"), heartbeat=_AT, updated_at=_AT)
 )
-_GO_ON = _SET_STEP.where(
+_ADVANCE = _SET_STEP.where(
     sa.exists().where(
         instances.c.uuid == _t.instance_uuid,
         instances.c.deleted == 0,
@@ -43,7 +43,7 @@ _OF_SERVER = sa.select(builds).where(_t.instance_uuid == sa.bindparam("server"))
 _ANY_OF_SERVER = sa.select(_t.id).where(_t.instance_uuid == sa.bindparam("server")).limit(1)
 _RUNNING = builds.update().where(_t.id == sa.bindparam("build"), _t.state == "running")
 _RUNNING_AT = _RUNNING.where(_t.host == sa.bindparam("at"))
-_UNBEGUN_AT = _RUNNING_AT.where(_t.step.is_(None))
+_UNSTARTED_AT = _RUNNING_AT.where(_t.step.is_(None))
 
 
 RETURNED = "returned"
@@ -158,9 +158,9 @@ def set_step(conn: Connection, operation_id: int, step: str, *, now: datetime | 
     return conn.execute(_SET_STEP, {"build": operation_id, "to": step, "at": now or utcnow()}).rowcount == 1
 
 
-def go_on(conn: Connection, operation_id: int, step: str, *, now: datetime | None = None) -> bool:
+def advance(conn: Connection, operation_id: int, step: str, *, now: datetime | None = None) -> bool:
     """Like ``set_step``, but also return False if the server is being deleted or its build was abandoned."""
-    return conn.execute(_GO_ON, {"build": operation_id, "to": step, "at": now or utcnow()}).rowcount == 1
+    return conn.execute(_ADVANCE, {"build": operation_id, "to": step, "at": now or utcnow()}).rowcount == 1
 
 
 def begin(
@@ -168,9 +168,9 @@ def begin(
 ) -> bool:
     """Start a build on ``host`` at ``step``. Return False if it has ended, moved or already started.
 
-    Of concurrent calls to this function and ``take_unbegun``, only one succeeds.
+    Of concurrent calls to this function and ``withdraw_unstarted``, only one succeeds.
     """
-    return _while_running(conn, operation_id, now, _UNBEGUN_AT, at=host, owner=owner, step=step)
+    return _while_running(conn, operation_id, now, _UNSTARTED_AT, at=host, owner=owner, step=step)
 
 
 def move(
@@ -197,12 +197,12 @@ def move(
     return _while_running(conn, operation_id, now, **values)
 
 
-def give_back(conn: Connection, operation_id: int, host: str, *, now: datetime | None = None) -> bool:
+def return_build(conn: Connection, operation_id: int, host: str, *, now: datetime | None = None) -> bool:
     """Record that ``host`` has rolled back the build. Return False if it is no longer running there."""
     return _while_running(conn, operation_id, now, _RUNNING_AT, at=host, step=RETURNED)
 
 
-def accept_back(
+def accept_returned_build(
     conn: Connection, operation_id: int, host: str, owner: str, *, now: datetime | None = None
 ) -> Operation | None:
     """Take over a build that ``host`` returned, and clear its host.
@@ -217,7 +217,7 @@ def accept_back(
     return _operation(row) if row is not None and taken else None
 
 
-def take_unbegun(
+def withdraw_unstarted(
     conn: Connection, operation_id: int, owner: str, *, quiet_since: datetime, now: datetime | None = None
 ) -> Operation | None:
     """Withdraw a build of ``owner`` from a host that has not started it since ``quiet_since``.
@@ -237,7 +237,7 @@ def take_unbegun(
     return _operation(row) if row is not None and taken else None
 
 
-def quiet(conn: Connection, owner: str, since: datetime) -> tuple[Operation, ...]:
+def stalled(conn: Connection, owner: str, since: datetime) -> tuple[Operation, ...]:
     """Return the running operations of the process ``owner`` that have not been updated since that time."""
     moved = sa.func.coalesce(_t.updated_at, _t.created_at)
     query = sa.select(builds).where(_t.state == "running", _t.owner == owner, moved < since).order_by(_t.id)

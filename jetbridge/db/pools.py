@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Narrowed
+from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.codec import decoded
 from jetbridge.db.pci_devices import CARD, IS_FREE
 from jetbridge.db.tables import pci_devices
@@ -35,7 +35,7 @@ _KEY: list[Any] = [
 _LEAST = [_t.fabric, _t.switch, _t.resource_class, _t.wiring]
 """For these columns, a pool takes the minimum over its devices."""
 
-_GROUPED = Narrowed(
+_GROUPED = FilterableQuery(
     sa.select(
         _t.compute_node_id, *_KEY, sa.func.sum(IS_FREE), sa.func.count(), *(sa.func.min(column) for column in _LEAST)
     )
@@ -45,7 +45,7 @@ _GROUPED = Narrowed(
     _t.compute_node_id,
 )
 
-_AS_TEXT = Narrowed(
+_AS_TEXT = FilterableQuery(
     sa.select(_t.compute_node_id, sa.func.json_group_array(sa.func.json_array(*_KEY, IS_FREE, *_LEAST)))
     .where(_t.deleted == 0)
     .group_by(_t.compute_node_id),

@@ -22,7 +22,7 @@ T = TypeVar("T")
 WRITE_ATTEMPTS = 12
 TAKEN_ATTEMPTS = 3
 FIRST_PAUSE_SECONDS = 0.01
-LONGEST_PAUSE_SECONDS = 1.0
+MAX_PAUSE_SECONDS = 1.0
 
 # Deadlocks, lost lock waits, serialization failures, and tables that an upgrade changed after the transaction had begun.
 # https://www.postgresql.org/docs/current/mvcc-serialization-failure-handling.html
@@ -99,16 +99,16 @@ def mark_lost(context: ExceptionContext, *, writes: bool) -> None:
         context.is_disconnect = True
 
 
-class Patience:
+class RetryBudget:
     """The retry budget of one read or write.
 
-    ``away_seconds`` limits the wait for an unreachable server. ``latest`` returns an additional deadline in
+    ``retry_seconds`` limits the wait for an unreachable server. ``latest`` returns an additional deadline in
     ``time.monotonic`` seconds, or None. It is called on each retry, because the deadline may be set during the wait.
     """
 
-    def __init__(self, shown_url: str, away_seconds: float, latest: Callable[[], float | None] = lambda: None) -> None:
+    def __init__(self, shown_url: str, retry_seconds: float, latest: Callable[[], float | None] = lambda: None) -> None:
         self._shown_url = shown_url
-        self._away_seconds = away_seconds
+        self._retry_seconds = retry_seconds
         self._latest = latest
         self._failures = 0
         self._taken = 0
@@ -144,19 +144,19 @@ class Patience:
             self._failures = 1
             logger.warning("Database %s is unreachable; retrying: %s", self._shown_url, first_line(error))
         latest = self._latest()
-        limit = self._away_seconds if latest is None else max(min(self._away_seconds, latest - self._lost_at), 0)
+        limit = self._retry_seconds if latest is None else max(min(self._retry_seconds, latest - self._lost_at), 0)
         if now - self._lost_at >= limit:
             raise DatabaseAway(url=self._shown_url, seconds=f"{limit:.3g}", reason=first_line(error)) from error
         _pause(self._failures)
 
 
-def persistently(act: Callable[[], T], patience: Patience) -> T:
-    """Retry ``act`` until it succeeds or ``patience`` runs out."""
+def with_retries(act: Callable[[], T], budget: RetryBudget) -> T:
+    """Retry ``act`` until it succeeds or ``budget`` runs out."""
     while True:
         try:
             return act()
         except (DBAPIError, sqlite3.Error) as error:
-            patience.wait(error)
+            budget.wait(error)
 
 
 def first_line(error: BaseException) -> str:
@@ -166,5 +166,5 @@ def first_line(error: BaseException) -> str:
 
 
 def _pause(failures: int) -> None:
-    pause = min(FIRST_PAUSE_SECONDS * 2 ** min(failures - 1, 20), LONGEST_PAUSE_SECONDS)
+    pause = min(FIRST_PAUSE_SECONDS * 2 ** min(failures - 1, 20), MAX_PAUSE_SECONDS)
     time.sleep(pause * random.uniform(0.5, 1.0))  # jitter keeps deadlocked transactions from colliding again

@@ -110,28 +110,30 @@ def up(conn: Connection, now: datetime, service_down_time: int) -> frozenset[str
     return frozenset(host for host, agent in computes(conn).items() if agent.is_alive(now, service_down_time))
 
 
-def unwell(conn: Connection, binary: str, silent_since: datetime) -> dict[str, Service]:
+def unavailable(conn: Connection, binary: str, silent_since: datetime) -> dict[str, Service]:
     """Return, by host, the services that are disabled, forced down or lack a recent heartbeat: usually few."""
-    query = sa.select(services).where(_t.binary == binary, _t.deleted == 0, _is_unwell(silent_since)).order_by(_t.id)
+    query = (
+        sa.select(services).where(_t.binary == binary, _t.deleted == 0, _is_unavailable(silent_since)).order_by(_t.id)
+    )
     return {row.host: _service(row) for row in conn.execute(query)}
 
 
 @dataclass(frozen=True)
-class Census:
+class ServiceCounts:
     """A cheap summary for detecting changes among services.
 
-    The count ``services`` or the highest id ``newest`` changes when a service is added or removed. ``unwell`` counts
-    the result of ``unwell()``.
+    The count ``services`` or the highest id ``newest`` changes when a service is added or removed. ``unavailable`` counts
+    the result of ``unavailable()``.
     """
 
     services: int
     newest: int
-    unwell: int
+    unavailable: int
 
 
-def census(conn: Connection, binary: str, silent_since: datetime) -> Census:
-    count, newest, sick = conn.execute(_CENSUS, {"kind": binary, "since": silent_since}).one()
-    return Census(count, newest or 0, int(sick or 0))
+def counts(conn: Connection, binary: str, silent_since: datetime) -> ServiceCounts:
+    count, newest, sick = conn.execute(_COUNTS, {"kind": binary, "since": silent_since}).one()
+    return ServiceCounts(count, newest or 0, int(sick or 0))
 
 
 def hosts_of(conn: Connection, binary: str) -> frozenset[str]:
@@ -140,16 +142,16 @@ def hosts_of(conn: Connection, binary: str) -> frozenset[str]:
     return frozenset(conn.execute(query).scalars())
 
 
-def _is_unwell(silent_since: datetime | sa.BindParameter[datetime]) -> sa.ColumnElement[bool]:
+def _is_unavailable(silent_since: datetime | sa.BindParameter[datetime]) -> sa.ColumnElement[bool]:
     return sa.or_(_t.disabled, _t.forced_down, _t.last_seen_up.is_(None), _t.last_seen_up < silent_since)
 
 
 _COMPUTES = sa.select(services).where(_t.binary == COMPUTE, _t.deleted == 0).order_by(_t.id)
 _COMPUTES_OF = Rows(_COMPUTES, _t.host)
-_CENSUS = sa.select(
+_COUNTS = sa.select(
     sa.func.count(),
     sa.func.max(_t.id),
-    sa.func.sum(sa.case((_is_unwell(sa.bindparam("since", type_=sa.DateTime())), 1), else_=0)),
+    sa.func.sum(sa.case((_is_unavailable(sa.bindparam("since", type_=sa.DateTime())), 1), else_=0)),
 ).where(_t.binary == sa.bindparam("kind"), _t.deleted == 0)
 
 

@@ -18,7 +18,7 @@ _t = spans.c
 
 _KEEP = spans.insert()
 
-MOST_REQUESTS = 100
+MAX_REQUESTS = 100
 
 
 def insert(conn: Connection, ended: Sequence[Span]) -> None:
@@ -33,14 +33,14 @@ def of_requests(conn: Connection, request_ids: Collection[str]) -> tuple[Span, .
 
 
 def requests_about(conn: Connection, server: str) -> tuple[str, ...]:
-    """Return the ids of the server's last ``MOST_REQUESTS`` requests, newest first."""
+    """Return the ids of the server's last ``MAX_REQUESTS`` requests, newest first."""
     latest = sa.func.max(_t.started_at)
     query = (
         sa.select(_t.request_id)
         .where(_t.server == server, _t.request_id.is_not(None))
         .group_by(_t.request_id)
         .order_by(latest.desc())
-        .limit(MOST_REQUESTS)
+        .limit(MAX_REQUESTS)
     )
     return tuple(conn.execute(query).scalars())
 
@@ -58,9 +58,9 @@ def _values(span: Span) -> dict[str, Any]:
         "request_id": span.request_id,
         "server": span.server,
         "seam": span.seam.value,
-        "source": _cut(span.source),
-        "target": _cut(span.target),
-        "what": _cut(span.what),
+        "source": _truncated(span.source),
+        "target": _truncated(span.target),
+        "what": _truncated(span.what),
         "started_at": span.started_at,
         "duration": span.seconds,
         "essentials": canonical(dict(span.essentials)),
@@ -68,7 +68,7 @@ def _values(span: Span) -> dict[str, Any]:
     }
 
 
-def _cut(text: str) -> str:
+def _truncated(text: str) -> str:
     return text[:255]
 
 

@@ -152,7 +152,7 @@ def _run_on_server(url: str, query: str) -> QueryResult:
                     driver.execute(query)
                 return _result(driver)
             except connection.dialect.loaded_dbapi.Error as error:
-                raise InvalidQuery(reason=_explained(_said(error), query)) from error
+                raise InvalidQuery(reason=_explained(_error_message(error), query)) from error
             finally:
                 driver.close()
     except DBAPIError as error:
@@ -161,7 +161,7 @@ def _run_on_server(url: str, query: str) -> QueryResult:
         database.close()
 
 
-def _said(error: Exception) -> str:
+def _error_message(error: Exception) -> str:
     # PyMySQL's errors are (code, text). psycopg's text continues with the position in the query.
     text = error.args[1] if len(error.args) == 2 else str(error)
     return str(text).splitlines()[0]

@@ -60,7 +60,7 @@ def _open_and_close(path: Path) -> int:
     return int(tables)
 
 
-class KeptOpen(CreateEnginePlugin):
+class PooledConnections(CreateEnginePlugin):
     """Makes an oslo.db engine pool its connections.
 
     By default it opens one per transaction, and closing the last one checkpoints, syncs and deletes the log:
@@ -84,8 +84,8 @@ class KeptOpen(CreateEnginePlugin):
 
 def url_of(path: Path) -> str:
     """Return a URL whose engine keeps its connections open until it is disposed of."""
-    plugins.register(KeptOpen.NAME, __name__, KeptOpen.__name__)
-    return f"sqlite:///{path}?plugin={KeptOpen.NAME}"
+    plugins.register(PooledConnections.NAME, __name__, PooledConnections.__name__)
+    return f"sqlite:///{path}?plugin={PooledConnections.NAME}"
 
 
 def tune_engine(engine: Engine) -> None:

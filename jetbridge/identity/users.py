@@ -47,7 +47,7 @@ class Principal:
 
 
 ADMIN = Principal(ADMIN_ID, "admin", ADMIN_ID, "admin", frozenset(ALL_ROLES))
-NOBODY = Principal("", "", "", "", frozenset())
+ANONYMOUS = Principal("", "", "", "", frozenset())
 """The anonymous caller of routes that need no authentication, such as the version documents."""
 
 

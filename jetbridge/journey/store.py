@@ -42,7 +42,7 @@ class SpanStore(SpanProcessor):
         self._guard = threading.Lock()
         self._waiting = 0
         self._dropped = 0
-        self._unsaid = 0
+        self._unlogged = 0
         self._parents: set[int] = set()
         self._batches = BatchSpanProcessor(
             _Exporter(write, self._written),
@@ -72,7 +72,7 @@ class SpanStore(SpanProcessor):
                 return
             if self._waiting >= self._queue:
                 self._dropped += 1
-                self._unsaid += 1
+                self._unlogged += 1
                 return
             self._waiting += 1
         self._batches.on_end(span)
@@ -92,12 +92,12 @@ class SpanStore(SpanProcessor):
             self._waiting -= count
             if lost:
                 self._dropped += count
-                self._unsaid += count
-            unsaid, self._unsaid = self._unsaid, 0
-        if unsaid:
+                self._unlogged += count
+            unlogged, self._unlogged = self._unlogged, 0
+        if unlogged:
             logger.warning(
                 "%d spans of journeys were lost (%d since the start): %s",
-                unsaid,
+                unlogged,
                 self._dropped,
                 "they could not be stored" if lost else f"the database did not keep up, and {self._queue} wait at most",
             )

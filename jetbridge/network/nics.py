@@ -10,7 +10,7 @@ from jetbridge.errors import Forbidden, Invalid, NotSupported, PortInUse
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
 from jetbridge.model.server import NetworkRequest
-from jetbridge.network.ports import Ports, seen_network, seen_networks, seen_port
+from jetbridge.network.ports import Ports, visible_network, visible_networks, visible_port
 from jetbridge.pci.port import VnicType, request_of_port
 from jetbridge.pci.request import NumaPolicy, PciRequest
 
@@ -55,7 +55,7 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "none":
         return ()
     if requested == "auto":
-        return (ResolvedNic(ports.network(_auto(seen_networks(ports, context)).id, context)),)
+        return (ResolvedNic(ports.network(_auto(visible_networks(ports, context)).id, context)),)
     assert not isinstance(requested, str)
     named = [nic.port for nic in requested if nic.port]
     for port_id in named:
@@ -106,15 +106,15 @@ def request_of(chosen: ResolvedNic, policy: NumaPolicy | None, new_id: Callable[
 def _choose(ports: Ports, context: RequestContext, requested: NicRequest) -> ResolvedNic:
     if requested.port is None:
         assert requested.network is not None
-        network = seen_network(ports, context, requested.network)
+        network = visible_network(ports, context, requested.network)
         _check_addresses(context, network, requested.fixed_ips)
         return ResolvedNic(network, None, requested.tag, requested.fixed_ips)
-    port = seen_port(ports, context, requested.port)
+    port = visible_port(ports, context, requested.port)
     if port.device_id:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
         raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: take the policy off the port")
-    return ResolvedNic(seen_network(ports, context, port.network_id), port, requested.tag)
+    return ResolvedNic(visible_network(ports, context, port.network_id), port, requested.tag)
 
 
 def _check_addresses(context: RequestContext, network: Network, addresses: Sequence[str]) -> None:

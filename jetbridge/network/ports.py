@@ -13,7 +13,7 @@ from jetbridge.model.network import Binding, Network, NewPort, Port
 class Ports(Protocol):
     """All methods raise ``NetworkServiceFailed`` if the service is unreachable.
 
-    Callers must check visibility, with ``seen_network`` and ``seen_port``.
+    Callers must check visibility, with ``visible_network`` and ``visible_port``.
     """
 
     def networks(self, context: RequestContext | None = None) -> Sequence[Network]:
@@ -59,11 +59,11 @@ def may_see(context: RequestContext, network: Network) -> bool:
     return network.shared or context.sees(network.project_id)
 
 
-def seen_networks(ports: Ports, context: RequestContext) -> Sequence[Network]:
+def visible_networks(ports: Ports, context: RequestContext) -> Sequence[Network]:
     return [network for network in ports.networks(context) if may_see(context, network)]
 
 
-def seen_network(ports: Ports, context: RequestContext, key: str) -> Network:
+def visible_network(ports: Ports, context: RequestContext, key: str) -> Network:
     """Raises ``NotFound``, also for a network that the caller may not see."""
     network = ports.network(key, context)
     if not may_see(context, network):
@@ -71,7 +71,7 @@ def seen_network(ports: Ports, context: RequestContext, key: str) -> Network:
     return network
 
 
-def seen_port(ports: Ports, context: RequestContext, port_id: str) -> Port:
+def visible_port(ports: Ports, context: RequestContext, port_id: str) -> Port:
     """Raises ``NotFound``, also for a port of another project."""
     port = ports.port(port_id)
     if not context.sees(port.project_id):

@@ -85,10 +85,10 @@ def find_placement(
         (tuple(row[host] for row in fits), *((one.has[host], one.shared and one.shared[host]) for one in demands))
         for host in range(hosts)
     ]
-    alike = _Alike(groups, list(zip(classes, seen, strict=True)))
+    alike = _Symmetry(groups, list(zip(classes, seen, strict=True)))
     dead: set[Hashable] = set()
     # Coarser classes for pruning, based only on ``fits`` and the demands.
-    plain = _Alike(groups if any(demand.shared for demand in demands) else [None] * hosts, seen)
+    plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, seen)
     ways: dict[Hashable, bool] = {}
     most_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
     looked_at = 0
@@ -139,7 +139,7 @@ def find_placement(
     return descend(())
 
 
-class _Alike:
+class _Symmetry:
     """Detects placements that differ only by swapping equivalent nodes within a group, or equivalent groups.
 
     ``classes`` gives each host node a number that identifies its group and fingerprint.

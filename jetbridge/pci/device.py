@@ -328,7 +328,7 @@ def _check_status(action: str, device: PciDevice) -> None:
     sources = LIFE[action].sources
     if device.status not in sources:
         raise PciDeviceInvalidStatus(
-            node_id=device.compute_node_id, address=device.address, status=device.status, wanted=_words(sources)
+            node_id=device.compute_node_id, address=device.address, status=device.status, wanted=_status_list(sources)
         )
 
 
@@ -365,7 +365,7 @@ def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevi
             node_id=device.compute_node_id,
             address=device.address,
             status=parent.status,
-            wanted=_words(transition.parent),
+            wanted=_status_list(transition.parent),
         )
     moved = {child.address: _becomes(child, transition.children_become) for child in children}
     if parent is not None:
@@ -381,5 +381,5 @@ def _becomes(relative: PciDevice, becomes: Mapping[Status, Status] | None) -> Pc
     return replace(relative, status=(becomes or {}).get(relative.status, relative.status))
 
 
-def _words(statuses: Iterable[Status]) -> str:
+def _status_list(statuses: Iterable[Status]) -> str:
     return "[" + ", ".join(sorted(statuses)) + "]"

@@ -85,7 +85,7 @@ def _jointly(
     cells: AffinityCells | None = None,
     providers: ProviderChoice | None = None,
 ) -> Choice | Refusal:
-    teams = _teams(requests, providers)
+    teams = _identical_groups(requests, providers)
     if len(teams) == len(requests):
         return _in_some_order(pools, requests, cells, providers)
     answer = _in_some_order(
@@ -97,7 +97,7 @@ def _jointly(
     return first if isinstance(first, Choice) else first.refusal
 
 
-def _teams(requests: Sequence[PciRequest], providers: ProviderChoice | None) -> list[list[PciRequest]]:
+def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice | None) -> list[list[PciRequest]]:
     """Group identical single-device requests, such as a server's ports on one network. Other requests stay alone.
 
     Fitted as one request, a group gets devices that are close together, and its internal order does not matter.
@@ -106,11 +106,11 @@ def _teams(requests: Sequence[PciRequest], providers: ProviderChoice | None) -> 
     teams: dict[Hashable, list[PciRequest]] = {}
     for at, request in enumerate(requests):
         alone = request.count != 1 or request.request_id in bound
-        teams.setdefault(at if alone else _asked(request, providers), []).append(request)
+        teams.setdefault(at if alone else _request_key(request, providers), []).append(request)
     return list(teams.values())
 
 
-def _asked(request: PciRequest, providers: ProviderChoice | None) -> Hashable:
+def _request_key(request: PciRequest, providers: ProviderChoice | None) -> Hashable:
     """Return a key that is equal for interchangeable requests."""
     choice = providers or ProviderChoice()
     return (
@@ -152,7 +152,7 @@ def _in_some_order(
     if supply.is_short_of(order):
         return first.refusal
     orders = islice(permutations(order), MAX_ORDERS)
-    asked = [_asked(request, providers) for request in requests]
+    asked = [_request_key(request, providers) for request in requests]
     tried = {tuple(asked)}
     while last.served and len(tried) < MAX_ORDERS:
         if supply.is_short_of(order[: last.served + 1]):
@@ -172,7 +172,7 @@ def _in_some_order(
 
 def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | None:
     """Return why ``fit`` would refuse the requests, or None. For a single request, skip device selection if possible."""
-    if len(requests) == 1 and _has_plenty(pools, requests[0]):
+    if len(requests) == 1 and _clearly_fits(pools, requests[0]):
         return None
     answer: Choice | Candidates | Refusal
     if any(pool.wiring for pool in pools):
@@ -182,7 +182,7 @@ def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | 
     return answer if isinstance(answer, Refusal) else None
 
 
-def _has_plenty(pools: Sequence[Pool], request: PciRequest) -> bool:
+def _clearly_fits(pools: Sequence[Pool], request: PciRequest) -> bool:
     """Check quickly that the request clearly fits, as on most hosts. VFs are ignored: they and their PF conflict."""
     usable = sum(
         [
@@ -230,7 +230,7 @@ def effect(
     """
     alike: dict[Hashable, list[tuple[Pool, int]]] = {}
     for request in requests:
-        key = (request.alias_name, _asked(request, None)) if request.count == 1 else request.request_id
+        key = (request.alias_name, _request_key(request, None)) if request.count == 1 else request.request_id
         alike.setdefault(key, []).extend((take.pool, take.count) for take in choice.takes[request.request_id])
     several = [[pool for pool, _ in each] for each in alike.values() if sum(count for _, count in each) > 1]
     taken = [take for each in alike.values() for take in each]

@@ -20,7 +20,7 @@ from jetbridge.errors import (
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, ProviderSummary, Resources
-from jetbridge.placement.transport import Answer, Caller, Transport, detail_of, error_of, quoted
+from jetbridge.placement.transport import Caller, PlacementResponse, Transport, detail_of, error_of, quoted
 
 logger = logging.getLogger(__name__)
 
@@ -28,7 +28,7 @@ CONCURRENT = "placement.concurrent_update"
 IN_USE = "placement.inventory.inuse"
 CONFLICT_TRIES = 30
 """The maximum number of attempts for a write that conflicts with concurrent ones."""
-LONGEST_PAUSE_SECONDS = 0.05
+MAX_PAUSE_SECONDS = 0.05
 SETTLE_SECONDS = 0.5
 """How long to wait before taking over a consumer that has no allocations.
 
@@ -40,7 +40,7 @@ CHECK_SECONDS = 5.0
 """The timeout of a health check. It is short, so that a status request can report a hung Placement in time."""
 CONSUMER_CONFLICT = "consumer generation conflict"
 _EXPECTED = re.compile(rf"{CONSUMER_CONFLICT} - expected (\d+|null) but got")
-NOBODYS_GENERATION = -1
+IMPOSSIBLE_GENERATION = -1
 
 
 @dataclass(frozen=True)
@@ -60,7 +60,7 @@ class PlacementClient:
 
     def check(self, seconds: float = CHECK_SECONDS) -> None:
         """Send one request, without retries and with this timeout. Raises ``PlacementUnavailable``."""
-        replace(self, transport=replace(self.transport, patience=0, timeout=seconds)).provider_named("")
+        replace(self, transport=replace(self.transport, retry_seconds=0, timeout=seconds)).provider_named("")
 
     # --- providers ---
 
@@ -167,7 +167,7 @@ class PlacementClient:
                 break
         _checked(answer)
 
-    def _changed(self, uuid: str, answer: Answer) -> int:
+    def _changed(self, uuid: str, answer: PlacementResponse) -> int:
         if answer.status_code == 409:
             code, detail = error_of(answer)
             if code == IN_USE or "in use" in detail:
@@ -259,7 +259,7 @@ class PlacementClient:
                     settled = True
                     self.transport.pause(SETTLE_SECONDS)
                 continue
-            self.transport.pause(random.uniform(0, LONGEST_PAUSE_SECONDS))
+            self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
         raise PlacementConflict(reason=f"others changed the same providers {CONFLICT_TRIES} times")
 
     def replace_allocations(self, consumer: str, by_provider: Mapping[str, Resources], project: str, user: str) -> None:
@@ -296,7 +296,7 @@ class PlacementClient:
             code, detail = error_of(answer)
             if code != CONCURRENT:
                 break
-            self.transport.pause(random.uniform(0, LONGEST_PAUSE_SECONDS))
+            self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
         raise PlacementConflict(reason=detail)
 
     def delete_allocations(self, consumer: str) -> None:
@@ -305,7 +305,7 @@ class PlacementClient:
             answer = self._send("DELETE", f"/allocations/{quoted(consumer)}")
             if answer.status_code != 409:
                 break
-            self.transport.pause(random.uniform(0, LONGEST_PAUSE_SECONDS))
+            self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
         if answer.status_code != 404:
             _checked(answer)
 
@@ -337,7 +337,7 @@ class PlacementClient:
         self,
         inventories: Mapping[str, tuple[int, Mapping[str, Mapping[str, Any]]]],
         allocations: Mapping[str, ConsumerAllocations],
-    ) -> Answer:
+    ) -> PlacementResponse:
         body = {
             "inventories": {
                 uuid: {"resource_provider_generation": generation, "inventories": {k: dict(v) for k, v in of.items()}}
@@ -355,17 +355,17 @@ class PlacementClient:
         """
         if wanted.generation is not None or self.allocations(consumer).by_provider:
             return wanted
-        body = _written(replace(wanted, generation=NOBODYS_GENERATION))
+        body = _written(replace(wanted, generation=IMPOSSIBLE_GENERATION))
         answer = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
         return replace(wanted, generation=_expected_generation(detail_of(answer)))
 
     def _send(
         self, method: str, path: str, *, query: Mapping[str, str | Sequence[str]] | None = None, body: object = None
-    ) -> Answer:
+    ) -> PlacementResponse:
         return self.transport.request(self.caller, method, path, query=query, body=body)
 
 
-def _checked(answer: Answer) -> Answer:
+def _checked(answer: PlacementResponse) -> PlacementResponse:
     """Return the response. Raises ``PlacementRefused`` for an error status."""
     if answer.status_code >= 400:
         raise PlacementRefused(request=answer.request, reason=detail_of(answer))

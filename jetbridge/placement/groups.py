@@ -31,12 +31,12 @@ OWNERS = frozenset({OWNER_TRAIT, ACCELERATOR_TRAIT})
 
 NO_PROVIDER = "no provider"
 
-LARGEST_AMOUNT = 2**31 - 1
+MAX_AMOUNT = 2**31 - 1
 """Placement stores amounts as 32-bit integers."""
 
 GROUP_KINDS = ("resources", "trait", "member_of")
 
-LONGEST_SUFFIX = 64
+MAX_SUFFIX_LENGTH = 64
 """Placement's limit on the length of a group suffix (Placement API, granular resource requests)."""
 
 _KEY = re.compile(rf"({'|'.join(GROUP_KINDS)})([a-zA-Z0-9_-]+)?:(.*)", re.DOTALL)
@@ -90,9 +90,9 @@ def check_group_key(key: str, value: str) -> None:
     if match is None:
         return
     kind, suffix, name = match[1], match[2] or "", match[3]
-    if len(suffix) > LONGEST_SUFFIX:
+    if len(suffix) > MAX_SUFFIX_LENGTH:
         raise Invalid(
-            f"Extra spec {key}: the suffix of {kind} has {len(suffix)} characters: write at most {LONGEST_SUFFIX} between {kind} and the colon."
+            f"Extra spec {key}: the suffix of {kind} has {len(suffix)} characters: write at most {MAX_SUFFIX_LENGTH} between {kind} and the colon."
         )
     if kind in ("trait", "member_of"):
         if kind == "trait" and not is_trait(name):
@@ -113,7 +113,7 @@ def check_group_key(key: str, value: str) -> None:
             f"Extra spec {key}: {name!r} is not a resource class: use a standard one such as VGPU (`openstack resource class list`), or CUSTOM_"
             " followed by A to Z, 0 to 9 and underscores."
         )
-    if re.fullmatch("[0-9]{1,10}", value) is None or int(value) > LARGEST_AMOUNT:
+    if re.fullmatch("[0-9]{1,10}", value) is None or int(value) > MAX_AMOUNT:
         raise Invalid(f"Invalid value {value!r} for extra spec {key}: write a whole number, such as 1.")
     if name in SIZES and suffix and int(value):
         raise Invalid(

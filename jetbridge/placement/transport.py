@@ -23,7 +23,7 @@ from jetbridge.model.events import HopKind
 
 logger = logging.getLogger(__name__)
 
-PATIENCE_SECONDS = 10.0
+RETRY_SECONDS = 10.0
 """How long to retry failed connections. It exceeds the restart time of the embedded Placement."""
 PAUSE_SECONDS = 0.2
 TARGET = "placement"
@@ -45,7 +45,7 @@ class Caller:
 
 
 @dataclass(frozen=True)
-class Answer:
+class PlacementResponse:
     """A response from the Placement at ``url``. ``request`` is the method and path; ``body`` is the JSON, or None."""
 
     url: str
@@ -55,7 +55,7 @@ class Answer:
     response: Response = field(repr=False)
 
     @classmethod
-    def of(cls, response: Response, url: str) -> Answer:
+    def of(cls, response: Response, url: str) -> PlacementResponse:
         path = str(response.request.path_url).partition("?")[0]
         try:
             body = response.json()
@@ -94,7 +94,7 @@ class Answer:
 class Transport:
     """A thread-safe sender of Placement requests.
 
-    Failed connections are retried for ``patience`` seconds, or until ``stopping`` is set. ``timeout`` is the response
+    Failed connections are retried for ``retry_seconds`` seconds, or until ``stopping`` is set. ``timeout`` is the response
     timeout in seconds; None uses that of the adapter's session.
     """
 
@@ -102,7 +102,7 @@ class Transport:
     hops: HopTracer = field(default_factory=HopTracer)
     monotonic: Callable[[], float] = time.monotonic
     pause: Callable[[float], None] = time.sleep
-    patience: float = PATIENCE_SECONDS
+    retry_seconds: float = RETRY_SECONDS
     timeout: float | None = None
     stopping: threading.Event = field(default_factory=threading.Event)
 
@@ -119,7 +119,7 @@ class Transport:
         *,
         query: Mapping[str, str | Sequence[str]] | None = None,
         body: object = None,
-    ) -> Answer:
+    ) -> PlacementResponse:
         """Send a request and return the response. ``path`` must be quoted. A 200 response has a JSON object as body.
 
         Raises ``PlacementUnavailable`` without a response, and for 401, 403 and 5xx. A request whose connection broke
@@ -133,12 +133,12 @@ class Transport:
                 hop.attributes.update(
                     {name: value if isinstance(value, str) else " ".join(value) for name, value in query.items()}
                 )
-            answer = self._persistently(caller, method, target, body)
+            answer = self._send_with_retries(caller, method, target, body)
             hop.attributes["status"] = str(answer.status_code)
             return answer
 
-    def _persistently(self, caller: Caller, method: str, target: str, body: object) -> Answer:
-        limit = self.monotonic() + self.patience
+    def _send_with_retries(self, caller: Caller, method: str, target: str, body: object) -> PlacementResponse:
+        limit = self.monotonic() + self.retry_seconds
         while True:
             try:
                 response: Response = self.adapter.request(
@@ -160,7 +160,7 @@ class Transport:
                 # keystoneauth does not wrap some errors of bad options, such as a missing cafile or an invalid host
                 # name.
                 raise PlacementUnavailable(url=self.url, reason=_reason(error)) from error
-            answer = Answer.of(response, self.url)
+            answer = PlacementResponse.of(response, self.url)
             if answer.status_code >= 500 or answer.status_code in (401, 403):
                 hint = "; its user needs the roles admin and service" if answer.status_code == 403 else ""
                 raise PlacementUnavailable(url=self.url, reason=f"{answer.status_code} {detail_of(answer)}{hint}")
@@ -169,7 +169,7 @@ class Transport:
             return answer
 
 
-def error_of(answer: Answer) -> tuple[str, str]:
+def error_of(answer: PlacementResponse) -> tuple[str, str]:
     """Return an error response's code and detail, or "" and its text if it is not in Placement's format."""
     try:
         error: Mapping[str, Any] = answer.body["errors"][0]
@@ -178,7 +178,7 @@ def error_of(answer: Answer) -> tuple[str, str]:
         return "", answer.text.strip()[:300]
 
 
-def detail_of(answer: Answer) -> str:
+def detail_of(answer: PlacementResponse) -> str:
     return error_of(answer)[1]
 
 

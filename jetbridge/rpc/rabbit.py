@@ -71,7 +71,7 @@ class _Held:
     since: float = 0.0
     running: bool = False
     acknowledged: bool = False
-    given_back: bool = False
+    requeued: bool = False
 
 
 class Receiver:
@@ -276,15 +276,15 @@ class Receiver:
             if not held.copies:
                 held.since = time.monotonic()
             held.copies.append(raw)
-            held.given_back = False
+            held.requeued = False
         return held is new
 
     def _begin(self, message_id: str) -> bool:
         """Runs in the worker thread."""
         with self._held_lock:
             held = self._held[message_id]
-            held.running = not held.given_back
-            if held.given_back:
+            held.running = not held.requeued
+            if held.requeued:
                 del self._held[message_id]
             return held.running
 
@@ -316,8 +316,8 @@ class Receiver:
         with self._held_lock:
             copies, held.copies = held.copies, []
             held.acknowledged = held.running
-            held.given_back = not held.running
-        if held.given_back:
+            held.requeued = not held.running
+        if held.requeued:
             # A new copy, because a rejected one would count towards the queue's delivery limit.
             self._requeue(held)
         for raw in copies:

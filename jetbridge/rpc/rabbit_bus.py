@@ -135,7 +135,7 @@ class RabbitBus:
             deadline = self._clock() + timeout
             envelope = Envelope(context, method, message, deadline, hop.traceparent)
             try:
-                return wire.opened(self._send(envelope, topic, server, timeout))
+                return wire.decode_reply(self._send(envelope, topic, server, timeout))
             except TimeoutError as error:
                 raise MessageTimeout(topic=target, method=method, seconds=f"{timeout:g}") from error
 
@@ -236,20 +236,20 @@ class RabbitBus:
             error: JetbridgeError = UnknownDestination(topic=f"{target} with a method {envelope.method}")
             if not called:
                 logger.error("Dropped %s to %s: %s", envelope.method, target, error, extra=extra)
-            return wire.answer_error(error)
+            return wire.encode_error(error)
         before = (getattr(self._inside, "depth", 0), getattr(self._inside, "deadline", None))
         self._inside.depth, self._inside.deadline = before[0] + 1, envelope.deadline
         try:
             with self._hops.continued(envelope.trace):
                 answer = handler(envelope.context, envelope.payload)
-            return wire.answer_of(plain_message(answer or {}, f"answer of {target}.{envelope.method}"))
+            return wire.encode_reply(plain_message(answer or {}, f"answer of {target}.{envelope.method}"))
         except JetbridgeError as error:
             if not called:
                 logger.exception("%s of %s failed", envelope.method, target, extra=extra)
-            return wire.answer_error(error)
+            return wire.encode_error(error)
         except Exception as error:
             logger.exception("%s of %s failed", envelope.method, target, extra=extra)
-            return wire.answer_error(
+            return wire.encode_error(
                 JetbridgeError(f"{target} failed in {envelope.method}: {type(error).__name__}: {error}")
             )
         finally:

@@ -44,15 +44,15 @@ class Envelope:
         )
 
 
-def answer_of(payload: Mapping[str, Any]) -> dict[str, Any]:
+def encode_reply(payload: Mapping[str, Any]) -> dict[str, Any]:
     return {"answer": dict(payload)}
 
 
-def answer_error(error: JetbridgeError) -> dict[str, Any]:
+def encode_error(error: JetbridgeError) -> dict[str, Any]:
     return {"error": {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}}
 
 
-def opened(answer: Any) -> dict[str, Any]:
+def decode_reply(answer: Any) -> dict[str, Any]:
     """Return a reply's payload, or raise the handler's error with its original class."""
     if not isinstance(answer, Mapping) or ("answer" not in answer and "error" not in answer):
         raise JetbridgeError(f"Not an answer of Jetbridge: {answer!r}")
@@ -61,11 +61,11 @@ def opened(answer: Any) -> dict[str, Any]:
     return dict(answer["answer"])
 
 
-def _error(told: Mapping[str, Any]) -> JetbridgeError:
+def _error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
-    known = _classes().get(str(told["code"]), JetbridgeError)
-    error = known(str(told["message"]))
-    error.facts = dict(told["facts"])
+    known = _classes().get(str(encoded["code"]), JetbridgeError)
+    error = known(str(encoded["message"]))
+    error.facts = dict(encoded["facts"])
     return error
 
 

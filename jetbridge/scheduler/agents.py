@@ -18,14 +18,14 @@ _NONE: Facts = (False, False, None)
 
 @dataclass(frozen=True)
 class Agents:
-    """The status of all agents. ``hosts`` have an agent; ``unwell`` has those whose agent is disabled or down."""
+    """The status of all agents. ``hosts`` have an agent; ``unavailable`` has those whose agent is disabled or down."""
 
     hosts: frozenset[str] = frozenset()
-    unwell: Mapping[str, Facts] = field(default_factory=dict)
+    unavailable: Mapping[str, Facts] = field(default_factory=dict)
 
     def of(self, host: str) -> Facts:
-        if host in self.unwell:
-            return self.unwell[host]
+        if host in self.unavailable:
+            return self.unavailable[host]
         return _WELL if host in self.hosts else _NONE
 
 
@@ -43,17 +43,17 @@ class AgentWatch:
         Costs one query while all are healthy.
         """
         silent_since = now - timedelta(seconds=self._service_down_time)
-        census = services.census(conn, services.COMPUTE, silent_since)
+        census = services.counts(conn, services.COMPUTE, silent_since)
         hosts = self._known.hosts
         if (census.services, census.newest) != self._registered:
             self._registered = census.services, census.newest
             hosts = services.hosts_of(conn, services.COMPUTE)
-        unwell: dict[str, Facts] = {}
-        if census.unwell:
-            for host, service in services.unwell(conn, services.COMPUTE, silent_since).items():
+        unavailable: dict[str, Facts] = {}
+        if census.unavailable:
+            for host, service in services.unavailable(conn, services.COMPUTE, silent_since).items():
                 alive = service.is_alive(now, self._service_down_time)
-                unwell[host] = (not service.disabled, alive, service.disabled_reason)
-        agents = Agents(hosts, unwell)
+                unavailable[host] = (not service.disabled, alive, service.disabled_reason)
+        agents = Agents(hosts, unavailable)
         if agents != self._known:
             self._known = agents
         return self._known

@@ -349,8 +349,8 @@ class SchedulerManager:
         """
         began = utcnow() - timedelta(seconds=LEAVING_SECONDS)
         with self._database.read() as conn:
-            left = {uuid: node for uuid, node in consumers.left(conn, began).items() if uuid not in gone}
-            then = emptied(conn, now, left | consumers.leaving(conn, began))
+            left = {uuid: node for uuid, node in consumers.deleted_since(conn, began).items() if uuid not in gone}
+            then = emptied(conn, now, left | consumers.being_deleted(conn, began))
         gone.update(left)
         if then is now or time.monotonic() >= patience or not self._places(specs, then, exclude_hosts):
             return False
@@ -363,7 +363,7 @@ class SchedulerManager:
             while time.monotonic() < patience:
                 self._choosing_alone.wait(LEAVING_PAUSE_SECONDS)
                 with self._database.read() as conn:
-                    if consumers.left(conn, began).keys() - gone:
+                    if consumers.deleted_since(conn, began).keys() - gone:
                         return True
             return False
         finally:
@@ -531,7 +531,7 @@ class SchedulerManager:
             for spec in specs:
                 if spec.groups and spec.instance_uuid in placed:
                     request_specs.save(conn, _served(spec, placed[spec.instance_uuid][0]))
-            return consumers.entitled(conn, placed)
+            return consumers.may_keep_allocation(conn, placed)
 
         entitled = self._database.write(store)
         if self._placement is not None:

@@ -75,7 +75,7 @@ class SnapshotCache:
     def hosts_in(self, conn: Connection) -> Fleet:
         """Return the hosts as ``hosts`` does, but read them in the caller's transaction."""
         with self._lock:
-            now = generations.look(conn, self._generations)
+            now = generations.read(conn, self._generations)
             agents = self._agents.look(conn, self._now())
             moved = self._moved(now)
             loaded = self._load(conn, moved, agents, everything=len(moved) == len(now.ids)) if moved else {}

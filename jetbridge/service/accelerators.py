@@ -13,7 +13,7 @@ from jetbridge.accelerator import events
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.service import SERVICE_ROLE, AcceleratorService, BoundEvent
 from jetbridge.accelerator.session import GROUP, embedded_adapter, external_adapter
-from jetbridge.api.app import create_accelerator_door
+from jetbridge.api.app import create_accelerator_app
 from jetbridge.api.middleware.auth import Authenticator, PasswordEntry, Principal, stable_id
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
@@ -23,7 +23,7 @@ from jetbridge.rpc.bus import Bus
 from jetbridge.service.http import HttpServer
 from jetbridge.sessions import is_configured
 
-OURSELVES = Principal(
+SERVICE_PRINCIPAL = Principal(
     user_id=stable_id("user", "jetbridge"),
     user_name="jetbridge",
     project_id=stable_id("project", "jetbridge-services"),
@@ -44,21 +44,21 @@ def embedded_service(
     return AcceleratorService(database, notify, new_id, settings)
 
 
-class OwnDoor:
+class LoopbackServer:
     """Serves the embedded accelerator service on a loopback port, for this process only."""
 
     def __init__(self, service: AcceleratorService) -> None:
         # No password matches the empty hash, and tokens expire with the process.
-        users = {OURSELVES.user_name: PasswordEntry(OURSELVES, b"")}
+        users = {SERVICE_PRINCIPAL.user_name: PasswordEntry(SERVICE_PRINCIPAL, b"")}
         self._authenticator = Authenticator(users)
         self._server = HttpServer("127.0.0.1", 0)
         self._service = service
 
     def start(self) -> AcceleratorClient:
-        self._server.start(create_accelerator_door(self._service, self._authenticator))
+        self._server.start(create_accelerator_app(self._service, self._authenticator))
         issue = partial(_token, self._authenticator)
         url = f"{self._server.base_url}/accelerator/v2"
-        return AcceleratorClient(embedded_adapter(url, issue, OURSELVES.project_id))
+        return AcceleratorClient(embedded_adapter(url, issue, SERVICE_PRINCIPAL.project_id))
 
     def stop(self) -> None:
         self._server.stop()
@@ -70,4 +70,4 @@ def external_client(settings: Settings, hops: HopTracer) -> AcceleratorClient | 
 
 
 def _token(authenticator: Authenticator) -> str:
-    return authenticator.issue_token(OURSELVES)[0]
+    return authenticator.issue_token(SERVICE_PRINCIPAL)[0]

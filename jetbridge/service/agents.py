@@ -50,7 +50,7 @@ MAX_PASSES_PER_SECOND = 3
 
 
 @dataclass(frozen=True)
-class AgentKit:
+class AgentResources:
     """The resources that all agents of a process share.
 
     ``hold`` locks hosts for this process, or raises.
@@ -129,7 +129,7 @@ class AgentKit:
     def reports(self) -> ReportQueue:
         return ReportQueue(partial(_submit, self.reporting))
 
-    def retire_gone_hosts(self) -> None:
+    def retire_removed_hosts(self) -> None:
         """Delete the providers of removed hosts from Placement, in the background."""
 
         def retire() -> None:
@@ -154,8 +154,8 @@ def _submit(executor: Executor, work: Callable[[], None]) -> None:
 class Agents:
     """Starts and stops this process's agents, and schedules their periodic passes."""
 
-    def __init__(self, kit: AgentKit) -> None:
-        self._kit = kit
+    def __init__(self, resources: AgentResources) -> None:
+        self._resources = resources
         self._agents: dict[str, ComputeAgent] = {}
         self._served: set[str] = set()
         """The hosts that have ever had an agent in this process. Its operations may still be running."""
@@ -165,17 +165,19 @@ class Agents:
         fresh = {agent.host.name: agent for agent in agents}
         if not fresh:
             return
-        kit = self._kit
-        kit.hold(fresh.keys())
-        kit.database.write(
-            lambda conn: services.register(conn, list(fresh), COMPUTE, "compute", kit.owner, kit.new_id, now=kit.now())
+        resources = self._resources
+        resources.hold(fresh.keys())
+        resources.database.write(
+            lambda conn: services.register(
+                conn, list(fresh), COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
+            )
         )
-        gone = kit.dead_owners()
+        gone = resources.dead_owners()
         settings = next(iter(fresh.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
         threads = ThreadPoolExecutor(min(len(fresh), settings.workers), thread_name_prefix="start")
         unresumed = {}
-        with kit.reports.held():
+        with resources.reports.held():
             try:
                 for name, outcome in [
                     (name, threads.submit(agent.start, gone, succeeds=name in self._served))
@@ -193,7 +195,7 @@ class Agents:
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
             self._watch(agent, interval, after=interval * (number + 1) / len(fresh))
             self._resume_later(agent.host.name, unresumed[agent.host.name], resume.RETRY_SECONDS)
-        kit.retire_gone_hosts()
+        resources.retire_removed_hosts()
 
     def _resume_later(self, host: str, failed: resume.Failed, pauses: Sequence[float]) -> None:
         def retry() -> None:
@@ -201,26 +203,26 @@ class Agents:
                 self._resume_later(host, agent.retry_resume(failed), pauses[1:])
 
         if failed and pauses:
-            self._kit.later(f"resume on {host}", pauses[0], retry)
+            self._resources.later(f"resume on {host}", pauses[0], retry)
         elif failed:
             logger.error("Gave up resuming servers on host %s. Start them by hand: %s", host, ", ".join(failed))
 
     def _watch(self, agent: ComputeAgent, interval: float, *, after: float) -> None:
-        self._kit.ticker.add(f"host {agent.host.name}", interval, partial(self._periodic, agent), after=after)
+        self._resources.ticker.add(f"host {agent.host.name}", interval, partial(self._periodic, agent), after=after)
 
     def _periodic(self, agent: ComputeAgent) -> None:
-        agent.periodic(self._kit.dead_owners)
+        agent.periodic(self._resources.dead_owners)
         prune_image_cache(agent.host)
 
     def settle_reports(self, seconds: float) -> bool:
         """Wait until each host's report to Placement has succeeded or failed. Return False on timeout."""
-        return self._kit.reports.settle(seconds)
+        return self._resources.reports.settle(seconds)
 
     def remove(self, name: str) -> None:
         """Stop serving a host. Its connection stays open, because operations continue and the host may return."""
         agent = self._agents.pop(name, None)
         if agent is not None:
-            self._kit.ticker.remove(f"host {name}")
+            self._resources.ticker.remove(f"host {name}")
             agent.retire()
 
     def stop(self) -> None:
@@ -247,7 +249,7 @@ class Agents:
         if before is None:
             self.start([agent])
             return
-        self._kit.ticker.remove(f"host {agent.host.name}")
+        self._resources.ticker.remove(f"host {agent.host.name}")
         before.hand_over()
         try:
             self.start([agent])
@@ -266,7 +268,7 @@ def naming_host(host: str) -> Iterator[None]:
         raise type(error)(f"Host {host}: {error.message}") from error
 
 
-def local_agent(kit: AgentKit, settings: Settings, state_dir: Path) -> ComputeAgent:
+def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) -> ComputeAgent:
     """Build this machine's agent. Raises ``HypervisorUnavailable``, with install advice, if libvirt is unreachable."""
     from jetbridge.virt.libvirt.connection import LibvirtConnection  # needs libvirt-python, which a fleet doesn't
     from jetbridge.virt.libvirt.files import LocalHostFiles
@@ -275,9 +277,11 @@ def local_agent(kit: AgentKit, settings: Settings, state_dir: Path) -> ComputeAg
 
     def hosts_of_local_guests() -> Iterator[str]:
         with closing(LibvirtConnection(settings.connection_uri, machine, state_dir)) as probe:
-            yield from hosts_of_guests(kit.database, probe)
+            yield from hosts_of_guests(resources.database, probe)
 
-    name = host_name(kit.database, state_dir, machine, configured=bool(settings.host), inferred=hosts_of_local_guests())
+    name = host_name(
+        resources.database, state_dir, machine, configured=bool(settings.host), inferred=hosts_of_local_guests()
+    )
     store_host_name(state_dir, name)
     if name != machine:
         logger.warning("This machine is now called %s. It stays host %s, with its servers", machine, name)
@@ -293,7 +297,7 @@ def local_agent(kit: AgentKit, settings: Settings, state_dir: Path) -> ComputeAg
             closed,
         )
     disk_gb = shutil.disk_usage(state_dir).total // 1024**3
-    return kit.agent(
+    return resources.agent(
         name,
         connection,
         LocalHostFiles("/", name, helper),

@@ -33,7 +33,7 @@ from jetbridge.steps.runtime import Observer, nobody
 
 logger = logging.getLogger(__name__)
 
-NAMED = 10
+MAX_NAMED = 10
 """How many hosts a warning names."""
 
 
@@ -104,13 +104,13 @@ class AllInOne(Process):
         self._open_placement()
         self._open_accelerators(server.port)
         self._open_bus(lambda executor: InProcessBus(executor, self.hops))
-        conductor = self._serve_brain()
+        conductor = self._start_control_plane()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
-        self._name_hosts_left_over()
+        self._warn_of_unserved_hosts()
         conductor.reconcile(starting=True)
-        self._look_after(conductor)
+        self._schedule_conductor_tasks(conductor)
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
-        self._live()
+        self._start_heartbeat()
         if self.embedded:
             try:
                 self.embedded.settle()
@@ -128,7 +128,7 @@ class AllInOne(Process):
         self.host_name = host_name(self.database, path, self.host_name, configured=configured, inferred=earlier)
         store_host_name(path, self.host_name)
 
-    def _name_hosts_left_over(self) -> None:
+    def _warn_of_unserved_hosts(self) -> None:
         """Warn about hosts from an earlier start that this one does not serve, to explain why they are down."""
         assert self.agents is not None
         with self.database.read() as conn:
@@ -142,10 +142,10 @@ class AllInOne(Process):
             " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or keep installations"
             " apart by --state-dir",
             source,
-            some(left, NAMED),
+            some(left, MAX_NAMED),
         )
 
-    def _serve_brain(self) -> ConductorTasks:
+    def _start_control_plane(self) -> ConductorTasks:
         self._register(self.host_name, ("nova-conductor", "conductor"), ("nova-scheduler", "scheduler"))
         self.bus.serve("scheduler", SchedulerManager(self.database, self.settings, placement=self.placement).handlers())
         conductor = self._conductor_tasks()

@@ -48,7 +48,7 @@ class ApiProcess(SeparateProcess):
         self._undo.callback(server.stop)
         require_writable(settings.image_dir)
         self._open(server.port)
-        with self.state.alone("images"):
+        with self.state.exclusive("images"):
             self.images.install_builtin()
-        self._live()
+        self._start_heartbeat()
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)

@@ -47,7 +47,7 @@ class ComputeProcess(SeparateProcess):
 
     def _start(self) -> str:
         self._open()
-        self._live()  # before the agents: a fleet starts slowly, and its heartbeat must not time out meanwhile
+        self._start_heartbeat()  # before the agents: a fleet starts slowly, and its heartbeat must not time out meanwhile
         self._fleet_agents = self._open_agents(hold=self._hold, part=self._part)
         self._settle_reports()
         return self.name

@@ -15,7 +15,7 @@ class ConductorProcess(SeparateProcess):
         self._register(self.name, ("nova-conductor", "conductor"))
         conductor = self._conductor_tasks()
         conductor.reconcile()
-        self._look_after(conductor)
-        self._live()
+        self._schedule_conductor_tasks(conductor)
+        self._start_heartbeat()
         self.bus.serve("conductor", conductor.handlers())
         return self.name

@@ -94,9 +94,9 @@ class ConductorTasks:
 
     def _retire_hosts(self, context: RequestContext, payload: payloads.Empty) -> None:
         """Delete the providers of removed hosts from Placement."""
-        self._retire_gone(self._placement.by("conductor", context))
+        self._retire_removed(self._placement.by("conductor", context))
 
-    def _retire_gone(self, client: PlacementClient) -> None:
+    def _retire_removed(self, client: PlacementClient) -> None:
         try:
             retire_hosts(self._database, client)
         except JetbridgeError as error:
@@ -123,7 +123,7 @@ class ConductorTasks:
         self._manager.send_again()
         self._workflows.reconcile(self._dead_owners())
         self._ledger.give_back_abandoned()
-        self._retire_gone(self._placement.by("conductor"))  # only now: providers with allocations cannot be deleted
+        self._retire_removed(self._placement.by("conductor"))  # only now: providers with allocations cannot be deleted
         answer_for_gone_hosts(self._database, now=utcnow, service_down_time=self._settings.service_down_time)
         if not starting:
             shelve_expired(self._database, self._bus, utcnow(), self._settings.service_down_time)

@@ -29,7 +29,7 @@ from jetbridge.numa.networks import check_physnets
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.rpc import payloads, replies
-from jetbridge.service.agents import AgentKit, Agents, naming_host
+from jetbridge.service.agents import AgentResources, Agents, naming_host
 from jetbridge.service.host_identity import host_name, hosts_of_guests, store_host_name
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import HostFiles
@@ -82,7 +82,7 @@ class FleetAgents:
     def __init__(
         self,
         agents: Agents,
-        kit: AgentKit,
+        resources: AgentResources,
         fleet: Fleet,
         base: Settings,
         state_dir: Path,
@@ -90,7 +90,7 @@ class FleetAgents:
         part: Callable[[Fleet], Fleet] = lambda fleet: fleet,
     ) -> None:
         self._agents = agents
-        self._kit = kit
+        self._resources = resources
         self._base = base
         self._folder = state_dir / "sim"
         self._part = part
@@ -183,7 +183,7 @@ class FleetAgents:
 
     def _agent(self, host: FleetHost, settings: Settings) -> ComputeAgent:
         machine, answers = self._machines[host.name], {"reload_fleet": self.reload}
-        return self._kit.agent(
+        return self._resources.agent(
             host.name, machine.connection, machine.files, settings, host.disk_gb, machine.locks, answers
         )
 
@@ -199,7 +199,7 @@ class FleetAgents:
 
     def _check_name(self, host: FleetHost, connection: SimulatedConnection) -> None:
         """Refuse the folder of a machine that the database knows under another name."""
-        database, folder = self._kit.database, self._folder / host.name
+        database, folder = self._resources.database, self._folder / host.name
         if folder.exists():
             host_name(database, folder, host.name, configured=True, inferred=hosts_of_guests(database, connection))
 
@@ -223,7 +223,7 @@ class FleetAgents:
         """
         self._agents.remove(name)
         del self._hosts[name]
-        owner, now = self._kit.owner, self._kit.now()
+        owner, now = self._resources.owner, self._resources.now()
 
         def forget(conn: Connection) -> bool:
             services.withdraw(conn, owner, [name])
@@ -234,6 +234,6 @@ class FleetAgents:
                 return False
             return True
 
-        gone = self._kit.database.write(forget)
-        self._kit.retire_gone_hosts()
+        gone = self._resources.database.write(forget)
+        self._resources.retire_removed_hosts()
         return gone

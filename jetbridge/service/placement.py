@@ -24,12 +24,12 @@ from jetbridge.service.statedir import owner_only
 logger = logging.getLogger(__name__)
 
 STOP_SECONDS = 5.0
-SHORTEST_LIFE_SECONDS = 5.0
+MIN_UPTIME_SECONDS = 5.0
 """A child that exits sooner is restarted only after a pause, because it would probably fail the same way."""
 PAUSE_SECONDS = 2.0
 BACKLOG = 512
 START_SECONDS = 60.0
-LOOK_SECONDS = 0.5
+POLL_SECONDS = 0.5
 
 
 class Child(Protocol):
@@ -121,7 +121,7 @@ class EmbeddedPlacement:
 
     def _answers(self) -> bool:
         try:
-            with socket.create_connection(self._socket.getsockname()[:2], LOOK_SECONDS) as connection:
+            with socket.create_connection(self._socket.getsockname()[:2], POLL_SECONDS) as connection:
                 connection.sendall(b"GET / HTTP/1.0\r\nHost: localhost\r\n\r\n")
                 return bool(connection.recv(1))
         except OSError:
@@ -149,7 +149,7 @@ class EmbeddedPlacement:
                 return
             if not self._stopping.is_set():
                 logger.error("The embedded Placement ended with %s, see %s: it is started again", code, self._log)
-                if time.monotonic() - began < SHORTEST_LIFE_SECONDS:
+                if time.monotonic() - began < MIN_UPTIME_SECONDS:
                     self._stopping.wait(PAUSE_SECONDS)
             with self._changing:
                 if self._stopping.is_set():

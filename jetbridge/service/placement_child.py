@@ -20,7 +20,7 @@ from pathlib import Path
 import waitress.server
 
 from jetbridge.api.middleware.auth import Authenticator, basic_credentials, parse_user
-from jetbridge.api.middleware.guards import complaint_about, is_loopback
+from jetbridge.api.middleware.guards import is_loopback, refusal_reason
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.identity.throttle import LoginThrottle
 from jetbridge.placement.application import load_application
@@ -32,9 +32,9 @@ KEEP_ALIVE_SECONDS = 75
 CONNECTIONS = 1000
 
 
-def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
-    """Serve until EOF on the file descriptor ``lifeline``. SQLite keeps all commits, so no cleanup is needed then."""
-    threading.Thread(target=_follow, args=(lifeline,), name="lifeline", daemon=True).start()
+def serve(config: ChildConfig, listener: socket.socket, parent_pipe: int) -> None:
+    """Serve until EOF on the file descriptor ``parent_pipe``. SQLite keeps all commits, so no cleanup is needed then."""
+    threading.Thread(target=_follow, args=(parent_pipe,), name="lifeline", daemon=True).start()
     # Ctrl-C is for the parent, which stops this process when it no longer needs it.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.getLogger("waitress.queue").setLevel(logging.ERROR)  # it warns of each request that waits for another
@@ -51,7 +51,7 @@ def serve(config: ChildConfig, listener: socket.socket, lifeline: int) -> None:
     loopback = is_loopback(config.listen)
     middleware = AuthMiddleware(
         load_application(Path(config.database)),
-        check_headers=lambda host, origins: complaint_about(host, origins, loopback=loopback),
+        check_headers=lambda host, origins: refusal_reason(host, origins, loopback=loopback),
         identify=_identify(authenticator),
         own_token=config.own_token,
     )
@@ -83,8 +83,8 @@ def _identify(authenticator: Authenticator) -> Callable[[str | None, str], Calle
     return identify
 
 
-def _follow(lifeline: int) -> None:
-    while os.read(lifeline, 1):
+def _follow(parent_pipe: int) -> None:
+    while os.read(parent_pipe, 1):
         pass
     os._exit(0)
 

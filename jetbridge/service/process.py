@@ -41,8 +41,8 @@ from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import LAST_SECONDS
-from jetbridge.service.accelerators import OwnDoor, embedded_service, external_client
-from jetbridge.service.agents import AgentKit, Agents, local_agent
+from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
+from jetbridge.service.agents import AgentResources, Agents, local_agent
 from jetbridge.service.conductor_tasks import ConductorTasks
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
@@ -58,7 +58,7 @@ from jetbridge.steps.runtime import Observer, nobody
 logger = logging.getLogger(__name__)
 
 HOUR = 3600.0
-AWAY_SECONDS = 10.0
+SHUTDOWN_RETRY_SECONDS = 10.0
 """How long a stopping process waits for an unreachable database."""
 FEW_HOSTS = 20
 FIRST_REPORTS_SECONDS = 60.0
@@ -128,7 +128,7 @@ class Process:
 
     def stop(self) -> None:
         """Finish running work and release everything, in reverse order of starting. Idempotent."""
-        self._hurry()
+        self._limit_database_retries()
         self._undo.close()
 
     def hangup(self) -> None:
@@ -145,14 +145,14 @@ class Process:
         public = self.settings.api_public_endpoint
         return url is not None and (bool(public and url.startswith(f"{public.rstrip('/')}/")) or leads_to(url, port))
 
-    def builds_under_way(self) -> int:
+    def running_operations(self) -> int:
         """Count this process's running operations, which ``stop`` would wait for, or 0 if the database is unreachable.
 
         Call this only when stopping: it sets the database's shutdown deadline.
         """
         if not self._has_database:
             return 0
-        self._hurry()
+        self._limit_database_retries()
         try:
             with self.database.read() as conn:
                 return sum(build.owner == self._owner for build in operations.running(conn))
@@ -164,9 +164,9 @@ class Process:
         """False in the Placement process, and before start-up has opened the database."""
         return "database" in vars(self)
 
-    def _hurry(self) -> None:
+    def _limit_database_retries(self) -> None:
         if self._has_database:
-            self.database.hurry(AWAY_SECONDS)
+            self.database.set_shutdown_deadline(SHUTDOWN_RETRY_SECONDS)
 
     def _start(self) -> str:
         raise NotImplementedError
@@ -231,9 +231,9 @@ class Process:
         client = None if ourselves else external_client(self.settings, self.hops)
         if client is None and port is not None:
             self.accelerators = embedded_service(self.database, lambda: self.bus, new_id, self.settings)
-            door = OwnDoor(self.accelerators)
-            self._undo.callback(door.stop)
-            client = replace(door.start(), hops=self.hops)
+            loopback = LoopbackServer(self.accelerators)
+            self._undo.callback(loopback.stop)
+            client = replace(loopback.start(), hops=self.hops)
         self.bindings = ServerBindings(self.database, client, utcnow, NEEDS_ENDPOINT)
 
     def _open_bus(self, make: Callable[[Executor], Bus]) -> None:
@@ -251,8 +251,8 @@ class Process:
         self.ticker = Ticker(self._submit)
         self._undo.callback(self.ticker.stop)
         # Heartbeats have their own thread. Queued behind a hundred builds, they would time out.
-        self._pulse = Ticker(lambda beat: beat())
-        self._undo.callback(self._pulse.stop)
+        self._heartbeat_ticker = Ticker(lambda beat: beat())
+        self._undo.callback(self._heartbeat_ticker.stop)
         self._undo.callback(self.bus.stop)
 
     def _register(self, name: str, *binaries: tuple[str, str]) -> None:
@@ -269,16 +269,22 @@ class Process:
     def _refuse_served(self, binary: str | None = None, hosts: Collection[str] | None = None) -> None:
         """Refuse services that another process runs. Waits for two heartbeat intervals to see whether it is alive."""
         settings = self.settings
-        patience = 2.0 * max(settings.report_interval, 1)
+        heartbeat_wait = 2.0 * max(settings.report_interval, 1)
         refuse_served(
-            self.database, self._owner, patience, settings.service_down_time, binary, hosts, pause=self._ending.wait
+            self.database,
+            self._owner,
+            heartbeat_wait,
+            settings.service_down_time,
+            binary,
+            hosts,
+            pause=self._ending.wait,
         )
 
     def _open_agents(
         self, hold: Callable[[Collection[str]], None], part: Callable[[Fleet], Fleet]
     ) -> FleetAgents | None:
         """Start the agents. ``hold`` locks hosts before they are touched, and ``part`` selects the fleet's hosts."""
-        kit = AgentKit(
+        resources = AgentResources(
             database=self.database,
             bus=self.bus,
             images=self.images,
@@ -298,11 +304,11 @@ class Process:
             hold=hold,
             neutron=self.neutron,
         )
-        self.agents = Agents(kit)
+        self.agents = Agents(resources)
         if self._fleet is None:
-            self.agents.start([local_agent(kit, self.settings, self.state.path)])
+            self.agents.start([local_agent(resources, self.settings, self.state.path)])
             return None
-        fleet = FleetAgents(self.agents, kit, self._fleet, self._base, self.state.path, part=part)
+        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, part=part)
         fleet.start()
         return fleet
 
@@ -331,15 +337,15 @@ class Process:
 
     # --- periodic tasks ---
 
-    def _look_after(self, conductor: ConductorTasks) -> None:
+    def _schedule_conductor_tasks(self, conductor: ConductorTasks) -> None:
         """Schedule the periodic tasks that at least one conductor must run."""
         self.ticker.add("requests", max(self.settings.update_resources_interval, 1), conductor.reconcile)
         self.ticker.add("purge", HOUR, self._purge, after=60)
 
-    def _live(self) -> None:
+    def _start_heartbeat(self) -> None:
         """Start the heartbeat and the periodic tasks."""
-        self._pulse.add("heartbeat", max(self.settings.report_interval, 1), self._heartbeat)
-        self._pulse.start()
+        self._heartbeat_ticker.add("heartbeat", max(self.settings.report_interval, 1), self._heartbeat)
+        self._heartbeat_ticker.start()
         self.ticker.start()
 
     def _heartbeat(self) -> None:

@@ -12,6 +12,6 @@ class SchedulerProcess(SeparateProcess):
     def _start(self) -> str:
         self._open()
         self._register(self.name, ("nova-scheduler", "scheduler"))
-        self._live()
+        self._start_heartbeat()
         self.bus.serve("scheduler", SchedulerManager(self.database, self.settings, placement=self.placement).handlers())
         return self.name

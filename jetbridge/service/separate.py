@@ -26,10 +26,10 @@ BINARIES = {"compute": "nova-compute"}
 
 
 class SeparateProcess(Process):
-    """A separate service. ``role`` names its lock, log and queue. A machine runs at most ``most`` of each role."""
+    """A separate service. ``role`` names its lock, log and queue. A machine runs at most ``max_processes`` of each role."""
 
     role: ClassVar[str]
-    most: ClassVar[int] = 64
+    max_processes: ClassVar[int] = 64
     asks_placement: ClassVar[bool] = True
 
     name: str
@@ -49,7 +49,7 @@ class SeparateProcess(Process):
                 " `jetbridge placement` on one machine, or use the one that is there, and write endpoint_override = http://HOST:8778 in the"
                 " section [placement] of a file jetbridge.conf"
             )
-        number = self.state.take_role(self.role, self.most)
+        number = self.state.take_role(self.role, self.max_processes)
         self._undo.callback(self.state.release)
         self.name = self.host_name if number == 1 else f"{self.host_name}:{number}"
         self._open_log(self.state.log_of(self.role, number))
@@ -83,7 +83,7 @@ class SeparateProcess(Process):
         if not database.is_sqlite:
             database.check_schema()
             return
-        with self.state.alone("upgrade"):
+        with self.state.exclusive("upgrade"):
             database.upgrade()
 
     def _is_served(self, topic: str, server: str) -> bool:

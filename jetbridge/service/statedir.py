@@ -74,13 +74,13 @@ class StateDir:
     def clouds(self) -> Path:
         return self.path / "clouds.yaml"
 
-    def take_role(self, role: str, most: int) -> int:
-        """Share the folder with other services, and lock and return the role's first free number from 1 to ``most``.
+    def take_role(self, role: str, max_processes: int) -> int:
+        """Share the folder with other services, and lock and return the role's first free number from 1 to ``max_processes``.
 
         Raises ``StateDirInUse``.
         """
         self.take(shared=True)
-        for number in range(1, most + 1):
+        for number in range(1, max_processes + 1):
             lock = _lock_file(self.path / f"{numbered(role, number)}.lock")
             try:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -89,7 +89,7 @@ class StateDir:
                 holder = lock.read().strip() or "unknown"
                 lock.close()
                 continue
-            _sign(lock)
+            _write_pid(lock)
             self._own.append(lock)
             return number
         self.release()
@@ -110,7 +110,7 @@ class StateDir:
             ) from error
 
     @contextmanager
-    def alone(self, what: str) -> Iterator[None]:
+    def exclusive(self, what: str) -> Iterator[None]:
         """Hold the lock named ``what``. Other processes on this machine wait for it."""
         with _lock_file(self.path / f"{what}.lock") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
@@ -132,7 +132,7 @@ class StateDir:
             holder = lock.read().strip() or "unknown"
             lock.close()
             raise StateDirInUse(path=self.path, pid=holder) from None
-        _sign(lock)
+        _write_pid(lock)
         self._lock = lock
 
     def release(self) -> None:
@@ -161,7 +161,7 @@ def _lock_file(path: Path) -> IO[str]:
     return open(path, "a+", encoding="ascii", opener=owner_only)
 
 
-def _sign(lock: IO[str]) -> None:
+def _write_pid(lock: IO[str]) -> None:
     lock.truncate(0)
     lock.write(f"{os.getpid()}\n")
     lock.flush()

@@ -58,8 +58,8 @@ def paths_of(devices: Sequence[NodeDevice], files: HostFiles) -> Mapping[str, st
         for device in devices
         if device.net and device.parent in addresses
     }
-    return {**interfaces, **_turned(vdpa_devices(devices, files).items())}
+    return {**interfaces, **_inverted(vdpa_devices(devices, files).items())}
 
 
-def _turned(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
+def _inverted(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
     return {path: address for address, path in pairs if path}

@@ -28,7 +28,7 @@ from jetbridge.pci.flavor import requests_from_flavor
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from jetbridge.pci.request import requests_from_json, requests_to_json
 from jetbridge.pci.sync import synchronise
-from jetbridge.placement.groups import LARGEST_AMOUNT, flavor_groups
+from jetbridge.placement.groups import MAX_AMOUNT, flavor_groups
 from jetbridge.placement.names import is_resource_class, is_trait
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.hostfacts import SysfsFacts
@@ -291,7 +291,7 @@ def _use_groups(specs: dict[str, str], folder: Path) -> None:
         assert group.resources or not group.suffixed
         for name, amount in group.resources.items():
             assert is_resource_class(name)
-            assert 1 <= amount <= LARGEST_AMOUNT, "Placement keeps it"
+            assert 1 <= amount <= MAX_AMOUNT, "Placement keeps it"
         assert all(is_trait(name) for name in group.required | group.forbidden)
         assert len(group.requester_id) <= 64
     ineffective(specs)

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.db.engine import PATIENCE_SECONDS
+from jetbridge.db.engine import RETRY_SECONDS
 from jetbridge.rpc.broker import SEND_SECONDS
 from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
@@ -56,7 +56,7 @@ def test_all_services_stop_promptly_during_a_database_outage(begin: Begin, datab
     try:
         began = time.monotonic()
         cloud.stop()
-        assert time.monotonic() - began < PATIENCE_SECONDS
+        assert time.monotonic() - began < RETRY_SECONDS
     finally:
         server.start()
     assert "the heartbeat will time out in" in cloud.log()

@@ -61,18 +61,18 @@ def ineffective(specs: Mapping[str, str]) -> list[str]:
     Its value is unsupported, its key looks like a misspelling, or it counts devices that the guest will not get. Such
     specs are still stored, because the API allows any key.
     """
-    told = []
+    warnings = []
     for key, value in specs.items():
-        near, known = _meant(key), flavor_key(key)
+        near, known = _nearest_key(key), flavor_key(key)
         if known is not None and not known.supports(known.syntax.parse(value)):
-            told.append(f"extra spec {key}={value} is not supported ({known.meaning}): new servers will be refused")
+            warnings.append(f"extra spec {key}={value} is not supported ({known.meaning}): new servers will be refused")
         elif near is not None:
-            told.append(f"extra spec {key} is not known and has no effect: did you mean {near}?")
+            warnings.append(f"extra spec {key} is not known and has no effect: did you mean {near}?")
         elif is_group_key(key) and key.partition(":")[2].startswith(PCI_CLASS):
-            told.append(
+            warnings.append(
                 f"extra spec {key} counts devices in Placement and gives none to the guest: ask for them with {ALIAS}=NAME:COUNT"
             )
-    return told
+    return warnings
 
 
 def warn_of_ineffective(flavor: str, specs: Mapping[str, str], request_id: str, server: str | None = None) -> None:
@@ -80,7 +80,7 @@ def warn_of_ineffective(flavor: str, specs: Mapping[str, str], request_id: str, 
         logger.warning("Flavor %s: %s", flavor, text, extra={"request_id": request_id, "server": server})
 
 
-def _meant(key: str) -> str | None:
+def _nearest_key(key: str) -> str | None:
     """Return the known key that an unknown key resembles, if any."""
     if flavor_key(key) is not None:
         return None
@@ -96,7 +96,7 @@ def _check(key: str, value: str) -> None:
     known = flavor_key(key)
     if known is None:
         if key.startswith(CLOSED_NAMESPACES):
-            near = _meant(key)
+            near = _nearest_key(key)
             fix = "correct the name" + (f": did you mean {near}?" if near else ".")
             raise Invalid(f"Validation failed; extra spec {key!r} does not appear to be a valid extra spec: {fix}")
         return

@@ -60,7 +60,7 @@ from jetbridge.quota.resources import METADATA_ITEMS
 
 
 @dataclass(frozen=True)
-class Placement:
+class Destination:
     """The requested destination: a zone, a host, both or neither."""
 
     zone: str | None = None
@@ -75,7 +75,7 @@ class Plan:
     flavor: Flavor
     image: Image
     nics: tuple[ResolvedNic, ...]
-    placement: Placement
+    placement: Destination
     keypair: dict[str, str] | None
     topology: GuestTopology | None
     hints: dict[str, tuple[str, ...]]
@@ -89,7 +89,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
     new = body.server
     check_new_server(new, call.version)
     hints = body.scheduler_hints()
-    placement = _placement(call, new)
+    placement = _destination(call, new)
     with call.services.database.read() as conn:
         flavor = requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
@@ -325,7 +325,7 @@ def requested_keypair(call: Call, name: str | None) -> dict[str, str] | None:
     return {"name": pair.name, "public_key": pair.public_key, "type": pair.type, "fingerprint": pair.fingerprint}
 
 
-def _placement(call: Call, new: NewServer) -> Placement:
+def _destination(call: Call, new: NewServer) -> Destination:
     zone, _, rest = (new.availability_zone or "").partition(":")
     host, _, node = rest.partition(":")
     if rest:
@@ -333,7 +333,7 @@ def _placement(call: Call, new: NewServer) -> Placement:
     elif new.host or new.hypervisor_hostname:
         call.require("compute:servers:create:requested_destination")
         host, node = new.host or "", new.hypervisor_hostname or ""
-    return Placement(zone or None, _host(call, host, node) if host or node else None)
+    return Destination(zone or None, _host(call, host, node) if host or node else None)
 
 
 def _host(call: Call, host: str, node: str) -> str:

@@ -11,7 +11,7 @@ from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.security_groups import group_view, groups_of
 from jetbridge.api.compute.server_actions import refuse_locked
-from jetbridge.api.compute.server_requests import MOST_TAGS, Tags
+from jetbridge.api.compute.server_requests import MAX_TAGS, Tags
 from jetbridge.api.compute.server_views import addresses
 from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Metadata, MetadataKey, MetadataValue, Tag
@@ -116,8 +116,8 @@ def _change_tags(call: Call, server_id: str, change: Any) -> tuple[Server, tuple
     def write(conn: Connection) -> tuple[Server, tuple[str, ...]]:
         server = find(call, server_id, conn)
         tags = change(server)
-        if len(tags) > MOST_TAGS:
-            raise Invalid(f"Server {server_id} would have {len(tags)} tags: at most {MOST_TAGS} are allowed.")
+        if len(tags) > MAX_TAGS:
+            raise Invalid(f"Server {server_id} would have {len(tags)} tags: at most {MAX_TAGS} are allowed.")
         labels.replace_tags(conn, server.uuid, tags)
         return server, tuple(sorted(tags))
 

@@ -107,7 +107,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
     try:
         answer = call_agent(call, server, "attach_interface", payload, timeout=ATTACH_SECONDS)
     except ServiceUnavailable as error:
-        _give_up(call, server, error)
+        _record_failure(call, server, error)
         raise
     port_id = answer["port_id"]
     return {"interfaceAttachment": interface_view(call, _nic(find(call, server_id), port_id))}
@@ -129,7 +129,7 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     try:
         cast_agent(call, server, "detach_interface", payload)
     except ServiceUnavailable as error:
-        _give_up(call, server, error)
+        _record_failure(call, server, error)
         raise
     return Response(status_code=202)
 
@@ -167,7 +167,7 @@ def _begin(call: Call, server_id: str, action: str, device: PciRequest | None = 
     return call.services.database.write(write)
 
 
-def _give_up(call: Call, server: Server, error: JetbridgeError) -> None:
+def _record_failure(call: Call, server: Server, error: JetbridgeError) -> None:
     message = error.message
 
     def write(conn: Connection) -> None:

@@ -23,7 +23,7 @@ logger = logging.getLogger(__name__)
 def profile_groups(call: Call, flavor: Flavor) -> tuple[RequestGroup, ...]:
     """Return the request groups of the flavor's device profile. Raises ``DeviceProfileError``."""
     name = flavor.extra_specs.get(PROFILE)
-    return () if name is None else _told(call, name, request_groups(_profile(call, name).groups))
+    return () if name is None else _log_warnings(call, name, request_groups(_profile(call, name).groups))
 
 
 def port_groups(call: Call, nics: Sequence[ResolvedNic]) -> tuple[RequestGroup, ...]:
@@ -34,7 +34,7 @@ def port_groups(call: Call, nics: Sequence[ResolvedNic]) -> tuple[RequestGroup, 
     groups: list[RequestGroup] = []
     for port in _accelerated(nics):
         profile = _profile(call, port.device_profile) if port.device_profile else None
-        groups += _told(call, port.device_profile or "", ports.port_groups(profile, port.id))
+        groups += _log_warnings(call, port.device_profile or "", ports.port_groups(profile, port.id))
     return tuple(groups)
 
 
@@ -54,7 +54,9 @@ def _profile(call: Call, name: str) -> DeviceProfile:
     return client.by("api", call.context).profile(name)
 
 
-def _told(call: Call, name: str, found: tuple[tuple[RequestGroup, ...], tuple[str, ...]]) -> tuple[RequestGroup, ...]:
+def _log_warnings(
+    call: Call, name: str, found: tuple[tuple[RequestGroup, ...], tuple[str, ...]]
+) -> tuple[RequestGroup, ...]:
     groups, warnings = found
     for warning in warnings:
         logger.warning("[%s] Device profile %s: %s", call.context.request_id, name, warning)

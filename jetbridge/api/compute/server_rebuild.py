@@ -111,7 +111,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
         rebuilt = replace(rebuilt, key_name=wanted.key_name)
     start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=wanted.preserve_ephemeral)
     with call.services.database.read() as conn:
-        view = server_views.updated(call, rebuilt, server_views.surroundings(call, conn, [rebuilt]))
+        view = server_views.updated(call, rebuilt, server_views.related_data(call, conn, [rebuilt]))
     view.pop("OS-EXT-SRV-ATTR:user_data", None)
     view |= server_views.password(call, rebuilt)
     view |= call.shape("server-rebuilt", {"key_name": rebuilt.key_name, "user_data": rebuilt.user_data})

@@ -17,8 +17,8 @@ from jetbridge.api.microversions import Version, check_request
 from jetbridge.db.servers import Changes
 from jetbridge.errors import Invalid
 
-MOST_SERVERS = limits.SERVERS.maximum
-MOST_TAGS = limits.SERVER_TAGS.maximum
+MAX_SERVERS = limits.SERVERS.maximum
+MAX_TAGS = limits.SERVER_TAGS.maximum
 NETWORKS_SINCE = 37
 UNHELD_HINTS: Mapping[str, str] = {
     "query": "no filter honours it",
@@ -63,9 +63,9 @@ FlavorRef = Annotated[
     StringConstraints(min_length=1, max_length=1024),
     AfterValidator(_last_segment),
 ]
-ServerCount = Annotated[int, BeforeValidator(no_boolean), Field(ge=1, le=MOST_SERVERS)]
+ServerCount = Annotated[int, BeforeValidator(no_boolean), Field(ge=1, le=MAX_SERVERS)]
 ImageRef = Annotated[Literal[""] | Uuid, Field(union_mode="left_to_right")]
-Tags = Annotated[tuple[Tag, ...], Field(max_length=MOST_TAGS), AfterValidator(_unique)]
+Tags = Annotated[tuple[Tag, ...], Field(max_length=MAX_TAGS), AfterValidator(_unique)]
 
 
 class NetworkItem(Body):

@@ -75,7 +75,7 @@ def states_of(word: str) -> tuple[set[VmState], frozenset[TaskState | None]] | N
 
 
 @dataclass(frozen=True)
-class Surroundings:
+class RelatedData:
     """The data from other tables that server views need, read once for a whole list.
 
     ``faults`` is by server and ``agents`` by host. ``images`` has the properties by image id, but only if the caller
@@ -90,10 +90,10 @@ class Surroundings:
     security_groups: Mapping[str, object] = field(default_factory=dict)  # by server
 
 
-def surroundings(call: Call, conn: Connection, servers: Sequence[Server]) -> Surroundings:
+def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> RelatedData:
     failed = [server for server in servers if status(server) in _WITH_FAULT or server.paused_on_full_disk]
     hosts = {server.host for server in servers if server.host}
-    public = Surroundings(
+    public = RelatedData(
         faults=visible_faults(conn, call.context, failed),
         zones=aggregates.zones(conn, hosts),
         security_groups=names_of(call, servers),
@@ -113,16 +113,16 @@ def brief(call: Call, server: Server) -> dict[str, Any]:
     return {"id": server.uuid, "name": server.display_name, "links": links(call, f"/servers/{server.uuid}")}
 
 
-def detailed(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
-    return call.shape("server", _full(call, server, around))
+def detailed(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
+    return call.shape("server", _full(call, server, related))
 
 
-def listed(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
-    return {name: value for name, value in detailed(call, server, around).items() if name != "server_groups"}
+def listed(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
+    return {name: value for name, value in detailed(call, server, related).items() if name != "server_groups"}
 
 
-def updated(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
-    view = call.shape("server-updated", _full(call, server, around))
+def updated(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
+    view = call.shape("server-updated", _full(call, server, related))
     view["addresses"] = {
         name: [call.shape("address-updated", each) for each in found] for name, found in view["addresses"].items()
     }
@@ -147,10 +147,10 @@ def _disk_config(server: Server) -> str:
     return "AUTO" if server.auto_disk_config else "MANUAL"
 
 
-def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
+def _full(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
     word = status(server)
-    zone = around.zones.get(server.host, DEFAULT_ZONE) if server.host else server.availability_zone
-    properties = around.images.get(server.image_ref or "", {})
+    zone = related.zones.get(server.host, DEFAULT_ZONE) if server.host else server.availability_zone
+    properties = related.images.get(server.image_ref or "", {})
     full: dict[str, Any] = {
         **brief(call, server),
         "status": word,
@@ -189,19 +189,19 @@ def _full(call: Call, server: Server, around: Surroundings) -> dict[str, Any]:
         "OS-EXT-SRV-ATTR:user_data": server.user_data,
         "locked": server.locked,
         "locked_reason": server.locked_reason,
-        "host_status": _host_status(call, server, around.agents),
+        "host_status": _host_status(call, server, related.agents),
         "description": server.display_description,
         "tags": list(server.tags),
         "trusted_image_certificates": None,
-        "server_groups": [around.groups[server.uuid]] if server.uuid in around.groups else [],
+        "server_groups": [related.groups[server.uuid]] if server.uuid in related.groups else [],
         "pinned_availability_zone": server.availability_zone,
     }
-    if groups := around.security_groups.get(server.uuid):
+    if groups := related.security_groups.get(server.uuid):
         full["security_groups"] = groups
     if word in _WITH_PROGRESS:
         full["progress"] = server.progress
-    if server.uuid in around.faults:
-        full["fault"] = _fault(call, around.faults[server.uuid])
+    if server.uuid in related.faults:
+        full["fault"] = _fault(call, related.faults[server.uuid])
     return full
 
 

@@ -104,8 +104,8 @@ def index(request: Request, call: ComputeCall) -> dict[str, Any]:
 @router.get("/servers/detail", dependencies=[needs("os_compute_api:servers:detail")])
 def detail(request: Request, call: ComputeCall) -> dict[str, Any]:
     def views(conn: Connection, rows: Sequence[Server]) -> list[dict[str, Any]]:
-        around = server_views.surroundings(call, conn, rows)
-        return [server_views.listed(call, row, around) for row in rows]
+        related = server_views.related_data(call, conn, rows)
+        return [server_views.listed(call, row, related) for row in rows]
 
     return _list(request, call, "/servers/detail", views)
 
@@ -137,7 +137,7 @@ def show(server_id: str, call: ComputeCall) -> Response:
 def _shown(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> dict[str, Any]:
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
-        return view(call, server, server_views.surroundings(call, conn, [server]))
+        return view(call, server, server_views.related_data(call, conn, [server]))
 
 
 @router.put("/servers/{server_id}", dependencies=[needs("os_compute_api:servers:update")])

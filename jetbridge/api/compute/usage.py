@@ -41,7 +41,7 @@ class Period:
         return max((ended - began).total_seconds(), 0.0) / HOUR
 
 
-class Asked(BaseModel):
+class UsageQuery(BaseModel):
     """The query of both: a page is one of servers, ordered by their ids."""
 
     model_config = ConfigDict(frozen=True)
@@ -60,7 +60,7 @@ class Asked(BaseModel):
         return period
 
 
-def _servers(call: Call, asked: Asked, period: Period, project: str | None) -> Sequence[Server]:
+def _servers(call: Call, query: UsageQuery, period: Period, project: str | None) -> Sequence[Server]:
     """Return the servers that existed during the period, paginated from ``PAGES_SINCE``."""
     with call.services.database.read() as conn:
         living = servers.find(conn, ServerFilter(project_id=project))
@@ -68,7 +68,7 @@ def _servers(call: Call, asked: Asked, period: Period, project: str | None) -> S
     found = sorted((server for server in (*living, *gone) if period.hours_of(server)), key=lambda server: server.uuid)
     if not call.at_least(PAGES_SINCE):
         return found
-    return [server for server in found if server.uuid > (asked.marker or "")][: asked.limit or MAX_LIMIT]
+    return [server for server in found if server.uuid > (query.marker or "")][: query.limit or MAX_LIMIT]
 
 
 def _usage(project: str, found: Sequence[Server], period: Period, *, detailed: bool) -> dict[str, Any]:
@@ -109,9 +109,9 @@ def _of_server(server: Server, hours: float) -> dict[str, Any]:
 
 
 @router.get("/os-simple-tenant-usage", dependencies=[needs("os_compute_api:os-simple-tenant-usage:list")])
-def usages(call: ComputeCall, asked: Annotated[Asked, Query()], detailed: str = "0") -> dict[str, Any]:
-    period = asked.period()
-    by_project = sorted(_servers(call, asked, period, None), key=lambda server: server.project_id)
+def usages(call: ComputeCall, query: Annotated[UsageQuery, Query()], detailed: str = "0") -> dict[str, Any]:
+    period = query.period()
+    by_project = sorted(_servers(call, query, period, None), key=lambda server: server.project_id)
     return {
         "tenant_usages": [
             _usage(project, list(found), period, detailed=detailed.lower() in ("1", "true"))
@@ -121,8 +121,8 @@ def usages(call: ComputeCall, asked: Annotated[Asked, Query()], detailed: str = 
 
 
 @router.get("/os-simple-tenant-usage/{project_id}")
-def usage(project_id: str, call: ComputeCall, asked: Annotated[Asked, Query()]) -> dict[str, Any]:
+def usage(project_id: str, call: ComputeCall, query: Annotated[UsageQuery, Query()]) -> dict[str, Any]:
     call.require("os_compute_api:os-simple-tenant-usage:show", project_id)
-    period = asked.period()
-    found = _servers(call, asked, period, project_id)
+    period = query.period()
+    found = _servers(call, query, period, project_id)
     return {"tenant_usage": _usage(project_id, found, period, detailed=True) if found else {}}

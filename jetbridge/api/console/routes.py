@@ -18,7 +18,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, holdings
 from jetbridge.model.image import ImageStatus, Visibility
-from jetbridge.network.ports import seen_networks
+from jetbridge.network.ports import visible_networks
 
 PAGE = 25
 Offset = Annotated[int, Query(ge=0, lt=2**31)]
@@ -52,7 +52,7 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.get("/networks", dependencies=[needs("get_network")])
     def networks(context: ContextOf) -> Any:
-        return {"networks": [{"id": each.id, "name": each.name} for each in seen_networks(services.ports, context)]}
+        return {"networks": [{"id": each.id, "name": each.name} for each in visible_networks(services.ports, context)]}
 
     @routes.get("/fleet", dependencies=hardware)
     def overview(q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0) -> Any:

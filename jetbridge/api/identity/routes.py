@@ -44,7 +44,7 @@ def router(services: ApiServices) -> APIRouter:
     _add_documents(routes)
     _add_tokens(routes)
     _add_catalog(routes)
-    _add_people(routes)
+    _add_users_and_projects(routes)
     return routes
 
 
@@ -289,7 +289,7 @@ def user_view(principal: Principal) -> dict[str, Any]:
     }
 
 
-def _seen_by(principal: Principal, authenticator: Authenticator) -> Iterable[Principal]:
+def _visible_users(principal: Principal, authenticator: Authenticator) -> Iterable[Principal]:
     """Return the users that the caller may list: all for an admin, otherwise only the caller."""
     context = replace(principal.context(""), policy=authenticator.policy())
     return authenticator.principals() if policy.allowed(context, "identity:list_users") else (principal,)
@@ -312,10 +312,10 @@ def _one(views: Iterable[dict[str, Any]], key: str, noun: str) -> dict[str, Any]
     raise NotFound(noun=noun, key=key)
 
 
-def _add_people(routes: APIRouter) -> None:
+def _add_users_and_projects(routes: APIRouter) -> None:
     @routes.get("/v3/projects")
     def list_projects(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _named(_projects(_seen_by(principal, authenticator)), request)
+        found = _named(_projects(_visible_users(principal, authenticator)), request)
         return {"projects": found, "links": _links(request)}
 
     @routes.get("/v3/auth/projects")
@@ -324,20 +324,20 @@ def _add_people(routes: APIRouter) -> None:
 
     @routes.get("/v3/projects/{key}")
     def show_project(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"project": _one(_projects(_seen_by(principal, authenticator)), key, "Project")}
+        return {"project": _one(_projects(_visible_users(principal, authenticator)), key, "Project")}
 
     @routes.get("/v3/users")
     def list_users(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _named(map(user_view, _seen_by(principal, authenticator)), request)
+        found = _named(map(user_view, _visible_users(principal, authenticator)), request)
         return {"users": found, "links": _links(request)}
 
     @routes.get("/v3/users/{key}")
     def show_user(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"user": _one(map(user_view, _seen_by(principal, authenticator)), key, "User")}
+        return {"user": _one(map(user_view, _visible_users(principal, authenticator)), key, "User")}
 
     @routes.get("/v3/users/{key}/projects")
     def projects_of_user(key: str, request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        owners = [each for each in _seen_by(principal, authenticator) if each.user_id == key]
+        owners = [each for each in _visible_users(principal, authenticator) if each.user_id == key]
         if not owners:
             raise NotFound(noun="User", key=key)
         return {"projects": _projects(owners), "links": _links(request)}
@@ -352,6 +352,6 @@ def _add_people(routes: APIRouter) -> None:
 
     @routes.get("/v3/roles")
     def list_roles(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        names = sorted({role for each in _seen_by(principal, authenticator) for role in each.roles})
+        names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
         found = [{"id": _stable("role", name), "name": name, "domain_id": None} for name in names]
         return {"roles": _named(found, request), "links": _links(request)}

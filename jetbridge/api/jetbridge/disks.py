@@ -43,7 +43,7 @@ def router(services: ApiServices) -> APIRouter:
     def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any:
         body = body or Recover()
         disk = unused_disks.find(services, call.context, disk_id, body.host)
-        server = recovery.recover(call, disk, recovery.Wanted(body.server, body.flavor, body.to_host))
+        server = recovery.recover(call, disk, recovery.Overrides(body.server, body.flavor, body.to_host))
         return {"disk": disk.id, "server": server.uuid if server else None}
 
     @routes.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])

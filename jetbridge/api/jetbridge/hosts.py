@@ -55,14 +55,14 @@ def _add_hosts(routes: APIRouter, services: ApiServices) -> None:
             devices = _count_by_host(pci_devices.listing(conn))
             errors = providers.errors(conn)
             free = host_space.by_host(conn)
-        now, patience = utcnow(), services.settings.service_down_time
+        now, down_time = utcnow(), services.settings.service_down_time
         return {
             "hosts": [
                 host_view(
                     node,
                     usage.get(node.id, compute_nodes.Usage()),
                     agents.get(node.host),
-                    node.host in agents and agents[node.host].is_alive(now, patience),
+                    node.host in agents and agents[node.host].is_alive(now, down_time),
                     devices.get(node.host, {}),
                     errors.get(node.id),
                     free.get(node.host),
@@ -201,10 +201,10 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, li
     """
     with services.database.read() as conn:
         agents = service_rows.computes(conn)
-    now, patience = utcnow(), services.settings.service_down_time
+    now, down_time = utcnow(), services.settings.service_down_time
     checked: dict[str | None, str] = {}  # for each process, one of its hosts to address it by
     for host, agent in sorted(agents.items()):
-        if agent.is_alive(now, patience) and agent.owner not in checked:
+        if agent.is_alive(now, down_time) and agent.owner not in checked:
             with suppress(UnknownDestination):  # real hardware, or a host whose agent could not start
                 _reload_process(context, services, host, check_only=True)
                 checked[agent.owner] = host

@@ -26,7 +26,7 @@ from jetbridge.steps import workflows
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Overrides:
     """Overrides of the disk's own server and flavor, and of the scheduler's choice."""
 
     server: str | None = None
@@ -34,7 +34,7 @@ class Wanted:
     to_host: str | None = None
 
 
-def recover(call: Call, disk: UnusedDisk, wanted: Wanted) -> Server | None:
+def recover(call: Call, disk: UnusedDisk, wanted: Overrides) -> Server | None:
     """Return the server whose recovery has started, or None if the disk is a plain image, which is listed again."""
     if disk.kind is DiskKind.IMAGE and wanted.server is None:
         _adopt(call, disk.id, call.context.project)
@@ -137,7 +137,7 @@ def _from_note(call: Call, note: ServerNote) -> Server:
     )
 
 
-def _spec_for(call: Call, disk: UnusedDisk, server: Server, wanted: Wanted, is_new: bool) -> RequestSpec:
+def _spec_for(call: Call, disk: UnusedDisk, server: Server, wanted: Overrides, is_new: bool) -> RequestSpec:
     """Return the request for the server as it was with this disk: it may have been resized or rebuilt since."""
     noted = request_specs.from_json(disk.note.spec) if disk.note else None
     flavor = noted.flavor if noted and disk.server == server.uuid else server.flavor

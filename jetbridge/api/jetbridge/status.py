@@ -36,9 +36,9 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             nodes = compute_nodes.listing(conn)
             registered = service_rows.listing(conn)
-            brains = [row for row in registered if row.binary != service_rows.COMPUTE]
-            now, patience = utcnow(), services.settings.service_down_time
-            alive = service_rows.up(conn, now, patience)
+            control_services = [row for row in registered if row.binary != service_rows.COMPUTE]
+            now, down_time = utcnow(), services.settings.service_down_time
+            alive = service_rows.up(conn, now, down_time)
             up = {node.id for node in nodes if node.host in alive}
             devices = pci_devices.counts_by_status(conn)
             reachable = pci_devices.counts_by_status(conn, up)
@@ -46,7 +46,7 @@ def router(services: ApiServices) -> APIRouter:
             disks = space.summary(services, conn)
             living = servers.find(conn, ServerFilter(deleted=False))
         states = Counter(server.vm_state.value for server in living)
-        has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, patience) for row in brains)
+        has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
         by_status: Counter[str] = Counter()
         by_condition: Counter[str] = Counter()
         for (device_status, condition), count in devices.items():
@@ -55,7 +55,7 @@ def router(services: ApiServices) -> APIRouter:
             by_condition[condition.value] += count
         return {
             "version": __version__,
-            **_versions([row for row in registered if row.is_alive(now, patience)]),
+            **_versions([row for row in registered if row.is_alive(now, down_time)]),
             "database": services.database.shown_url,
             "hosts": {
                 "up": len(up),
@@ -67,10 +67,10 @@ def router(services: ApiServices) -> APIRouter:
                 {
                     "binary": row.binary,
                     "host": row.host,
-                    "state": "up" if row.is_alive(now, patience) else "down",
+                    "state": "up" if row.is_alive(now, down_time) else "down",
                     "last_seen_up": f"{row.last_seen_up.isoformat()}Z" if row.last_seen_up else None,
                 }
-                for row in brains
+                for row in control_services
             ],
             "space": disks,
             "paused_on_full_disk": Counter(server.host for server in living if server.paused_on_full_disk),
@@ -110,7 +110,7 @@ def _filters(services: ApiServices, context: RequestContext) -> Any:
 
 def _placement(services: ApiServices, context: RequestContext, reported: int, hosts: int) -> Any:
     """Return Placement's status. ``url`` and ``answers`` are None if this process has no Placement configured."""
-    told: dict[str, Any] = {
+    body: dict[str, Any] = {
         "url": None,
         "answers": None,
         "error": None,
@@ -118,10 +118,10 @@ def _placement(services: ApiServices, context: RequestContext, reported: int, ho
         "waiting": hosts - reported,
     }
     if services.placement is None:
-        return told
-    told["url"] = services.placement.transport.url
+        return body
+    body["url"] = services.placement.transport.url
     try:
         services.placement.by("api", context).check()
     except JetbridgeError as error:
-        return {**told, "answers": False, "error": error.message}
-    return {**told, "answers": True}
+        return {**body, "answers": False, "error": error.message}
+    return {**body, "answers": True}

@@ -19,7 +19,7 @@ from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
 from jetbridge.identity.authenticator import Authenticator as Authenticator
 from jetbridge.identity.users import (
     ADMIN,
-    NOBODY,
+    ANONYMOUS,
 )
 from jetbridge.identity.users import (
     PasswordEntry as PasswordEntry,
@@ -96,7 +96,7 @@ class AuthenticationMiddleware:
                 challenge = {"WWW-Authenticate": self._challenge} if error.http_status == 401 else None
                 await refuse(scope, error, challenge or retry_after(error))(scope, receive, send)
                 return
-            principal = NOBODY
+            principal = ANONYMOUS
         state = scope.setdefault("state", {})
         context = replace(
             principal.context(state.setdefault("request_id", f"req-{uuid.uuid4()}")),

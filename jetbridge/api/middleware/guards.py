@@ -61,7 +61,7 @@ def check_listen(settings: Settings, listen: str) -> None:
     )
 
 
-def complaint_about(host: str | None, origins: Iterable[str], *, loopback: bool) -> str | None:
+def refusal_reason(host: str | None, origins: Iterable[str], *, loopback: bool) -> str | None:
     """Return the reason to refuse a request, or None.
 
     On a ``loopback`` address the Host must be a loopback name. An Origin must have the Host's name and port.
@@ -111,7 +111,7 @@ class HostGuard:
             if public and scope["type"] == "http":
                 scope["scheme"] = urlsplit(self.public).scheme
             loopback = self.loopback and not public
-            if complaint := complaint_about(headers.get("host"), headers.getlist("origin"), loopback=loopback):
+            if complaint := refusal_reason(headers.get("host"), headers.getlist("origin"), loopback=loopback):
                 app = refuse(scope, Forbidden(complaint))
             elif _embedded_by_another_site(headers):
                 app = refuse(scope, Forbidden("requests that another site's page makes are refused"))

@@ -33,7 +33,7 @@ _COMPUTE_HEADER = COMPUTE_HEADER.lower().encode()
 _VARY = f"{SERVICE_HEADER}, {COMPUTE_HEADER}".encode()
 
 
-class RequestFrame:
+class RequestMiddleware:
     """ASGI middleware. Sets ``request_id`` and, under ``/compute``, ``version`` in the request's state."""
 
     def __init__(self, app: ASGIApp, hops: HopTracer = HopTracer()) -> None:
@@ -127,7 +127,7 @@ class _Exchange:
     async def _answer(self, status: int, message: str) -> None:
         await fault(self.path, status, message)(self.scope, self.receive, self._send)
 
-    def _tell(self, status: int) -> None:
+    def _end_span(self, status: int) -> None:
         """End the span before the response is sent, so that a client that then asks for the trace sees all of it."""
         hop = self.hop
         hop.attributes["status"] = str(status)
@@ -143,7 +143,7 @@ class _Exchange:
     async def _send(self, message: Message) -> None:
         if message["type"] == "http.response.start":
             self.started = True
-            self._tell(message["status"])
+            self._end_span(message["status"])
             message["headers"] = [*message.get("headers", ()), *self._headers()]
         await self.send(message)
 

@@ -21,11 +21,11 @@ from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Port
 from jetbridge.network.embedded import EmbeddedPorts
-from jetbridge.network.ports import seen_network, seen_port
+from jetbridge.network.ports import visible_network, visible_port
 from jetbridge.pci.port import UNBOUND_KEYS, VnicType
 from jetbridge.pci.request import NumaPolicy
 
-MOST_PROFILE = 4095
+MAX_PROFILE_LENGTH = 4095
 """The maximum length of a binding profile as JSON, as in Neutron."""
 
 
@@ -38,8 +38,8 @@ def _mac(text: str) -> str:
 
 
 def _profile(value: dict[str, Any]) -> dict[str, Any]:
-    if len(json.dumps(value)) > MOST_PROFILE:
-        raise ValueError(f"A binding profile has at most {MOST_PROFILE} characters")
+    if len(json.dumps(value)) > MAX_PROFILE_LENGTH:
+        raise ValueError(f"A binding profile has at most {MAX_PROFILE_LENGTH} characters")
     for name in UNBOUND_KEYS:
         if name in value:
             raise ValueError(f"The key {name!r} is written when a server takes the port: leave it out")
@@ -95,7 +95,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
 
     @routes.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])
     def show(port_id: str, context: ContextOf) -> Any:
-        return {"port": port_view(seen_port(embedded, context, port_id), context)}
+        return {"port": port_view(visible_port(embedded, context, port_id), context)}
 
     @routes.post("/v2.0/ports", dependencies=[needs("create_port")])
     def create(body: NewPort, context: ContextOf) -> Any:
@@ -104,7 +104,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         project = given.project_id or given.tenant_id or context.project
         if project != context.project:
             policy.require(context, "create_port:tenant_id")
-        network = seen_network(embedded, context, given.network_id)
+        network = visible_network(embedded, context, given.network_id)
         made = embedded.create_port(
             Port(id=new_id(), network_id=network.id, project_id=project, **_values(given, complete=True))
         )
@@ -114,7 +114,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
     def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:
         given = body.port
         _check_rights(context, given)
-        port = seen_port(embedded, context, port_id)
+        port = visible_port(embedded, context, port_id)
         changes = _values(given, complete=False)
         if "profile" in changes:
             # Keep the keys that the host's binding wrote.
@@ -123,7 +123,7 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
 
     @routes.delete("/v2.0/ports/{port_id}", dependencies=[needs("delete_port")])
     def delete(port_id: str, context: ContextOf) -> Response:
-        embedded.delete_port(seen_port(embedded, context, port_id).id)
+        embedded.delete_port(visible_port(embedded, context, port_id).id)
         return Response(status_code=204)
 
 

@@ -19,7 +19,7 @@ from jetbridge.db.provider_networks import Changes
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.network import Network
 from jetbridge.network.embedded import EmbeddedPorts
-from jetbridge.network.ports import seen_network, seen_networks
+from jetbridge.network.ports import visible_network, visible_networks
 from jetbridge.quota.resources import UNLIMITED
 
 COLLECTIONS = ("subnets", "security-groups", "floatingips", "routers", "subnetpools", "trunks", "address-groups")
@@ -34,8 +34,8 @@ EXTENSIONS = {
 }
 """The supported API extensions: names by alias."""
 
-MOST_VLANS = 4094
-MOST_TUNNELS = 2**24 - 1
+MAX_VLAN_ID = 4094
+MAX_TUNNEL_ID = 2**24 - 1
 
 
 class NetworkBody(Body):
@@ -71,7 +71,7 @@ def router(services: ApiServices) -> APIRouter:
     routes = APIRouter(prefix="/network", include_in_schema=False)
     embedded = services.embedded_ports
     if embedded is None:
-        _add_signpost(routes, services.settings.neutron_endpoint_override or services.settings.neutron_auth_url)
+        _add_external_notice(routes, services.settings.neutron_endpoint_override or services.settings.neutron_auth_url)
         return routes
     _add_documents(routes)
     _add_networks(routes, embedded)
@@ -81,7 +81,7 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _add_signpost(routes: APIRouter, url: str | None) -> None:
+def _add_external_notice(routes: APIRouter, url: str | None) -> None:
     @routes.get("")
     @routes.get("/{rest:path}")
     def elsewhere(rest: str = "") -> Any:
@@ -123,12 +123,12 @@ def _add_documents(routes: APIRouter) -> None:
 def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
     @routes.get("/v2.0/networks", dependencies=[needs("get_network")])
     def index(request: Request, context: ContextOf) -> Any:
-        views = [network_view(network, context) for network in seen_networks(embedded, context)]
+        views = [network_view(network, context) for network in visible_networks(embedded, context)]
         return {"networks": filtered(views, request)}
 
     @routes.get("/v2.0/networks/{key}", dependencies=[needs("get_network")])
     def show(key: str, context: ContextOf) -> Any:
-        return {"network": network_view(seen_network(embedded, context, key), context)}
+        return {"network": network_view(visible_network(embedded, context, key), context)}
 
     @routes.post("/v2.0/networks", dependencies=[needs("create_network")])
     def create(body: NewNetwork, context: ContextOf) -> Any:
@@ -138,7 +138,7 @@ def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
     @routes.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
     def update(key: str, body: UpdateNetwork, context: ContextOf) -> Any:
         change = body.network
-        network = seen_network(embedded, context, key)
+        network = visible_network(embedded, context, key)
         if change.name not in (None, network.name):
             raise Invalid(
                 "Invalid input for field/attribute name. Embedded networks cannot be renamed. Create another network."
@@ -152,7 +152,7 @@ def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
 
     @routes.delete("/v2.0/networks/{key}", dependencies=[needs("delete_network")])
     def delete(key: str, context: ContextOf) -> Response:
-        embedded.delete_network(seen_network(embedded, context, key).id)
+        embedded.delete_network(visible_network(embedded, context, key).id)
         return Response(status_code=204)
 
 
@@ -166,7 +166,7 @@ def _add_quotas(routes: APIRouter, embedded: EmbeddedPorts) -> None:
 
     @routes.get("/v2.0/quotas/{project}/details")
     def details(project: str, context: ContextOf) -> Any:
-        policy.own(context, project, "Quota", project)
+        policy.require_own_project(context, project, "Quota", project)
         networks = sum(each.project_id == project for each in embedded.networks())
         used = {"network": networks, "port": len(embedded.ports(project_id=project))}
         return {"quota": {name: {"limit": UNLIMITED, "used": count, "reserved": 0} for name, count in used.items()}}
@@ -187,10 +187,10 @@ def _network(body: NetworkBody, project: str) -> Network:
         raise wrong("physical_network", physical, "name the physical network")
     if kind not in ("flat", "vlan") and physical is not None:
         raise wrong("physical_network", physical, "leave it out, or make the network flat or vlan")
-    if kind == "vlan" and (number is None or not 1 <= number <= MOST_VLANS):
-        raise wrong("segmentation_id", number, f"give the VLAN, 1 to {MOST_VLANS}")
-    if kind in ("vxlan", "geneve", "gre") and number is not None and not 1 <= number <= MOST_TUNNELS:
-        raise wrong("segmentation_id", number, f"use 1 to {MOST_TUNNELS}, or leave it out")
+    if kind == "vlan" and (number is None or not 1 <= number <= MAX_VLAN_ID):
+        raise wrong("segmentation_id", number, f"give the VLAN, 1 to {MAX_VLAN_ID}")
+    if kind in ("vxlan", "geneve", "gre") and number is not None and not 1 <= number <= MAX_TUNNEL_ID:
+        raise wrong("segmentation_id", number, f"use 1 to {MAX_TUNNEL_ID}, or leave it out")
     if kind in ("flat", None) and number is not None:
         raise wrong("segmentation_id", number, "leave it out")
     return Network(
@@ -205,7 +205,7 @@ def _network(body: NetworkBody, project: str) -> Network:
     )
 
 
-NOTHING_INSTEAD = (
+UNSUPPORTED_REASON = (
     "the embedded Network service has networks and ports alone; for more name a Neutron in [neutron]endpoint_override"
 )
 _INSTEAD = {
@@ -223,7 +223,9 @@ def _add_empty(routes: APIRouter) -> None:
             raise NotFound(noun=collection, key=key)
 
         def create() -> Any:
-            raise NotSupported(reason=f"there are no {collection} to make: {_INSTEAD.get(collection, NOTHING_INSTEAD)}")
+            raise NotSupported(
+                reason=f"there are no {collection} to make: {_INSTEAD.get(collection, UNSUPPORTED_REASON)}"
+            )
 
         routes.add_api_route(f"/v2.0/{collection}", index)
         routes.add_api_route(f"/v2.0/{collection}", create, methods=["POST"])

@@ -11,7 +11,7 @@ from jetbridge.compute import claims, domain, ownership, quarantine, store
 from jetbridge.compute.devices.base import DeviceDriver
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.record import recovery_context
-from jetbridge.compute.reporting.outdated import Renew, is_put_right
+from jetbridge.compute.reporting.outdated import Renew, refresh_excludes_selection
 from jetbridge.db import actions, faults, operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -249,7 +249,7 @@ def _record(host: AgentHost, build_id: int, uuid: str, step: str) -> None:
     """Record the step. Raises ``BuildAborted`` if the server was deleted or the build was abandoned."""
 
     def write(conn: Connection) -> None:
-        if not operations.go_on(conn, build_id, step, now=host.now()):
+        if not operations.advance(conn, build_id, step, now=host.now()):
             _check_wanted(conn, uuid)
             raise BuildAborted(server=uuid, reason="its build was abandoned after a heartbeat timeout")
 
@@ -288,7 +288,9 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
         reason = (
             f"{reason} (step {failed.step}). Its guest can't be stopped, and keeps its resources: {error_text(runs_on)}"
         )
-    elif isinstance(cause, PlacementOutdated) and is_put_right(host, context, uuid, sent.selection, renew):
+    elif isinstance(cause, PlacementOutdated) and refresh_excludes_selection(
+        host, context, uuid, sent.selection, renew
+    ):
         kind = "claim_lost"  # Placement is corrected now, so the host need not be excluded
     elif isinstance(cause, JetbridgeError) and quarantine.now_held_back(host, cause, renew):
         kind = "claim_lost"  # another device of this host may work
@@ -315,7 +317,7 @@ def _return_to_conductor(
         # Return to SCHEDULING unless the server is being deleted. The next host expects that state.
         servers.set_task_state(conn, uuid, (TaskState.SPAWNING,), TaskState.SCHEDULING, now=host.now())
         actions.finish_event(conn, uuid, context.request_id, EVENT, result="Error", details=reason, now=host.now())
-        return operations.give_back(conn, sent.build_id, host.name, now=host.now())
+        return operations.return_build(conn, sent.build_id, host.name, now=host.now())
 
     if not host.database.write(write):
         return  # the build was already failed after a heartbeat timeout, and its fault is recorded

@@ -17,7 +17,7 @@ Renew = Callable[[], None]
 """Takes inventory and reports it to Placement at once. Raises ``JetbridgeError`` if the report fails."""
 
 
-def is_put_right(
+def refresh_excludes_selection(
     host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection, renew: Renew
 ) -> bool:
     """Report the host again. Return whether a chosen provider is now over capacity, so that it will not be chosen again."""
@@ -27,7 +27,7 @@ def is_put_right(
     chosen = sorted({uuid for uuids in selection.providers.values() for uuid in uuids})
     try:
         renew()
-        return any(_is_overdrawn(client.inventories(uuid)[1], client.usages(uuid)) for uuid in chosen)
+        return any(_is_over_capacity(client.inventories(uuid)[1], client.usages(uuid)) for uuid in chosen)
     except JetbridgeError as error:
         logger.warning(
             "Could not report host %s to Placement; will retry: %s", host.name, error, extra=about(context, server_uuid)
@@ -35,7 +35,7 @@ def is_put_right(
         return False
 
 
-def _is_overdrawn(inventories: Mapping[str, Mapping[str, Any]], used: Mapping[str, int]) -> bool:
+def _is_over_capacity(inventories: Mapping[str, Mapping[str, Any]], used: Mapping[str, int]) -> bool:
     def capacity(name: str) -> float:
         inventory = inventories.get(name)
         if inventory is None:

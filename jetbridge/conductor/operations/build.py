@@ -53,12 +53,14 @@ class Builds(ConductorOperations):
         """Reschedule the builds that their host has not begun within ``service_down_time``. Return their number."""
         silent = self.now() - timedelta(seconds=self.settings.service_down_time)
         with self.database.read() as conn:
-            quiet = [build for build in operations.quiet(conn, self.owner, silent) if build.step is None and build.host]
+            quiet = [
+                build for build in operations.stalled(conn, self.owner, silent) if build.step is None and build.host
+            ]
         self._end_unsent()
         sent = 0
         for known in quiet:
             build = self.database.write(
-                lambda conn, known=known: operations.take_unbegun(  # type: ignore[misc]
+                lambda conn, known=known: operations.withdraw_unstarted(  # type: ignore[misc]
                     conn, known.id, self.owner, quiet_since=silent, now=self.now()
                 )
             )
@@ -78,7 +80,7 @@ class Builds(ConductorOperations):
         with self.database.read() as conn:
             unsent = [
                 build
-                for build in operations.quiet(conn, self.owner, limit)
+                for build in operations.stalled(conn, self.owner, limit)
                 if build.step in (None, *STEP_NAMES) and not build.host
             ]
             found = servers.get_many(conn, [build.instance_uuid for build in unsent])
@@ -94,7 +96,7 @@ class Builds(ConductorOperations):
         """Reschedule or fail a build that its host returned. A duplicate message does nothing."""
         host, now = payload["host"], self.now()
         build = self.database.write(
-            lambda conn: operations.accept_back(conn, payload["build_id"], host, self.owner, now=now)
+            lambda conn: operations.accept_returned_build(conn, payload["build_id"], host, self.owner, now=now)
         )
         if build is not None:
             self._given_back(context, build, host, payload["kind"], payload["reason"])

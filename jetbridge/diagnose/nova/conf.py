@@ -84,4 +84,4 @@ class NovaConf:
             default_microversion=MICROVERSION,
             raise_exc=False,
         )
-        return PlacementClient(Transport(connection, patience=0))
+        return PlacementClient(Transport(connection, retry_seconds=0))

@@ -66,7 +66,7 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
         notes.append(placement_unchecked(error))
     filters = [OWN[name](settings) for name in settings.enabled_filters if name in OWN and not spec.force_host]
 
-    def judge(node: Node, state: HostState) -> HostVerdict:
+    def verdict_of(node: Node, state: HostState) -> HostVerdict:
         if spec.force_host not in (None, state.host, state.hypervisor_hostname):
             return HostVerdict(
                 node.host, PLACEMENT, Reason("host.forced", f"the request forces host {spec.force_host}")
@@ -81,7 +81,7 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
                 return HostVerdict(node.host, each.name, _with_device_states(reason, node, spec))
         return HostVerdict(node.host)
 
-    verdicts = [judge(node, state) for node, state in _host_states(cloud)]
+    verdicts = [verdict_of(node, state) for node, state in _host_states(cloud)]
     stages = [PLACEMENT, *(each.name for each in filters), None]
     verdicts.sort(key=lambda verdict: -stages.index(verdict.filter))
     last = verdicts[0].filter

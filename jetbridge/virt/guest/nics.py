@@ -120,15 +120,15 @@ def attached_xml(xml: str, mac: str, address: str | None) -> str | None:
     for element in devices.iterchildren("interface"):
         found = element.find("mac")
         if found is not None and (found.get("address") or "").lower() == mac.lower():
-            return mapping.to_text(_alone(element))
+            return mapping.to_text(_without_additions(element))
     for element in devices.iterchildren("hostdev"):
         is_pci = (element.get("mode"), element.get("type")) == ("subsystem", "pci")
         if address and is_pci and str(mapping.parse(PciHostdev, element).source) == address:
-            return mapping.to_text(_alone(element))
+            return mapping.to_text(_without_additions(element))
     return None
 
 
-def _alone(element: etree._Element) -> etree._Element:
+def _without_additions(element: etree._Element) -> etree._Element:
     """Copy the element without libvirt's additions. Its live and persistent guest addresses may differ."""
     copied = copy.deepcopy(element)
     copied.tail = None

@@ -163,7 +163,7 @@ class SimulatedConnection:
             domain.live_xml = as_text(live)
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)
-            self._give(memory, domain, uses)
+            self._assign(memory, domain, uses)
         self._machine.emit(HypervisorEvent("domain-started", name))
 
     def shutdown_domain(self, name: str) -> None:
@@ -262,7 +262,7 @@ class SimulatedConnection:
                     if use.address in found.held:
                         raise Refused(f"Requested operation is not valid: {use.address} is in use by domain {domain}")
                     check_devices([use], domain, memory.domains, self._machine)
-                    self._give(memory, found, [use])
+                    self._assign(memory, found, [use])
                 assert found.live_xml is not None
                 assert found.id is not None
                 found.live_xml = as_text(live_domain(add_device(found.live_xml, xml), found.id))
@@ -285,7 +285,7 @@ class SimulatedConnection:
             elif not self._machine.spec.simulate.deaf:
                 found.live_xml = without
                 if use and use.address in found.held:
-                    self._take_back(memory, found, [use.address])
+                    self._release(memory, found, [use.address])
 
     # --- mediated devices ---
 
@@ -378,7 +378,7 @@ class SimulatedConnection:
             raise Refused("Requested operation is not valid: domain is not running")
         return domain
 
-    def _give(self, memory: Memory, domain: Domain, uses: Sequence[PciUse]) -> None:
+    def _assign(self, memory: Memory, domain: Domain, uses: Sequence[PciUse]) -> None:
         for use in uses:
             driver = self._machine.driver_of(use.address)
             if use.managed and not use.lent and not is_vfio(driver):
@@ -389,7 +389,7 @@ class SimulatedConnection:
             devices = [use.address for use in uses]
             self._machine.store.journal({"call": "give", "domain": domain.name, "devices": devices})
 
-    def _take_back(self, memory: Memory, domain: Domain, addresses: Sequence[str]) -> None:
+    def _release(self, memory: Memory, domain: Domain, addresses: Sequence[str]) -> None:
         for address in addresses:
             domain.held.remove(address)
             if address in domain.restore:
@@ -397,18 +397,18 @@ class SimulatedConnection:
         if addresses:
             self._machine.store.journal({"call": "take-back", "domain": domain.name, "devices": list(addresses)})
 
-    def _stop(self, name: str, last_words: str) -> bool:
+    def _stop(self, name: str, console_text: str) -> bool:
         with self._machine.lock:
             domain = self._machine.memory.domains.get(name)
             if domain is None or not domain.running:
                 return False
             with self._machine.changing() as memory:
-                self._take_back(memory, domain, list(domain.held))
+                self._release(memory, domain, list(domain.held))
                 domain.state, domain.live_xml, domain.id, domain.mdevs = "shutoff", None, None, []
                 if domain.xml is None:
                     del memory.domains[name]
-            if last_words:
-                self._write_console(name, last_words)
+            if console_text:
+                self._write_console(name, console_text)
         return True
 
     def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:

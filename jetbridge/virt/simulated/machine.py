@@ -213,7 +213,7 @@ class SimulatedMachine:
         started = time.time()
         outcome: dict[str, Any] = {}
         try:
-            self._misbehave(name)
+            self._inject_failure(name)
             yield
         except BaseException as error:
             outcome = {"error": str(error)}
@@ -221,7 +221,7 @@ class SimulatedMachine:
         finally:
             self.store.journal({"call": name, **facts, "started": round(started, 6), "ok": not outcome, **outcome})
 
-    def _misbehave(self, name: str) -> None:
+    def _inject_failure(self, name: str) -> None:
         delay = dict(self.spec.simulate.delay).get(name)
         if delay:
             time.sleep(delay)

@@ -69,7 +69,7 @@ class Memory:
     dhcp: dict[str, dict[str, str]] = field(default_factory=dict)  # network -> MAC -> reserved address
 
 
-MOST_BYTES = 65536
+MAX_BYTES = 65536
 """The size at which the state file is replaced. Replacing forces a disk write, ten times slower than an append."""
 
 _LINE = json.JSONEncoder(separators=(",", ":"))
@@ -102,7 +102,7 @@ class Store:
         # A fixed name, so that the next process overwrites what a killed one left.
         self._unfinished = folder / ".state.json.new"
         self._host = host
-        self._bytes = MOST_BYTES  # the first save replaces what another process may have left half-written
+        self._bytes = MAX_BYTES  # the first save replaces what another process may have left half-written
 
     def load(self) -> Memory:
         try:
@@ -132,9 +132,9 @@ class Store:
     def save(self, memory: Memory) -> None:
         """Save without fsync. The state must survive this process, but not a crash of the machine."""
         line = json.dumps(memory, default=vars) + "\n"  # json.dump and indented output use the slow Python encoder
-        before, self._bytes = self._bytes, MOST_BYTES  # if this save fails, the next one replaces the file
+        before, self._bytes = self._bytes, MAX_BYTES  # if this save fails, the next one replaces the file
         try:
-            if before + len(line) < MOST_BYTES:
+            if before + len(line) < MAX_BYTES:
                 write(self._state, os.O_APPEND, line)
             else:
                 before = 0

@@ -79,7 +79,7 @@ def test_a_handle_has_one_owner(database: Database) -> None:
     assert not database.write(lambda conn: accelerators.take(conn, first.id, other))
     with pytest.raises(sa.exc.IntegrityError):  # a request cannot have two handles either
         database.write(lambda conn: accelerators.take(conn, second.id, one))
-    database.write(lambda conn: accelerators.give_back(conn, one))
+    database.write(lambda conn: accelerators.release_handle(conn, one))
     assert database.write(lambda conn: accelerators.take(conn, first.id, other))
 
 
@@ -99,7 +99,7 @@ def test_a_lost_handle_is_forgotten_when_it_is_given_back(database: Database) ->
     database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
 
     database.write(lambda conn: conn.execute(attach_handles.update().values(condition=AcceleratorCondition.LOST.value)))
-    database.write(lambda conn: accelerators.give_back(conn, "a"))
+    database.write(lambda conn: accelerators.release_handle(conn, "a"))
     with database.read() as conn:
         assert accelerators.get(conn, card.uuid).handles == ()
 

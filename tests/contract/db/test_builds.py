@@ -64,7 +64,7 @@ def test_a_build_continues_unless_its_server_is_deleting_or_in_error(
     server = database.write(lambda conn: servers.create(conn, row()))
     build = started(database, server.uuid, step="claim")
     database.write(lambda conn: servers.update(conn, server.uuid, **states))
-    assert database.write(lambda conn: operations.go_on(conn, build.id, "define", now=NOW)) is wanted
+    assert database.write(lambda conn: operations.advance(conn, build.id, "define", now=NOW)) is wanted
     assert load(database, build.id).step == ("define" if wanted else "claim")
 
 
@@ -76,7 +76,7 @@ def test_a_build_does_not_go_on_when_it_or_its_server_is_gone(database: Database
         database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
     else:
         database.write(lambda conn: servers.soft_delete(conn, server.uuid))
-    assert not database.write(lambda conn: operations.go_on(conn, build.id, "define"))
+    assert not database.write(lambda conn: operations.advance(conn, build.id, "define"))
     assert load(database, build.id).step == "claim"
 
 
@@ -105,7 +105,7 @@ def test_a_build_that_ended_changes_no_more(database: Database, end: str) -> Non
         lambda conn: operations.finish(conn, build.id),
         lambda conn: operations.set_step(conn, build.id, "spawn"),
         lambda conn: operations.begin(conn, build.id, "gpu001", "other", "claim"),
-        lambda conn: operations.give_back(conn, build.id, "gpu001"),
+        lambda conn: operations.return_build(conn, build.id, "gpu001"),
         lambda conn: operations.move(conn, build.id, host="x", alternates=[], attempts=0, tried_hosts=[]),
     )
     before = load(database, build.id)
@@ -124,7 +124,7 @@ def test_a_late_host_and_a_timed_out_conductor_never_both_get_a_build(
 
     def take_unbegun(build_id: int) -> Operation | None:
         return database.write(
-            lambda conn: operations.take_unbegun(conn, build_id, "process-1", quiet_since=later, now=later)
+            lambda conn: operations.withdraw_unstarted(conn, build_id, "process-1", quiet_since=later, now=later)
         )
 
     begun, taken = started(database, "s1", host="gpu001"), started(database, "s2", host="gpu001")
@@ -139,7 +139,7 @@ def test_a_late_host_and_a_timed_out_conductor_never_both_get_a_build(
         )
     )
     assert not begin(taken.id, "gpu001")
-    assert not database.write(lambda conn: operations.give_back(conn, taken.id, "gpu001", now=later))
+    assert not database.write(lambda conn: operations.return_build(conn, taken.id, "gpu001", now=later))
     assert begin(taken.id, "gpu002")
     assert load(database, taken.id).step == "claim"
 

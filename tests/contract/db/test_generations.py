@@ -10,7 +10,7 @@ from tests.contract.db.rows import node
 
 def look(database: Database, since: Generations = Generations()) -> Generations:
     with database.read() as conn:
-        return generations.look(conn, since)
+        return generations.read(conn, since)
 
 
 def test_changed_and_new_hosts_are_found_since_the_last_check(database: Database) -> None:

@@ -138,7 +138,7 @@ def test_writers_and_readers_outlive_a_restart_and_count_everything_once(
 
 
 def test_a_long_outage_raises_an_error_without_the_password(server: DatabaseServer, database: Database) -> None:
-    impatient = Database(database.url.render_as_string(hide_password=False), patience_seconds=0.2)
+    impatient = Database(database.url.render_as_string(hide_password=False), retry_seconds=0.2)
     impatient.write(lambda conn: flavors.create(conn, flavor("a")))
     server.stop()
     try:
@@ -156,7 +156,7 @@ def test_a_long_outage_raises_an_error_without_the_password(server: DatabaseServ
 
 
 def test_a_shutdown_deadline_also_ends_retries_in_progress(server: DatabaseServer, database: Database) -> None:
-    patient = Database(database.url.render_as_string(hide_password=False), patience_seconds=600)
+    patient = Database(database.url.render_as_string(hide_password=False), retry_seconds=600)
     patient.write(lambda conn: flavors.create(conn, flavor("a")))
     server.stop()
     try:
@@ -164,8 +164,8 @@ def test_a_shutdown_deadline_also_ends_retries_in_progress(server: DatabaseServe
             waits = pool.submit(patient.write, lambda conn: flavors.create(conn, flavor("b")))
             time.sleep(0.5)
             assert not waits.done()
-            patient.hurry(0.2)
-            patient.hurry(600)
+            patient.set_shutdown_deadline(0.2)
+            patient.set_shutdown_deadline(600)
             with pytest.raises(DatabaseAway):
                 waits.result(60)
             with pytest.raises(DatabaseAway), patient.read() as conn:

@@ -66,7 +66,7 @@ def test_a_write_waits_until_a_read_only_server_is_promoted(database, server, ca
         try:
             url = database.url.render_as_string(hide_password=False)
             with (
-                closing(Database(url, patience_seconds=0.2)) as impatient,
+                closing(Database(url, retry_seconds=0.2)) as impatient,
                 pytest.raises(DatabaseAway, match="read-only"),
             ):
                 impatient.write(lambda conn: flavors.create(conn, flavor("never")))

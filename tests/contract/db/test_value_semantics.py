@@ -10,7 +10,7 @@ import pytest
 import sqlalchemy as sa
 
 from jetbridge.db import compute_nodes, flavors, keypairs, pci_devices, pools, servers
-from jetbridge.db.batches import MOST
+from jetbridge.db.batches import MAX_IDS
 from jetbridge.db.engine import Database
 from jetbridge.db.keypairs import KeyPair
 from jetbridge.db.server_filter import ServerFilter
@@ -121,7 +121,7 @@ def test_pools_whose_tags_share_a_long_prefix_stay_distinct(database: Database) 
 
 
 def test_lists_of_ids_may_be_long(database: Database) -> None:
-    count = 2 * MOST + 1
+    count = 2 * MAX_IDS + 1
     uuids = [f"00000000-0000-0000-0000-{number:012}" for number in range(count)]
     database.write(lambda conn: [servers.create(conn, server(uuid=uuid)) for uuid in uuids])
     with database.read() as conn:

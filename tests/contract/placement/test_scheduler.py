@@ -24,7 +24,7 @@ from jetbridge.model.events import HopEvent
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
-from jetbridge.placement.transport import PATIENCE_SECONDS, Transport
+from jetbridge.placement.transport import RETRY_SECONDS, Transport
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.contract.placement.conftest import RunningPlacement
@@ -67,7 +67,7 @@ def built(cloud: Cloud, gpus: int, index: int = 0) -> str:
 def transport_of(placement: RunningPlacement, on_event: Callable[[HopEvent], None] = lambda event: None) -> Transport:
     """Return a transport that gives up at once if Placement is unreachable."""
     adapter = placement_adapter(Settings(), Endpoint(placement.server.url, placement.server.own_token))
-    ticks = count(0, 1 + int(PATIENCE_SECONDS))
+    ticks = count(0, 1 + int(RETRY_SECONDS))
     return Transport(
         adapter, HopTracer(events=on_event), monotonic=lambda: float(next(ticks)), pause=lambda seconds: None
     )

@@ -14,7 +14,7 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.inventory import declared
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
-from jetbridge.api.app import create_accelerator_door
+from jetbridge.api.app import create_accelerator_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.conductor.accelerators import drop_strays
 from jetbridge.config.settings import Settings
@@ -25,7 +25,7 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import AcceleratorRequestBindingFailed, AcceleratorRequestOpFailed
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.context import RequestContext
-from jetbridge.service.accelerators import OwnDoor
+from jetbridge.service.accelerators import LoopbackServer
 from jetbridge.service.http import HttpServer
 from tests.contract.db.rows import node
 from tests.contract.db.rows import server as server_row
@@ -47,7 +47,7 @@ class Harness:
     service: AcceleratorService
     bindings: ServerBindings
     providers: list[str]
-    endpoint: OwnDoor
+    endpoint: LoopbackServer
 
     def rows(self) -> tuple[ServerArq, ...]:
         with self.database.read() as conn:
@@ -77,7 +77,7 @@ def harness(tmp_path: Path) -> Iterator[Harness]:
     providers = database.write(write)
     service.create_profile(ADMIN, "infer", [{"resources:PGPU": "1"}, {"resources:PGPU": "1"}])
     service.create_profile(ADMIN, "nic", [{"resources:PGPU": "2"}])
-    endpoint = OwnDoor(service)
+    endpoint = LoopbackServer(service)
     yield Harness(database, service, ServerBindings(database, endpoint.start(), utcnow), providers, endpoint)
     endpoint.stop()
     database.close()
@@ -180,7 +180,7 @@ def test_orphans_are_deleted_only_if_credentials_identify_our_project(
     users.add("jetbridge", "s", "services", "service")
     settings = replace(users.settings, auth_strategy=strategy)
     server = HttpServer("127.0.0.1", 0)
-    server.start(create_accelerator_door(harness.service, Authenticator.from_settings(settings)))
+    server.start(create_accelerator_app(harness.service, Authenticator.from_settings(settings)))
     ours = {"cyborg_auth_type": "http_basic", "cyborg_username": "jetbridge", "cyborg_password": "s"}
     asks = Settings(
         cyborg_endpoint_override=f"{server.base_url}/accelerator/v2", **(ours if strategy == "http_basic" else {})
@@ -236,7 +236,7 @@ def test_binding_succeeds_after_a_service_restart(harness: Harness) -> None:
     (intent,) = [row for row in harness.rows() if row.arq_uuid is None]
     assert intent.profile == "infer"
     harness.database.write(lambda conn: server_arqs.forget(conn, [intent.id]))
-    endpoint = OwnDoor(harness.service)
+    endpoint = LoopbackServer(harness.service)
     back = replace(harness.bindings, client=endpoint.start())
     try:
         back.bind(server, "gpu1", providers)

@@ -18,7 +18,7 @@ from fastapi.testclient import TestClient
 from jetbridge.api import errors
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
-from jetbridge.api.middleware.http import RequestFrame
+from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.image.store import ImageDirectory
@@ -69,7 +69,7 @@ def open_api(
             app.include_router(make(services))
         app.add_middleware(AuthenticationMiddleware, authenticator=Authenticator.from_settings(settings))
         app.add_middleware(HostGuard, listen=listen)
-        app.add_middleware(RequestFrame)
+        app.add_middleware(RequestMiddleware)
         with TestClient(app, base_url=url) as client:
             yield Api(client, services)
     database.close()

@@ -138,8 +138,8 @@ def test_the_table_names_only_fields_that_views_have(shared: Cloud) -> None:
     with shared.database.read() as conn:
         server = servers.get(conn, server_id)
         (flavor,) = flavors.find(conn)
-    assert set(VIEW_FIELDS["server"]) <= set(server_views.detailed(call, server, server_views.Surroundings()))
-    grouped = server_views.Surroundings(security_groups={server_id: [{"name": "default"}]})
+    assert set(VIEW_FIELDS["server"]) <= set(server_views.detailed(call, server, server_views.RelatedData()))
+    grouped = server_views.RelatedData(security_groups={server_id: [{"name": "default"}]})
     assert set(VIEW_FIELDS["server-updated"]) <= set(server_views.updated(call, server, grouped))
     assert set(VIEW_FIELDS["flavor"]) <= set(flavor_views.detailed(call, flavor))
     assert set(VIEW_FIELDS["limits"]) <= set(limits.limits(call)["limits"]["absolute"])

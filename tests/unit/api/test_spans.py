@@ -9,7 +9,7 @@ from fastapi import APIRouter, FastAPI
 from fastapi.testclient import TestClient
 
 from jetbridge.api import errors
-from jetbridge.api.middleware.http import RequestFrame
+from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.events import HopKind
 from tests.unit.journey.spans import Recorder
@@ -43,7 +43,7 @@ def api(recorder: Recorder) -> TestClient:
     app = FastAPI()
     errors.install(app)
     app.include_router(outer)
-    app.add_middleware(RequestFrame, hops=recorder.hops)
+    app.add_middleware(RequestMiddleware, hops=recorder.hops)
     return TestClient(app)
 
 

@@ -14,7 +14,7 @@ import pytest
 from jetbridge import __version__
 from jetbridge.cli.configuration import note_replaced, settings_of
 from jetbridge.cli.main import run
-from jetbridge.cli.options import state_dir_asked
+from jetbridge.cli.options import state_dir_to_query
 from jetbridge.config.fleet import load_fleet
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.statedir import StateDir
@@ -280,7 +280,7 @@ def test_os_variables_select_the_state_folder_unless_one_is_given(
     monkeypatch.setenv("OS_CLOUD", cloud)
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "usual"))
     folders = {"up": up, "state": state, "usual": tmp_path / "usual" / "jetbridge"}
-    assert state_dir_asked(state if named else None) == folders[found]
+    assert state_dir_to_query(state if named else None) == folders[found]
 
 
 def test_the_database_of_a_service_is_found_by_the_file_that_named_it(

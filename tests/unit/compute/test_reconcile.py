@@ -49,7 +49,7 @@ def test_a_build_returned_to_the_conductor_is_left_running(bench: MakeBench) -> 
     """The conductor is about to reschedule it. Failing it here would cause an ERROR although other hosts are free."""
     made = bench(devices=[GPU])
     server, build_id = begun(made)
-    made.host.database.write(lambda conn: operations.give_back(conn, build_id, made.host.name))
+    made.host.database.write(lambda conn: operations.return_build(conn, build_id, made.host.name))
     reconcile(made.host)
     assert states(made, server) == ["running"]
 

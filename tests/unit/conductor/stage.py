@@ -77,7 +77,7 @@ class Stage:
                     "kind": outcome,
                     "reason": f"{host} said {outcome}",
                 }
-                self.database.write(lambda conn: operations.give_back(conn, payload["build_id"], host))
+                self.database.write(lambda conn: operations.return_build(conn, payload["build_id"], host))
                 self.bus.cast(context, "conductor", "build_failed", failure, source="test")
 
         return build

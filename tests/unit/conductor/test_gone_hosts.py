@@ -138,7 +138,7 @@ def test_a_late_failure_from_a_timed_out_host_is_not_rescheduled(database: Datab
     server = stage.building("define")
     stage.answer()
     [build] = stage.builds(server)
-    stage.write(operations.give_back, build.id, "a")
+    stage.write(operations.return_build, build.id, "a")
     told = {
         "server_uuid": server,
         "build_id": build.id,

@@ -148,7 +148,7 @@ def test_a_server_being_deleted_is_not_sent_to_another_host(database: Database) 
     stage.build(server)
     database.write(lambda conn: servers.set_task_state(conn, server, None, TaskState.DELETING))
     failure = {"server_uuid": server, "build_id": 1, "host": "a", "generation": 7, "kind": "host_failed", "reason": "x"}
-    database.write(lambda conn: operations.give_back(conn, 1, "a"))
+    database.write(lambda conn: operations.return_build(conn, 1, "a"))
     stage.bus.cast(CONTEXT, "conductor", "build_failed", failure, source="test")
     assert stage.built == ["a"]
     assert stage.builds(server)[0].state == "failed"

@@ -166,7 +166,7 @@ def test_a_database_that_stays_busy_raises_after_the_last_attempt(
     with pytest.raises(DatabaseOutOfOrder):
         database.write(fill)
     assert len(pauses) == retry.WRITE_ATTEMPTS - 1
-    assert max(pauses) <= retry.LONGEST_PAUSE_SECONDS
+    assert max(pauses) <= retry.MAX_PAUSE_SECONDS
 
 
 def test_a_full_disk_is_reported_and_changes_nothing(database: Database) -> None:

@@ -10,7 +10,7 @@ from jetbridge.db import server_locks
 from jetbridge.db.engine import Database
 from jetbridge.model.context import RequestContext
 from jetbridge.network.embedded import EmbeddedPorts, network_id
-from jetbridge.network.ports import seen_networks
+from jetbridge.network.ports import visible_networks
 
 FIRST_RELEASE = Path(__file__).parents[2] / "data/first-release/jetbridge.sql"
 USERS = {"br-unused": (), "br-one": ("research",), "br-both": ("research", "sales")}
@@ -43,7 +43,7 @@ def upgraded(tmp_path_factory):
 @pytest.mark.parametrize(("project", "usable"), [("research", {"br-one", "br-both"}), ("sales", {"br-both"})])
 def test_projects_keep_the_host_networks_they_use(upgraded, project, usable):
     member = RequestContext("ann", project, frozenset({"member"}), "req-1")
-    assert {each.name for each in seen_networks(EmbeddedPorts(upgraded[0]), member)} & USERS.keys() == usable
+    assert {each.name for each in visible_networks(EmbeddedPorts(upgraded[0]), member)} & USERS.keys() == usable
 
 
 def test_a_lock_from_another_project_becomes_an_admin_lock(upgraded):

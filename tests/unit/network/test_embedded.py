@@ -20,7 +20,7 @@ from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.network import Binding, Network, NewPort, Port
 from jetbridge.network.embedded import EmbeddedPorts, mac_address, network_id
 from jetbridge.network.nics import NicRequest, Requested, choose
-from jetbridge.network.ports import seen_networks
+from jetbridge.network.ports import visible_networks
 from jetbridge.pci.port import VnicType
 
 
@@ -75,7 +75,7 @@ def test_created_network_merges_with_the_host_network_of_that_name(database: Dat
     made = ports.create_network(data)
     assert (made.id, made.kinds, made.vlan) == (network_id("br-data"), ("bridge",), 42)
     assert ports.networks() == (made,)
-    assert seen_networks(ports, MEMBER) == []
+    assert visible_networks(ports, MEMBER) == []
     with pytest.raises(Conflict, match="already"):
         ports.create_network(data)
     port = ports.create_port(Port("p", made.id, ADMIN_ID, ""))

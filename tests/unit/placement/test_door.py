@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api.middleware.guards import complaint_about
+from jetbridge.api.middleware.guards import refusal_reason
 from jetbridge.errors import Unauthorized
 from jetbridge.placement.auth import AuthMiddleware, Caller
 
@@ -36,7 +36,7 @@ def ask(**environ: str) -> tuple[str, dict[str, Any] | None, dict[str, Any]]:
         return Caller("u1", "p1", frozenset({"reader"}))
 
     inner, statuses = InnerApp(), []
-    door = AuthMiddleware(inner, lambda host, origins: complaint_about(host, origins, loopback=True), identify, TOKEN)
+    door = AuthMiddleware(inner, lambda host, origins: refusal_reason(host, origins, loopback=True), identify, TOKEN)
     asked = {"REQUEST_METHOD": "GET", "PATH_INFO": "/resource_providers", "HTTP_HOST": "localhost:8778", **environ}
     body = b"".join(door(asked, lambda status, headers: statuses.append(status)))
     return statuses[0], inner.seen, json.loads(body)

@@ -171,6 +171,6 @@ def test_retries_end_when_the_service_is_stopping() -> None:
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"
         adapter = placement_adapter(Settings(placement_endpoint_override=url, placement_auth_type="none"))
         stopping = threading.Event()
-        transport = Transport(adapter, pause=lambda wait: stopping.set(), patience=600, stopping=stopping)
+        transport = Transport(adapter, pause=lambda wait: stopping.set(), retry_seconds=600, stopping=stopping)
         with pytest.raises(PlacementUnavailable, match="connection refused"):
             PlacementClient(transport).provider_named("h1")

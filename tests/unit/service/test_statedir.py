@@ -36,7 +36,7 @@ def test_locks_and_logs_have_mode_0600(tmp_path: Path) -> None:
         state = StateDir(tmp_path / "state")
         state.take_role("conductor", 1)
         state.hold_host("h1")
-        with state.alone("upgrade"):
+        with state.exclusive("upgrade"):
             pass
         stop_logging(log_to_file(state.log_of("conductor", 1)))
         listener = socket.socket()

@@ -15,7 +15,7 @@ from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorConnect
 from jetbridge.virt.guest import hostdevs_of, uses_nvram
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection, SimulatedHostFiles
-from jetbridge.virt.simulated.state import MOST_BYTES
+from jetbridge.virt.simulated.state import MAX_BYTES
 from jetbridge.virt.xml import parse_xml
 from tests.unit.virt.fleets import LAB, domain, host, hostdev, opened
 
@@ -165,7 +165,7 @@ def test_a_state_file_does_not_grow(tmp_path: Path) -> None:
         connection.undefine_domain(A)
         sizes.append((tmp_path / "sim" / "node1" / "state.json").stat().st_size)
     assert sizes[1] > sizes[0], "most states are added, which is quick"
-    assert max(sizes) < MOST_BYTES
+    assert max(sizes) < MAX_BYTES
 
 
 def test_failed_saves_do_not_accumulate_temporary_files(tmp_path: Path) -> None:
