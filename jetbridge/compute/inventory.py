@@ -78,7 +78,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     probe = probe_host(host)
     if starting and probe.reports is not None:
         check_owners(host, specs, probe.reports, [vgpu_claims(host)])
-        _tell_lint(host, specs, probe.reports)
+        _log_spec_warnings(host, specs, probe.reports)
         warn_of_absent_nvlink_devices(host, probe.reports)
     if probe.reports is None:
         logger.error(
@@ -118,10 +118,10 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
 def probe_host(host: AgentHost) -> Probe:
     """Query the hypervisor. Change nothing."""
     try:
-        node = _described(host)
+        node = _read_node(host)
         names = tuple(HostNetwork(found.name, found.kind) for found in host.connection.networks() if found.active)
     except HypervisorError as error:
-        return Probe(_undescribed(host), (), None, error.message)
+        return Probe(_empty_node(host), (), None, error.message)
     try:
         documents = host.connection.node_devices()
         survey = survey_host(host, host.specs.current(), host_report(documents, host.files, host=host.name), documents)
@@ -138,12 +138,12 @@ def check_live_migratable(specs: Sequence[DeviceSpec], version: Callable[[], Hyp
     spec = next((spec for spec in specs if spec.tags.get("live_migratable")), None)
     if spec is None:
         return
-    has = version()
-    if has.libvirt < LIVE_MIGRATION_LIBVIRT or has.hypervisor < LIVE_MIGRATION_QEMU:
+    installed = version()
+    if installed.libvirt < LIVE_MIGRATION_LIBVIRT or installed.hypervisor < LIVE_MIGRATION_QEMU:
         raise InvalidConfiguration(
             reason=f"device_spec line {spec.position} {spec.text} has live_migratable, which needs libvirt "
             f"{_dotted(LIVE_MIGRATION_LIBVIRT)} and QEMU {_dotted(LIVE_MIGRATION_QEMU)}; this host has libvirt "
-            f"{_dotted(has.libvirt)} and QEMU {_dotted(has.hypervisor)}: take it out, or upgrade the host"
+            f"{_dotted(installed.libvirt)} and QEMU {_dotted(installed.hypervisor)}: take it out, or upgrade the host"
         )
 
 
@@ -163,7 +163,7 @@ def offered(capabilities: str, settings: Settings) -> HostResources:
     return replace(resources, topology=topology)
 
 
-def _described(host: AgentHost) -> ComputeNode:
+def _read_node(host: AgentHost) -> ComputeNode:
     version = host.connection.version()
     resources = offered(host.connection.capabilities(), host.settings)
     virt_type = host.settings.virt_type
@@ -174,7 +174,7 @@ def _described(host: AgentHost) -> ComputeNode:
         info["iommu_address_bits"] = bits
     foreign = _foreign_memory(host)
     return replace(
-        _undescribed(host),
+        _empty_node(host),
         hypervisor_type=version.type,
         hypervisor_version=version.hypervisor,
         vcpus=resources.vcpus,
@@ -197,7 +197,7 @@ def _foreign_memory(host: AgentHost) -> list[ForeignMemory]:
     return memory_of_guests(host.connection, (info for info in running if info.uuid not in known))
 
 
-def _undescribed(host: AgentHost) -> ComputeNode:
+def _empty_node(host: AgentHost) -> ComputeNode:
     """Return a node with the configured ratios and reservations, and no capacity."""
     settings = host.settings
     return ComputeNode(
@@ -218,7 +218,7 @@ def _undescribed(host: AgentHost) -> ComputeNode:
     )
 
 
-def _wanted(probe: Probe, stored: ComputeNode | None) -> ComputeNode:
+def _node_to_store(probe: Probe, stored: ComputeNode | None) -> ComputeNode:
     """Return the row to store. An unreachable host keeps its last description."""
     if stored is None:
         return replace(probe.node, probe_error=probe.error)
@@ -254,7 +254,7 @@ def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tu
             stored = compute_nodes.of_host(conn, host.name)
         except HostNotFound:
             return None
-        if _wanted(probe, stored) != stored:
+        if _node_to_store(probe, stored) != stored:
             return None
         result = _synchronised(host, conn, stored, probe, specs)
         if result.devices.changed or result.health != result.old_health:
@@ -275,7 +275,7 @@ def _store(
         if not starting:
             raise
         stored = None
-    wanted = _wanted(probe, stored)
+    wanted = _node_to_store(probe, stored)
     if stored is not None:
         compute_nodes.lock(conn, stored.id)
     node = compute_nodes.upsert(conn, wanted, now=host.now())
@@ -292,7 +292,7 @@ def _store(
     return node, result
 
 
-def _tell_lint(host: AgentHost, specs: Sequence[DeviceSpec], reports: Reports) -> None:
+def _log_spec_warnings(host: AgentHost, specs: Sequence[DeviceSpec], reports: Reports) -> None:
     for shadow in shadowed_specs(specs, reports):
         logger.warning("[pci]device_spec of host %s: %s", host.name, shadow.text)
     for key in suspicious_keys(specs):
