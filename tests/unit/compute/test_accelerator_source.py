@@ -14,14 +14,14 @@ from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Arq, ArqState
 from jetbridge.model.provider import Inventory, ObservedProvider
 from tests.unit.compute.conftest import T4, Bench, MakeBench
-from tests.unit.compute.test_accelerators import GPUS, known, lines
+from tests.unit.compute.test_accelerators import GPUS, bench_options, stored_accelerators
 
 NAME = "h1_accelerator_0000:01:00.0"
 
 
 @pytest.fixture
 def host(bench: MakeBench) -> Bench:
-    return bench(devices=GPUS[:1], **lines({**T4, "type": "GPU", "traits": "CUSTOM_A"}))
+    return bench(devices=GPUS[:1], **bench_options({**T4, "type": "GPU", "traits": "CUSTOM_A"}))
 
 
 def contribution(host: Bench, seen: dict[str, ObservedProvider] | None = None) -> Any:
@@ -45,7 +45,7 @@ def test_each_accelerator_function_is_reported_as_a_provider(host: Bench) -> Non
 
 
 def test_a_disabled_or_unknown_accelerator_is_reserved(host: Bench) -> None:
-    (card,) = known(host)
+    (card,) = stored_accelerators(host)
     host.host.database.write(lambda conn: accelerators.set_enabled(conn, card.id, False))
     assert total(host).reserved == 1
     host.host.database.write(lambda conn: accelerators.set_enabled(conn, card.id, True))
@@ -60,7 +60,7 @@ def test_reporting_twice_stores_the_provider_uuid_once(host: Bench) -> None:
         node = compute_nodes.of_host(conn, "h1")
     for _ in range(2):
         reported(host.host, node, {NAME: "rp"}, {})
-        (card,) = known(host)
+        (card,) = stored_accelerators(host)
         assert card.rp_uuid == "rp"
         with host.host.database.read() as conn:
             assert compute_nodes.of_host(conn, "h1").generation == node.generation + 1
@@ -68,15 +68,15 @@ def test_reporting_twice_stores_the_provider_uuid_once(host: Bench) -> None:
 
 def test_only_a_placed_server_without_an_allocation_is_healed(host: Bench) -> None:
     server = host.server()
-    (card,) = known(host)
+    (card,) = stored_accelerators(host)
     arq = Arq(str(uuid.uuid4()), ArqState.INITIAL, "p", "infer", 0, {"resources:PGPU": "1"})
 
-    def give(conn: Connection) -> None:
+    def bind(conn: Connection) -> None:
         arqs.create(conn, [arq])
         arqs.change(conn, arq.uuid, ArqState.BIND_STARTED, hostname="h1", instance_uuid=server.uuid)
         accelerators.take(conn, card.handles[0].id, arq.uuid)
 
-    host.host.database.write(give)
+    host.host.database.write(bind)
     assert contribution(host, {NAME: ObservedProvider()}).heal == ()  # not placed yet: its build allocates
     host.host.database.write(lambda conn: servers.place(conn, server.uuid, "h1", "h1", host.node_id))
     assert contribution(host, {NAME: ObservedProvider()}).heal == ((server.uuid, NAME, "PGPU", 1),)

@@ -18,13 +18,13 @@ from tests.unit.compute.conftest import T4, Bench, MakeBench
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in range(1, 4)]
 
 
-def lines(*accelerator: dict[str, Any], pci: tuple[dict[str, Any], ...] = ()) -> dict[str, Any]:
+def bench_options(*accelerator: dict[str, Any], pci: tuple[dict[str, Any], ...] = ()) -> dict[str, Any]:
     """Return the ``bench`` arguments for these device_spec lines."""
     settings = Settings(accelerator_device_spec=tuple(map(json.dumps, accelerator)))
     return {"device_spec": list(pci), "settings": settings}
 
 
-def known(bench: Bench) -> tuple[Accelerator, ...]:
+def stored_accelerators(bench: Bench) -> tuple[Accelerator, ...]:
     with bench.host.database.read() as conn:
         return accelerators.of_host(conn, bench.node_id)
 
@@ -35,30 +35,30 @@ def generation(bench: Bench) -> int:
 
 
 def test_inventory_adds_and_removes_accelerators_with_the_hardware(bench: MakeBench) -> None:
-    host = bench(devices=GPUS, **lines({**T4, "type": "GPU"}))
-    assert [each.address for each in known(host)] == ["0000:01:00.0", "0000:02:00.0", "0000:03:00.0"]
+    host = bench(devices=GPUS, **bench_options({**T4, "type": "GPU"}))
+    assert [each.address for each in stored_accelerators(host)] == ["0000:01:00.0", "0000:02:00.0", "0000:03:00.0"]
     before = generation(host)
     take_inventory(host.host)
     assert generation(host) == before
     host.change({"devices": GPUS[:1]})
     take_inventory(host.host)
-    assert [each.address for each in known(host)] == ["0000:01:00.0"]
+    assert [each.address for each in stored_accelerators(host)] == ["0000:01:00.0"]
 
 
 def test_failed_discovery_marks_handles_unknown_until_it_succeeds(bench: MakeBench) -> None:
-    host = bench(devices=GPUS[:1], **lines({**T4, "type": "GPU"}))
+    host = bench(devices=GPUS[:1], **bench_options({**T4, "type": "GPU"}))
     host.change({"devices": GPUS[:1], "simulate": {"discovery": "raise"}})
     take_inventory(host.host)
-    (unknown,) = known(host)
+    (unknown,) = stored_accelerators(host)
     assert unknown.handles[0].condition == "unknown"
     host.change({"devices": GPUS[:1]})
     take_inventory(host.host)
-    (found,) = known(host)
+    (found,) = stored_accelerators(host)
     assert found.handles[0].condition == "ok"
 
 
 def test_a_function_in_both_device_specs_is_refused_at_start(bench: MakeBench) -> None:
-    options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
+    options = bench_options({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     with pytest.raises(InvalidConfiguration) as refused:
         bench(devices=GPUS, **options)
     for words in ("0000:02:00.0", "[pci]device_spec line 1", "[accelerator]device_spec line 1"):
@@ -68,10 +68,10 @@ def test_a_function_in_both_device_specs_is_refused_at_start(bench: MakeBench) -
 def test_a_hotplugged_function_in_both_device_specs_is_logged_and_not_stored(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
-    options = lines({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
+    options = bench_options({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     host = bench(devices=GPUS[:1], **options)
     host.change({"devices": GPUS})
     with caplog.at_level(logging.ERROR):
         take_inventory(host.host)
-    assert known(host) == ()
+    assert stored_accelerators(host) == ()
     assert "0000:02:00.0" in caplog.text

@@ -99,14 +99,14 @@ def test_bound_arqs_are_attached_after_one_query(stage: Stage) -> None:
     assert stage.xml().count('managed="yes"') == 2
 
 
-def under_way(stage: Stage) -> list[dict[str, Any]]:
+def make_pending(stage: Stage) -> list[dict[str, Any]]:
     """Make the second ARQ's binding pending, and return the ARQs as they will be when it finishes."""
     ended, stage.arqs = stage.arqs, [stage.arqs[0], {**stage.arqs[1], "state": "BindStarted", "attach_handle_type": ""}]
     return ended
 
 
 def test_a_bound_event_ends_the_wait(stage: Stage) -> None:
-    ended = under_way(stage)
+    ended = make_pending(stage)
     asked = threading.Event()
 
     def answer(request: Request) -> tuple[int, Any]:
@@ -123,16 +123,16 @@ def test_a_bound_event_ends_the_wait(stage: Stage) -> None:
             stage.tell(ended[1]["uuid"])
         stage.host.events.tell(stage.server.uuid)
 
-    telling = threading.Thread(target=bound)
-    telling.start()
+    sender = threading.Thread(target=bound)
+    sender.start()
     stage.attach()
-    telling.join()
+    sender.join()
     assert [row.attach_type for row in stage.rows()] == ["PCI", "PCI"]
     assert len(stage.cyborg.requests) == 2
 
 
 def test_an_event_received_before_the_wait_is_not_missed(stage: Stage) -> None:
-    ended = under_way(stage)
+    ended = make_pending(stage)
     stage.tell(ended[1]["uuid"])
 
     def answer(request: Request) -> tuple[int, Any]:
@@ -145,7 +145,7 @@ def test_an_event_received_before_the_wait_is_not_missed(stage: Stage) -> None:
 
 
 def test_a_binding_timeout_aborts_the_build_and_names_the_pending_arq(stage: Stage) -> None:
-    ended = under_way(stage)
+    ended = make_pending(stage)
     stage.host = replace(stage.host, settings=replace(stage.host.settings, arq_binding_timeout=1))
     with pytest.raises(BuildAborted, match="were not bound within 1 s") as aborted:
         stage.attach()
@@ -154,7 +154,7 @@ def test_a_binding_timeout_aborts_the_build_and_names_the_pending_arq(stage: Sta
 
 
 def test_a_cancelled_build_stops_waiting_for_its_arqs(stage: Stage) -> None:
-    under_way(stage)
+    make_pending(stage)
 
     def unwanted() -> None:
         raise BuildAborted(server=stage.server.uuid, reason="it is being deleted")
@@ -199,7 +199,7 @@ def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "message"),
     [
         ({"attach_handle_type": "TEST_PCI"}, "of type 'TEST_PCI', not PCI or MDEV"),
         ({"attach_handle_info": {}}, "names no PCI function"),
@@ -211,9 +211,9 @@ def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage
         ({"attach_handle_type": "MDEV", "attach_handle_uuid": str(uuid.UUID(int=7))}, "has no mediated device"),
     ],
 )
-def test_an_unusable_attach_handle_fails_the_build(stage: Stage, change: dict[str, Any], said: str) -> None:
+def test_an_unusable_attach_handle_fails_the_build(stage: Stage, change: dict[str, Any], message: str) -> None:
     stage.arqs[1] = {**stage.arqs[1], **change}
-    with pytest.raises(BuildAborted, match=said):
+    with pytest.raises(BuildAborted, match=message):
         stage.attach()
 
 
@@ -223,7 +223,7 @@ PORT = NetworkRequest("data", "fa:16:3e:00:00:01", None, "n", "port-1", VnicType
 WIRED = {"domain": "0000", "bus": "2", "device": "0", "function": "0", "physical_network": "n1"}
 
 
-def of_port(stage: Stage, **handle: Any) -> None:
+def assign_to_port(stage: Stage, **handle: Any) -> None:
     """Assign the second ARQ to a port."""
     stage.host.database.write(lambda conn: interfaces.add(conn, stage.server.uuid, [PORT]))
     stage.server = stage.bench.get(stage.server)
@@ -234,7 +234,7 @@ def of_port(stage: Stage, **handle: Any) -> None:
 
 
 def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) -> None:
-    of_port(stage)
+    assign_to_port(stage)
     stage.attach()
     assert hostdevs_of(stage.xml()) == ("0000:01:00.0",)
     stage.verify_devices()
@@ -244,7 +244,7 @@ def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) 
 
 
 @pytest.mark.parametrize(
-    ("handle", "said"),
+    ("handle", "message"),
     [
         ({"attach_handle_info": {**WIRED, "physical_network": None}}, "port port-1: .* has no physical_network"),
         (
@@ -253,18 +253,20 @@ def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) 
         ),
     ],
 )
-def test_a_port_handle_that_is_no_usable_nic_fails_the_build(stage: Stage, handle: dict[str, Any], said: str) -> None:
-    of_port(stage, **handle)
-    with pytest.raises(BuildAborted, match=said):
+def test_a_port_handle_that_is_no_usable_nic_fails_the_build(
+    stage: Stage, handle: dict[str, Any], message: str
+) -> None:
+    assign_to_port(stage, **handle)
+    with pytest.raises(BuildAborted, match=message):
         stage.attach()
 
 
-@pytest.mark.parametrize(("left", "said"), [(0, "for port port-1"), (1, "of device profile 'infer'")])
-def test_a_missing_arq_of_a_port_or_flavor_fails_the_build(stage: Stage, left: int, said: str) -> None:
-    of_port(stage)
+@pytest.mark.parametrize(("left", "message"), [(0, "for port port-1"), (1, "of device profile 'infer'")])
+def test_a_missing_arq_of_a_port_or_flavor_fails_the_build(stage: Stage, left: int, message: str) -> None:
+    assign_to_port(stage)
     gone = stage.rows()[1 - left]
     stage.host.database.write(lambda conn: server_arqs.forget(conn, [gone.id]))
-    with pytest.raises(BuildAborted, match=f"no accelerator requests? {said}"):
+    with pytest.raises(BuildAborted, match=f"no accelerator requests? {message}"):
         stage.attach()
 
 
@@ -300,9 +302,9 @@ def test_a_failed_arq_deletion_keeps_the_rows_for_a_retry(stage: Stage) -> None:
 def test_arqs_of_a_server_with_a_claim_or_domain_are_not_dropped_as_orphans(stage: Stage) -> None:
     stage.attach()
     stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
-    mine = frozenset({stage.server.uuid})
-    assert not drop_stray_accelerators(stage.host, "h1", placed=frozenset(), domains=mine)
-    assert not drop_stray_accelerators(stage.host, "h1", placed=mine, domains=frozenset())
+    this_server = frozenset({stage.server.uuid})
+    assert not drop_stray_accelerators(stage.host, "h1", placed=frozenset(), domains=this_server)
+    assert not drop_stray_accelerators(stage.host, "h1", placed=this_server, domains=frozenset())
     assert len(stage.rows()) == 2
     assert drop_stray_accelerators(stage.host, "h1", placed=frozenset(), domains=frozenset())
     assert stage.rows() == ()

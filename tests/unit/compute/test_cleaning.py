@@ -35,11 +35,11 @@ def script(folder: Path, text: str) -> str:
     return str(path)
 
 
-def now(work: Callable[[], None]) -> None:
+def run_now(work: Callable[[], None]) -> None:
     work()
 
 
-class Later:
+class ManualPool:
     """A pool that only queues tasks. The test runs them."""
 
     def __init__(self) -> None:
@@ -49,7 +49,7 @@ class Later:
         self.tasks.append(work)
 
 
-def given_back(make: MakeBench, command: str | None, timeout: int = 60) -> Bench:
+def with_released_device(make: MakeBench, command: str | None, timeout: int = 60) -> Bench:
     """Return a host whose only device a server has used and released."""
     bench = make(devices=[CARD])
     settings = replace(bench.host.settings, pci_cleaner=command, pci_cleaner_timeout=timeout)
@@ -61,7 +61,7 @@ def given_back(make: MakeBench, command: str | None, timeout: int = 60) -> Bench
     return bench
 
 
-def last(bench: Bench) -> Cleaning:
+def last_cleaning(bench: Bench) -> Cleaning:
     with bench.host.database.read() as conn:
         return cleanings.last_of_host(conn, bench.node_id)[ADDRESS]
 
@@ -71,19 +71,27 @@ def condition(bench: Bench) -> Condition:
 
 
 def test_a_device_is_available_again_after_the_cleaner_succeeds(bench: MakeBench, tmp_path: Path) -> None:
-    made = given_back(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
+    made = with_released_device(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
     assert condition(made) is Condition.CLEANING
-    pool, told = Later(), list[str]()
-    cleaning.clean_waiting(made.host, pool, lambda: told.append("changed"))
-    cleaning.clean_waiting(made.host, pool, lambda: told.append("changed"))
+    pool, notified = ManualPool(), list[str]()
+    cleaning.clean_waiting(made.host, pool, lambda: notified.append("changed"))
+    cleaning.clean_waiting(made.host, pool, lambda: notified.append("changed"))
     assert len(pool.tasks) == 1, "it runs already"
-    assert (last(made).state, last(made).owner, last(made).command) == ("running", "test", f"{tmp_path}/wipe --full")
+    assert (last_cleaning(made).state, last_cleaning(made).owner, last_cleaning(made).command) == (
+        "running",
+        "test",
+        f"{tmp_path}/wipe --full",
+    )
     assert condition(made) is Condition.CLEANING
     pool.tasks.pop()()
     assert (tmp_path / "log").read_text() == f"wiped --full {ADDRESS}\n"
-    assert (last(made).state, last(made).exit_code, last(made).output) == ("done", 0, f"wiped --full {ADDRESS}")
+    assert (last_cleaning(made).state, last_cleaning(made).exit_code, last_cleaning(made).output) == (
+        "done",
+        0,
+        f"wiped --full {ADDRESS}",
+    )
     assert condition(made) is Condition.OK
-    assert told == ["changed"]
+    assert notified == ["changed"]
     cleaning.clean_waiting(made.host, pool, lambda: None)
     assert pool.tasks == []
 
@@ -91,9 +99,9 @@ def test_a_device_is_available_again_after_the_cleaner_succeeds(bench: MakeBench
 def test_a_failed_cleaner_keeps_the_device_unavailable_until_it_is_rerun(
     bench: MakeBench, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    made = given_back(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
-    cleaning.clean_waiting(made.host, now, lambda: None)
-    found = last(made)
+    made = with_released_device(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
+    found = last_cleaning(made)
     assert (found.state, found.exit_code, found.reason) == ("failed", 3, "the cleaner ended with exit code 3")
     assert found.output is not None
     assert found.output.splitlines()[-1] == "cannot reset"
@@ -103,52 +111,52 @@ def test_a_failed_cleaner_keeps_the_device_unavailable_until_it_is_rerun(
     cleaning.clean_waiting(made.host, lambda work: pytest.fail("it failed"), lambda: None)
     assert condition(made) is Condition.CLEANING
     script(tmp_path, "exit 0")
-    assert cleaning.clean(made.host, ADDRESS, now, lambda: None, by_hand=False) == "running"
-    assert (last(made).state, condition(made)) == ("done", Condition.OK)
+    assert cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=False) == "running"
+    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
 
 
 @pytest.mark.parametrize("by_hand", [True, False])
 def test_an_operator_can_mark_a_device_clean(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
     """This works with ``by_hand``, or when the host has no cleaner."""
-    made = given_back(bench, script(tmp_path, "exit 1"))
-    cleaning.clean_waiting(made.host, now, lambda: None)
+    made = with_released_device(bench, script(tmp_path, "exit 1"))
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
     host = made.host if by_hand else replace(made.host, settings=replace(made.host.settings, pci_cleaner=None))
-    told: list[str] = []
-    assert cleaning.clean(host, ADDRESS, now, lambda: told.append("changed"), by_hand=by_hand) == "done"
-    assert (last(made).state, last(made).owner, condition(made)) == ("done", None, Condition.OK)
-    assert told == ["changed"]
-    assert cleaning.clean(host, ADDRESS, now, lambda: told.append("again"), by_hand=by_hand) == "not waiting"
-    assert told == ["changed"]
+    notified: list[str] = []
+    assert cleaning.clean(host, ADDRESS, run_now, lambda: notified.append("changed"), by_hand=by_hand) == "done"
+    assert (last_cleaning(made).state, last_cleaning(made).owner, condition(made)) == ("done", None, Condition.OK)
+    assert notified == ["changed"]
+    assert cleaning.clean(host, ADDRESS, run_now, lambda: notified.append("again"), by_hand=by_hand) == "not waiting"
+    assert notified == ["changed"]
 
 
 def test_cleaning_an_unknown_owned_or_already_cleaning_device_is_refused(bench: MakeBench, tmp_path: Path) -> None:
-    made = given_back(bench, script(tmp_path, "exit 0"))
+    made = with_released_device(bench, script(tmp_path, "exit 0"))
     with pytest.raises(NotFound, match=r"0000:99:00\.0 of host h1"):
-        cleaning.clean(made.host, "0000:99:00.0", now, lambda: None, by_hand=True)
+        cleaning.clean(made.host, "0000:99:00.0", run_now, lambda: None, by_hand=True)
     cleaning.clean_waiting(made.host, lambda work: None, lambda: None)
     for by_hand in (True, False):
         with pytest.raises(Conflict, match="is being cleaned"):
-            cleaning.clean(made.host, ADDRESS, now, lambda: None, by_hand=by_hand)
+            cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
     cleaning.resume(made.host, (), starting=True)
-    cleaning.clean_waiting(made.host, now, lambda: None)
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
     owner = made.server(request())
     tracker.claim(made.host, CONTEXT, owner.uuid, made.selection())
     with pytest.raises(Conflict, match=owner.uuid):
-        cleaning.clean(made.host, ADDRESS, now, lambda: None, by_hand=True)
+        cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=True)
 
 
 def test_without_a_cleaner_a_released_device_is_available_at_once(bench: MakeBench) -> None:
-    made = given_back(bench, None)
+    made = with_released_device(bench, None)
     assert condition(made) is Condition.OK
     cleaning.clean_waiting(made.host, lambda work: pytest.fail("there is none"), lambda: None)
 
 
 def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp_path: Path) -> None:
-    made = given_back(bench, script(tmp_path, "exit 0"))
+    made = with_released_device(bench, script(tmp_path, "exit 0"))
     cleaning.clean_waiting(made.host, lambda work: None, lambda: None)
     # The dead process's cleaner is still running.
     with made.host.database.read() as conn:
-        mark = f"{compute_nodes.get(conn, made.node_id).uuid}/{last(made).id}"
+        mark = f"{compute_nodes.get(conn, made.node_id).uuid}/{last_cleaning(made).id}"
     with subprocess.Popen(
         [sys.executable, "-c", "print(flush=True); input()"],
         stdin=subprocess.PIPE,
@@ -159,17 +167,17 @@ def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp
         left.stdout.readline()  # until the child has started, /proc may show an empty environment
         # A cleaning whose owner is still alive is left alone.
         cleaning.resume(made.host, ("somebody else",), starting=False)
-        assert last(made).state == "running"
+        assert last_cleaning(made).state == "running"
         cleaning.resume(replace(made.host, owner="new"), ("test",), starting=False)
         assert left.wait(30) == -signal.SIGKILL
-    assert (last(made).state, condition(made)) == ("cut", Condition.CLEANING)
-    cleaning.clean_waiting(made.host, now, lambda: None)
-    assert (last(made).state, condition(made)) == ("done", Condition.OK)
+    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
+    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
 
 
 def test_a_cleaning_whose_result_could_not_be_stored_is_rerun(bench: MakeBench, tmp_path: Path) -> None:
     """Its record would otherwise stay running, which blocks even a manual cleaning."""
-    made, pool = given_back(bench, script(tmp_path, f"echo wiped >> {tmp_path}/log")), Later()
+    made, pool = with_released_device(bench, script(tmp_path, f"echo wiped >> {tmp_path}/log")), ManualPool()
     cleaning.clean_waiting(made.host, pool, lambda: None)
     cleaning.resume(made.host, (), starting=False)
     refuse = "CREATE TRIGGER full BEFORE UPDATE ON device_cleanings BEGIN SELECT RAISE(ABORT, 'no room'); END"
@@ -177,11 +185,11 @@ def test_a_cleaning_whose_result_could_not_be_stored_is_rerun(bench: MakeBench, 
     with pytest.raises(DBAPIError, match="no room"):
         pool.tasks.pop()()
     made.host.database.write(lambda conn: conn.execute(sa.text("DROP TRIGGER full")))
-    assert last(made).state == "running"
+    assert last_cleaning(made).state == "running"
     cleaning.resume(made.host, (), starting=False)
-    assert (last(made).state, condition(made)) == ("cut", Condition.CLEANING)
-    cleaning.clean_waiting(made.host, now, lambda: None)
-    assert (last(made).state, condition(made)) == ("done", Condition.OK)
+    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
+    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
     assert (tmp_path / "log").read_text() == "wiped\nwiped\n"
 
 
@@ -212,10 +220,10 @@ def test_nul_bytes_in_cleaner_output_are_replaced(tmp_path: Path) -> None:
 
 def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path: Path) -> None:
     """The interruption is not a failure of the device, and the next start cleans it."""
-    made = given_back(
+    made = with_released_device(
         bench, script(tmp_path, f"cd {tmp_path}; echo begun >> log; touch running; test -e quick || sleep 50")
     )
-    pool = Later()
+    pool = ManualPool()
     cleaning.clean_waiting(made.host, pool, lambda: None)
     thread = threading.Thread(target=pool.tasks.pop())
     thread.start()
@@ -226,12 +234,12 @@ def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path:
     made.host.stopping.set()
     thread.join(30)
     assert not thread.is_alive()
-    assert (last(made).state, condition(made)) == ("cut", Condition.CLEANING)
+    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
     (tmp_path / "quick").touch()
     started = replace(made.host, stopping=threading.Event())
     cleaning.resume(started, (), starting=True)
-    cleaning.clean_waiting(started, now, lambda: None)
-    assert (last(made).state, condition(made)) == ("done", Condition.OK)
+    cleaning.clean_waiting(started, run_now, lambda: None)
+    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
     assert (tmp_path / "log").read_text() == "begun\nbegun\n"
 
 
@@ -267,21 +275,21 @@ def test_a_cleaned_vf_leaves_its_siblings_alone(bench: MakeBench, tmp_path: Path
         replace(made.host, settings=replace(made.host.settings, pci_cleaner=script(tmp_path, "exit 0"))), made.folder
     )
     server = made.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
-    (mine,) = tracker.claim(made.host, CONTEXT, server.uuid, made.selection()).devices
+    (claimed,) = tracker.claim(made.host, CONTEXT, server.uuid, made.selection()).devices
     tracker.release(made.host, CONTEXT, server.uuid, made.node_id)
     found = {address: (each.status, each.condition) for address, each in made.devices().items()}
-    assert found.pop(mine.address) == (Status.AVAILABLE, Condition.CLEANING)
+    assert found.pop(claimed.address) == (Status.AVAILABLE, Condition.CLEANING)
     assert list(found.values()) == [(Status.AVAILABLE, Condition.OK)]
-    cleaning.clean_waiting(made.host, now, lambda: None)
-    assert made.devices()[mine.address].condition is Condition.OK
+    cleaning.clean_waiting(made.host, run_now, lambda: None)
+    assert made.devices()[claimed.address].condition is Condition.OK
 
 
 @pytest.mark.parametrize("by_hand", [False, True])
 def test_the_record_names_the_server_that_had_the_device(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
-    made = given_back(bench, script(tmp_path, "true"))
+    made = with_released_device(bench, script(tmp_path, "true"))
     with made.host.database.read() as conn:
         server = used_devices.of_node(conn, made.node_id)[ADDRESS].instance_uuid
     assert len(server) == 36
-    cleaning.clean(made.host, ADDRESS, now, lambda: None, by_hand=by_hand)
-    assert last(made).instance_uuid == server
+    cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
+    assert last_cleaning(made).instance_uuid == server
     assert condition(made) is Condition.OK

@@ -108,9 +108,9 @@ def test_failed_discovery_marks_devices_unknown_until_it_succeeds(
     assert node(host).probe_error
     assert set(host.devices()) == set(before)
     assert {device.condition for device in host.devices().values()} == {Condition.UNKNOWN}
-    moved = node(host).generation
+    generation = node(host).generation
     take_inventory(host.host)
-    assert node(host).generation == moved
+    assert node(host).generation == generation
     host.change({"devices": GPUS})
     take_inventory(host.host)
     assert node(host).probe_error is None
@@ -139,9 +139,9 @@ def test_shadowed_and_misspelt_lines_are_logged_only_at_start(
     lines = [{"vendor_id": "10de"}, {"address": "0000:01:00.0", "physical_networks": "x"}]
     with caplog.at_level(logging.WARNING):
         host = bench(devices=GPUS, device_spec=lines)
-    told = [record.getMessage() for record in caplog.records if "device_spec of host h1" in record.getMessage()]
-    assert any("0000:01:00.0" in text for text in told)
-    assert any("physical_networks" in text and "physical_network" in text for text in told)
+    logged = [record.getMessage() for record in caplog.records if "device_spec of host h1" in record.getMessage()]
+    assert any("0000:01:00.0" in text for text in logged)
+    assert any("physical_networks" in text and "physical_network" in text for text in logged)
     caplog.clear()
     take_inventory(host.host)
     assert caplog.text == ""
@@ -154,15 +154,15 @@ def test_a_device_that_vanishes_in_use_is_logged_once_and_again_at_each_start(
     server = host.server(request())
     tracker.claim(host.host, CONTEXT, server.uuid, host.selection())
     host.change({"devices": []})
-    told = []
+    logged = []
     for starting in (False, False, True, False):
         caplog.clear()
         with caplog.at_level(logging.WARNING):
             take_inventory(host.host, starting=starting)
-        told.append(
+        logged.append(
             caplog.text.count(f"0000:01:00.0 [10de:1eb8] is claimed by server {server.uuid}, and the host doesn't")
         )
-    assert told == [1, 0, 1, 0]
+    assert logged == [1, 0, 1, 0]
     assert [device.instance_uuid for device in host.devices().values()] == [server.uuid]
     tracker.release(host.host, CONTEXT, server.uuid, host.node_id)
     assert host.devices() == {}
@@ -184,4 +184,4 @@ def test_live_migratable_is_refused_with_old_libvirt_or_qemu(word: str, libvirt:
         check_live_migratable(lines, lambda: HypervisorVersion(libvirt, qemu, "QEMU"))
     assert f"libvirt {libvirt // 1_000_000}." in str(refused.value)
     check_live_migratable(lines, lambda: HypervisorVersion(10_000_000, 8_002_002, "QEMU"))
-    check_live_migratable(specs('{"live_migratable":null}', "{}"), lambda: pytest.fail("nobody needs to know"))
+    check_live_migratable(specs('{"live_migratable":null}', "{}"), lambda: pytest.fail("the version is not needed"))

@@ -32,7 +32,7 @@ WITH_INTERFACE = {"driver": "mlx5_core", "interface": "p0", "mac": "0c:42:a1:00:
 SPEC = [{"vendor_id": "15b3", "product_id": "101d", "physical_network": "n1"}]
 
 
-def warned(caplog: pytest.LogCaptureFixture) -> list[str]:
+def warnings_logged(caplog: pytest.LogCaptureFixture) -> list[str]:
     return [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
 
 
@@ -46,10 +46,10 @@ def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
 
 
 @pytest.mark.parametrize(
-    ("more", "mac", "told"), [(WITH_INTERFACE, "0c:42:a1:00:b1:00", False), ({"driver": "vfio-pci"}, MAC, True)]
+    ("more", "mac", "warns"), [(WITH_INTERFACE, "0c:42:a1:00:b1:00", False), ({"driver": "vfio-pci"}, MAC, True)]
 )
 def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
-    bench: MakeBench, caplog: pytest.LogCaptureFixture, more: dict[str, Any], mac: str, told: bool
+    bench: MakeBench, caplog: pytest.LogCaptureFixture, more: dict[str, Any], mac: str, warns: bool
 ) -> None:
     made = bench(devices=[{**CARD, **more}], device_spec=SPEC)
     host, server, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
@@ -58,11 +58,11 @@ def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
     wanted, device = nic(host, server, port), made.devices()["0000:b1:00.0"]
     guest = bind_port(host, CONTEXT, server, wanted, function_of(host, wanted, device))
     assert (guest.address, guest.mac, ports.port("p1").mac) == ("0000:b1:00.0", mac, mac)
-    assert ports.port("p1").profile.get("device_mac_address") == (None if told else mac)
-    said = f"The MAC address of PF 0000:b1:00.0 of host h1 can't be read: port p1 keeps {MAC}"
-    assert warned(caplog) == ([said] if told else [])
+    assert ports.port("p1").profile.get("device_mac_address") == (None if warns else mac)
+    warning = f"The MAC address of PF 0000:b1:00.0 of host h1 can't be read: port p1 keeps {MAC}"
+    assert warnings_logged(caplog) == ([warning] if warns else [])
     release_ports(host, CONTEXT, server.uuid)
-    assert (ports.port("p1").mac == MAC) is told
+    assert (ports.port("p1").mac == MAC) is warns
 
 
 def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: MakeBench) -> None:
@@ -90,8 +90,8 @@ def service() -> Iterator[tuple[Neutron, str]]:
 def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[str, Any]:
     """Create a Neutron port and record it as bound to the server on this host."""
     made = service.port(service.network("data"), **{"binding:vnic_type": kind, "binding:host_id": host.name})
-    noted = nic(host, server, host.ports.port(made["id"]))
-    host.database.write(lambda conn: interfaces.update(conn, noted.id, host=host.name))
+    added = nic(host, server, host.ports.port(made["id"]))
+    host.database.write(lambda conn: interfaces.update(conn, added.id, host=host.name))
     return made
 
 
@@ -101,16 +101,16 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     made = bench(devices=[])
     host = replace(made.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
     tell_changed_ports(host)
-    assert service[0].asked == [], "a host without ports asks nobody"
+    assert service[0].asked == [], "a host without ports sends no request"
     first, second = made.server(), made.server()
     bound(host, first, service[0], "direct")
     changes = bound(host, first, service[0], "direct")
     unserved = bound(host, second, service[0], "vdpa")
     tell_changed_ports(host)
-    assert warned(caplog) == []
+    assert warnings_logged(caplog) == []
     changes["binding:vnic_type"], unserved["binding:vnic_type"] = "macvtap", "baremetal"
     tell_changed_ports(host)
-    (one, other) = sorted(warned(caplog), key=lambda text: changes["id"] not in text)
+    (one, other) = sorted(warnings_logged(caplog), key=lambda text: changes["id"] not in text)
     assert f"Port {changes['id']} of server {first.uuid} on host h1 was of VNIC type direct" in one
     assert "is macvtap now" in one
     assert f"Port {unserved['id']} of server {second.uuid} on host h1 was of VNIC type vdpa" in other
@@ -125,6 +125,6 @@ def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     bound(host, made.server(), service[0], "direct")
     service[0].refusing = 403
     tell_changed_ports(host)
-    (told,) = warned(caplog)
-    assert "Could not check the ports of host h1" in told
-    assert service[1] in told
+    (warns,) = warnings_logged(caplog)
+    assert "Could not check the ports of host h1" in warns
+    assert service[1] in warns

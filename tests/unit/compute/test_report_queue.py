@@ -61,13 +61,13 @@ def test_a_failed_report_does_not_block_later_ones(caplog: pytest.LogCaptureFixt
     pool, done = Pool(), list[str]()
     queue = ReportQueue(pool, at_once=1)
 
-    def away() -> None:
+    def unavailable() -> None:
         raise ServiceUnavailable(reason="Placement is away")
 
     def broken() -> None:
         raise ZeroDivisionError
 
-    queue.ask("a", away)
+    queue.ask("a", unavailable)
     queue.ask("b", broken)
     queue.ask("c", lambda: done.append("c"))
     pool.do_all()

@@ -53,13 +53,13 @@ HARDWARE: dict[str, dict[str, Any]] = {
     "blind": {"devices": [*GPUS, CARD], "simulate": {"discovery": "raise"}},
     "half blind": {"devices": [*GPUS, CARD], "simulate": {"discovery": "half"}},
 }
-BLIND = ("blind", "half blind")
+FAILED_DISCOVERY = ("blind", "half blind")
 NIC = {"vendor_id": "15b3"}
-BREAKS = st.sampled_from((None, None, None, None, 0, 1, 3))
+FAILURE_POINTS = st.sampled_from((None, None, None, None, 0, 1, 3))
 """The number of clock reads after which a transaction fails. None: it does not fail."""
 
 
-def _asked(kind: str) -> tuple[PciRequest, ...]:
+def _requests(kind: str) -> tuple[PciRequest, ...]:
     pf = request(**NIC, product_id="1017", dev_type="type-PF")
     vf = request(**NIC, product_id="1018", dev_type="type-VF")
     kinds = {
@@ -73,12 +73,12 @@ def _asked(kind: str) -> tuple[PciRequest, ...]:
     return kinds[kind]
 
 
-class Broken(Exception):
+class InjectedFailure(Exception):
     """The failure injected into a transaction."""
 
 
 class Clock:
-    """A clock that raises ``Broken`` after ``left`` more reads."""
+    """A clock that raises ``InjectedFailure`` after ``left`` more reads."""
 
     left: int | None = None
 
@@ -87,7 +87,7 @@ class Clock:
             self.left -= 1
             if self.left < 0:
                 self.left = None
-                raise Broken
+                raise InjectedFailure
         return utcnow()
 
 
@@ -138,24 +138,24 @@ class Ledgers(RuleBasedStateMachine):
     @rule(
         kind=st.sampled_from(["gpu", "gpus", "pf", "vf", "mixed", "both"]),
         stale=st.booleans(),
-        breaks=BREAKS,
+        fail_after=FAILURE_POINTS,
     )
-    def claim(self, kind: str, stale: bool, breaks: int | None) -> None:
-        asked = _asked(kind)
+    def claim(self, kind: str, stale: bool, fail_after: int | None) -> None:
+        asked = _requests(kind)
         server = self.bench.server(*asked)
         selection = self.stale if stale and self.stale is not None else self.bench.selection()
         self.stale = self.bench.selection()
         before = self.dump()
-        self.clock.left = breaks
+        self.clock.left = fail_after
         try:
             tracker.claim(self.bench.host, CONTEXT, server.uuid, selection)
-        except (JetbridgeError, Broken):
-            assert self.dump() == before, "a refused or broken claim leaves every ledger as it was"
+        except (JetbridgeError, InjectedFailure):
+            assert self.dump() == before, "a failed claim leaves the database unchanged"
             self.waiting.append(server)
             return
         finally:
             self.clock.left = None
-        assert self.hardware not in BLIND, "nothing is given of a host that can't be seen"
+        assert self.hardware not in FAILED_DISCOVERY, "no claim succeeds after a failed discovery"
         assert kind != "both", "never a PF and its VF"
         self.owners[server.uuid] = sum(one.count for one in asked)
 
@@ -181,30 +181,30 @@ class Ledgers(RuleBasedStateMachine):
         raise AssertionError("it claimed twice")
 
     @precondition(lambda self: self.owners)
-    @rule(data=st.data(), breaks=BREAKS)
-    def allocate(self, data: st.DataObject, breaks: int | None) -> None:
-        self.run(data.draw(st.sampled_from(list(self.owners))), breaks)
+    @rule(data=st.data(), fail_after=FAILURE_POINTS)
+    def allocate(self, data: st.DataObject, fail_after: int | None) -> None:
+        self.run(data.draw(st.sampled_from(list(self.owners))), fail_after)
 
-    def run(self, uuid_: str, breaks: int | None) -> None:
+    def run(self, uuid_: str, fail_after: int | None) -> None:
         def settle() -> None:
             tracker.allocate(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
 
-        if self.unbroken(settle, breaks):
+        if self.try_change(settle, fail_after):
             self.database.write(
                 lambda conn: servers.update(conn, uuid_, vm_state=VmState.ACTIVE, task_state=None, launched_at=utcnow())
             )
             self.settled.add(uuid_)
 
     @precondition(lambda self: self.owners)
-    @rule(data=st.data(), breaks=BREAKS, leaves=st.booleans())
-    def give_back(self, data: st.DataObject, breaks: int | None, leaves: bool) -> None:
+    @rule(data=st.data(), fail_after=FAILURE_POINTS, leaves=st.booleans())
+    def release(self, data: st.DataObject, fail_after: int | None, leaves: bool) -> None:
         uuid_ = data.draw(st.sampled_from(list(self.owners)))
         give = tracker.leave if leaves else tracker.release
 
         def back() -> None:
             give(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
 
-        if self.unbroken(back, breaks):
+        if self.try_change(back, fail_after):
             del self.owners[uuid_]
             self.settled.discard(uuid_)
 
@@ -215,8 +215,8 @@ class Ledgers(RuleBasedStateMachine):
             self.hardware = wanted
             self.bench.change(HARDWARE[wanted])
             take_inventory(self.bench.host)
-            assert self.owned() == owned, "no report of a host takes a device from its owner"
-            self.a_card_and_its_functions_are_never_both_given_or_offered()
+            assert self.owned() == owned, "inventory never takes a device from its owner"
+            self.a_pf_and_its_vfs_block_each_other()
 
     @rule(hardware=st.sampled_from(sorted(HARDWARE)))
     def crash(self, hardware: str) -> None:
@@ -226,42 +226,42 @@ class Ledgers(RuleBasedStateMachine):
         owned = self.owned()
         take_inventory(self.bench.host, starting=True)
         reconcile(self.bench.host, starting=True)
-        if self.hardware in BLIND:
-            assert self.owned() == owned, "nothing is freed of a host that can't be seen"
+        if self.hardware in FAILED_DISCOVERY:
+            assert self.owned() == owned, "nothing is freed after a failed discovery"
             return
         self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.settled}
 
     @rule()
     def forget(self) -> None:
         """Delete a server in the database only, then reconcile."""
-        if self.settled and self.hardware not in BLIND:
+        if self.settled and self.hardware not in FAILED_DISCOVERY:
             uuid_ = next(one for one in self.owners if one in self.settled)
             self.database.write(lambda conn: servers.soft_delete(conn, uuid_))
             self.settled.discard(uuid_)
             del self.owners[uuid_]
-        if self.hardware not in BLIND:
+        if self.hardware not in FAILED_DISCOVERY:
             reconcile(self.bench.host, starting=True)
             self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.settled}
 
     # --- invariants ---
 
     @invariant()
-    def one_owner_per_device_and_all_that_was_asked_for(self) -> None:
+    def each_server_owns_its_requested_count(self) -> None:
         counts: dict[str, int] = {}
         for owner in self.owned().values():
             counts[owner] = counts.get(owner, 0) + 1
         assert counts == self.owners
 
     @invariant()
-    def free_and_owned_and_blocked_are_all(self) -> None:
+    def each_device_is_free_owned_or_blocked(self) -> None:
         for device in self.bench.devices().values():
             assert [device.status is Status.AVAILABLE, device.owned, device.blocked].count(True) == 1, device
             assert device.owned == (device.instance_uuid is not None), device
-            if self.hardware in BLIND:
+            if self.hardware in FAILED_DISCOVERY:
                 assert device.condition in (Condition.UNKNOWN, Condition.LOST), device
 
     @invariant()
-    def a_card_and_its_functions_are_never_both_given_or_offered(self) -> None:
+    def a_pf_and_its_vfs_block_each_other(self) -> None:
         devices = self.bench.devices()
         for device in devices.values():
             parent = devices.get(device.parent_addr or "")
@@ -274,13 +274,13 @@ class Ledgers(RuleBasedStateMachine):
 
     # --- helpers ---
 
-    def unbroken(self, change: Any, breaks: int | None) -> bool:
+    def try_change(self, change: Any, fail_after: int | None) -> bool:
         """Apply the change and return whether it succeeded. A failed change must leave the database as it was."""
         before = self.dump()
-        self.clock.left = breaks
+        self.clock.left = fail_after
         try:
             change()
-        except Broken:
+        except InjectedFailure:
             assert self.dump() == before
             return False
         finally:

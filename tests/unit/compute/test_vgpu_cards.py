@@ -34,7 +34,7 @@ from tests.unit.compute.vgpu_hosts import (
 )
 
 
-def told(bench: Bench) -> Contribution:
+def provider_report(bench: Bench) -> Contribution:
     with bench.host.database.read() as conn:
         node = compute_nodes.of_host(conn, bench.host.name)
     return contribute(bench.host, node, {})
@@ -43,10 +43,10 @@ def told(bench: Bench) -> Contribution:
 def test_booting_a_guest_does_not_change_the_card_total(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     assert totals(host) == {CARD: {"VGPU": 4}}
-    _, [mine] = boot(host, ONE)
+    _, [assigned] = boot(host, ONE)
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 4}}
-    assert existing(host) == {mine.uuid: CARD}
+    assert existing(host) == {assigned.uuid: CARD}
 
 
 def test_max_instances_sets_the_total_that_the_driver_does_not_describe(bench: MakeBench) -> None:
@@ -109,7 +109,7 @@ def test_each_card_is_reported_as_one_provider(bench: MakeBench) -> None:
         ),
     )
     server, _ = boot(host, VgpuRequest(CARD, "VGPU", 2))
-    contribution = told(host)
+    contribution = provider_report(host)
     children = contribution.children
     assert {child.name: {name: one.total for name, one in child.inventories.items()} for child in children} == {
         "h1_pci_0000_3b_00_0": {"VGPU": 4},
@@ -131,7 +131,7 @@ def test_max_instances_fills_cards_in_order_and_never_drops_used_vgpus(bench: Ma
     capped = settings("nvidia-222", nvidia_222=TypeOptions(max_instances=10))
     host = bench(devices=[large(0x3B), large(0x5E)], settings=capped)
     assert totals(host) == {CARD: {"VGPU": 10}}
-    assert [child.name for child in told(host).children] == [f"h1_{CARD}"]
+    assert [child.name for child in provider_report(host).children] == [f"h1_{CARD}"]
     boot(host, VgpuRequest(CARD, "VGPU", 10))
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 10}}
@@ -170,9 +170,9 @@ def test_a_type_name_does_not_match_by_prefix(bench: MakeBench) -> None:
     vfs = {**VENDOR, "vgpu_types": {"558": "NVIDIA L40S-4Q"}}
     host = bench(devices=[only, both, vfs], settings=settings("nvidia-55"))
     assert totals(host) == {CARD: {"VGPU": 2}}
-    _, [mine] = boot(host, ONE)
-    assert mine.type == "nvidia-55"
-    [made] = [instance for instance in vgpus.look(host.host).instances if instance.uuid == mine.uuid]
+    _, [assigned] = boot(host, ONE)
+    assert assigned.type == "nvidia-55"
+    [made] = [instance for instance in vgpus.look(host.host).instances if instance.uuid == assigned.uuid]
     assert made.type == "nvidia-55"
     for card in ("pci_0000_5e_00_0", "pci_0000_65_00_0"):
         with pytest.raises(ComputeResourcesUnavailable, match=f"card {card} offers no VGPU"):
@@ -182,8 +182,8 @@ def test_a_type_name_does_not_match_by_prefix(bench: MakeBench) -> None:
 def test_mdev_class_of_the_default_type_is_the_class_of_its_cards(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(mdev_class="CUSTOM_SMALL")))
     assert totals(host) == {CARD: {"CUSTOM_SMALL": 4}}
-    _, [mine] = boot(host, VgpuRequest(CARD, "CUSTOM_SMALL", 1))
-    assert mine.resource_class == "CUSTOM_SMALL"
+    _, [assigned] = boot(host, VgpuRequest(CARD, "CUSTOM_SMALL", 1))
+    assert assigned.resource_class == "CUSTOM_SMALL"
 
 
 def test_an_accelerator_function_offers_no_vgpus(bench: MakeBench) -> None:
@@ -195,9 +195,9 @@ def test_an_accelerator_function_offers_no_vgpus(bench: MakeBench) -> None:
 @pytest.mark.parametrize("options", [TypeOptions(), TypeOptions(display=True), TypeOptions(display=True, ramfb=True)])
 def test_display_and_ramfb_options_reach_the_guest_vgpu(bench: MakeBench, options: TypeOptions) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=options))
-    _, [mine] = boot(host, ONE)
-    [shown] = vgpus.guest_vgpus(host.host, [mine])
-    assert (shown.uuid, shown.display, shown.ramfb) == (mine.uuid, options.display, options.ramfb)
+    _, [assigned] = boot(host, ONE)
+    [shown] = vgpus.guest_vgpus(host.host, [assigned])
+    assert (shown.uuid, shown.display, shown.ramfb) == (assigned.uuid, options.display, options.ramfb)
 
 
 def test_an_enabled_type_that_is_not_offered_is_logged_at_start(

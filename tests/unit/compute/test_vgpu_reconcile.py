@@ -28,15 +28,15 @@ from tests.unit.compute.vgpu_hosts import (
     VENDOR,
     WHOLE,
     boot,
-    carried,
     claim,
     delete,
     existing,
     make_foreign,
-    ours,
+    recorded_vgpus,
     settings,
     simulated,
     totals,
+    vf_type,
     with_settings,
 )
 from tests.unit.virt.fleets import domain
@@ -49,9 +49,9 @@ def test_vgpus_are_restored_after_a_host_reboot(bench: MakeBench) -> None:
     )
     server, [mdev, vendor] = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     simulated(host).reboot_host()
-    assert (list(existing(host)), carried(host, 1)) == ([mdev.uuid], "0")
+    assert (list(existing(host)), vf_type(host, 1)) == ([mdev.uuid], "0")
     vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
-    assert carried(host, 1) == "558"
+    assert vf_type(host, 1) == "558"
     assert vendor.address == "0000:65:00.1"
 
 
@@ -72,18 +72,18 @@ def test_an_mdev_created_and_released_during_reconciliation_is_not_leaked(
     monkeypatch.setattr(simulated(host), "domains", domains)
     reconcile_vgpus(host.host, host.node_id)
     assert not waiting
-    assert set(existing(host)) == {vgpu.uuid for vgpu in ours(host)}
+    assert set(existing(host)) == {vgpu.uuid for vgpu in recorded_vgpus(host)}
 
 
 @pytest.mark.parametrize("lost", ["stopped", "gone"])
 def test_a_stopped_or_missing_mdev_of_a_server_is_restored(bench: MakeBench, lost: str) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
-    _, [mine] = boot(host, ONE)
-    name = f"mdev_{mine.uuid.replace('-', '_')}_0000_3b_00_0"
+    _, [assigned] = boot(host, ONE)
+    name = f"mdev_{assigned.uuid.replace('-', '_')}_0000_3b_00_0"
     (simulated(host).stop_mdev if lost == "stopped" else simulated(host).destroy_mdev)(name)
     assert existing(host) == {}
     reconcile(host.host)
-    assert existing(host) == {mine.uuid: CARD}
+    assert existing(host) == {assigned.uuid: CARD}
 
 
 def test_vgpus_created_just_before_a_crash_are_found_by_their_records(bench: MakeBench) -> None:
@@ -96,13 +96,13 @@ def test_vgpus_created_just_before_a_crash_are_found_by_their_records(bench: Mak
     make_foreign(host, uuid=mdev.uuid)  # the recorded UUID identifies it as Jetbridge's
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     tracker.release(host.host, None, server.uuid, host.node_id)
-    assert {vgpu.state for vgpu in ours(host)} == {State.RESERVED}
+    assert {vgpu.state for vgpu in recorded_vgpus(host)} == {State.RESERVED}
     reconcile(host.host, starting=True)
-    [kept] = ours(host)
+    [kept] = recorded_vgpus(host)
     assert (kept.uuid, kept.state, kept.server) == (mdev.uuid, State.READY, None)
     assert list(existing(host)) == [mdev.uuid]
-    assert carried(host, 1) == "0"
-    assert vendor.uuid not in {vgpu.uuid for vgpu in ours(host)}
+    assert vf_type(host, 1) == "0"
+    assert vendor.uuid not in {vgpu.uuid for vgpu in recorded_vgpus(host)}
 
 
 def test_a_reserved_vgpu_that_was_never_created_is_forgotten(bench: MakeBench) -> None:
@@ -110,38 +110,38 @@ def test_a_reserved_vgpu_that_was_never_created_is_forgotten(bench: MakeBench) -
     server, _ = claim(host, ONE)
     tracker.release(host.host, None, server.uuid, host.node_id)
     reconcile(host.host, starting=True)
-    assert ours(host) == ()
+    assert recorded_vgpus(host) == ()
     assert existing(host) == {}
 
 
 def test_vgpus_of_a_deleted_server_are_freed(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
-    server, [mine] = boot(host, ONE)
+    server, [assigned] = boot(host, ONE)
     host.host.database.write(lambda conn: servers.soft_delete(conn, server.uuid, now=host.host.now()))
     reconcile(host.host)
-    [kept] = ours(host)
-    assert (kept.uuid, kept.server) == (mine.uuid, None)
+    [kept] = recorded_vgpus(host)
+    assert (kept.uuid, kept.server) == (assigned.uuid, None)
 
 
 def test_a_vgpu_in_a_running_guest_is_not_freed(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
-    server, [mine] = boot(host, ONE)
-    take_by_hand(host, mine)
+    server, [assigned] = boot(host, ONE)
+    start_foreign_guest(host, assigned)
     host.host.database.write(lambda conn: servers.soft_delete(conn, server.uuid, now=host.host.now()))
     with caplog.at_level(logging.ERROR):
         reconcile(host.host)
     assert "run in domain instance-00000001: they are not freed" in caplog.text
-    assert [vgpu.server for vgpu in ours(host)] == [server.uuid]
+    assert [vgpu.server for vgpu in recorded_vgpus(host)] == [server.uuid]
 
 
 def test_a_duplicate_mdev_uuid_is_an_error(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     seen = vgpus.look(host.host)
-    [mine] = claim(host, ONE)[1]
-    make_foreign(host, uuid=mine.uuid)
+    [assigned] = claim(host, ONE)[1]
+    make_foreign(host, uuid=assigned.uuid)
     twice = vgpus.look(host.host).instances * 2
     with pytest.raises(InvalidLibvirtMdevConfig, match="several times"):
-        vgpus.instance_of(host.host, replace(seen, instances=twice), mine)
+        vgpus.instance_of(host.host, replace(seen, instances=twice), assigned)
 
 
 def test_a_foreign_mdev_reduces_capacity_and_is_never_touched(bench: MakeBench) -> None:
@@ -150,8 +150,8 @@ def test_a_foreign_mdev_reduces_capacity_and_is_never_touched(bench: MakeBench) 
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 3}}
     for _ in range(3):
-        server, [mine] = boot(host, ONE)
-        assert mine.uuid != FOREIGN
+        server, [assigned] = boot(host, ONE)
+        assert assigned.uuid != FOREIGN
         delete(host, server)
     reconcile(host.host, starting=True)
     assert FOREIGN in existing(host)
@@ -208,17 +208,17 @@ def test_stopped_free_mdevs_are_restarted_even_if_one_fails(bench: MakeBench, ca
     assert len(existing(host)) == 2
 
 
-def taken_by_hand(bench: MakeBench) -> tuple[Bench, Vgpu]:
+def host_with_foreign_guest(bench: MakeBench) -> tuple[Bench, Vgpu]:
     """Return a host, and its unassigned vGPU that a foreign guest uses."""
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
-    server, [mine] = boot(host, ONE)
+    server, [assigned] = boot(host, ONE)
     delete(host, server)
-    take_by_hand(host, mine)
-    return host, mine
+    start_foreign_guest(host, assigned)
+    return host, assigned
 
 
-def take_by_hand(host: Bench, mine: Vgpu) -> None:
-    hostdev = f"<hostdev mode='subsystem' type='mdev' model='vfio-pci'><source><address uuid='{mine.uuid}'/></source></hostdev>"
+def start_foreign_guest(host: Bench, assigned: Vgpu) -> None:
+    hostdev = f"<hostdev mode='subsystem' type='mdev' model='vfio-pci'><source><address uuid='{assigned.uuid}'/></source></hostdev>"
     simulated(host).define_domain(domain(extra=hostdev))
     simulated(host).start_domain("instance-00000001")
 
@@ -226,29 +226,29 @@ def take_by_hand(host: Bench, mine: Vgpu) -> None:
 def test_an_unassigned_vgpu_is_not_removed_while_a_foreign_guest_uses_it(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
-    host, mine = taken_by_hand(bench)
+    host, assigned = host_with_foreign_guest(bench)
     with caplog.at_level(logging.ERROR):
         without = with_settings(host, settings("nvidia-223"))
     assert "is unassigned, but domain instance-00000001 uses it: it is withheld" in caplog.text
-    assert [vgpu.state for vgpu in ours(without)] == [State.HELD]
-    assert list(existing(without)) == [mine.uuid]
+    assert [vgpu.state for vgpu in recorded_vgpus(without)] == [State.HELD]
+    assert list(existing(without)) == [assigned.uuid]
     simulated(host).destroy_domain("instance-00000001")
     simulated(host).undefine_domain("instance-00000001")
     reconcile_vgpus(without.host, host.node_id)
-    assert (ours(without), existing(without)) == ((), {})
+    assert (recorded_vgpus(without), existing(without)) == ((), {})
 
 
 def test_a_vgpu_used_by_a_foreign_guest_is_not_assigned_until_released(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:
-    host, mine = taken_by_hand(bench)
+    host, assigned = host_with_foreign_guest(bench)
     for _ in range(2):
         reconcile_vgpus(host.host, host.node_id)
     assert caplog.text.count("is unassigned, but domain instance-00000001 uses it") == 1
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 3}}
     _, others = boot(host, VgpuRequest(CARD, "VGPU", 3))
-    assert mine.uuid not in {vgpu.uuid for vgpu in others}
+    assert assigned.uuid not in {vgpu.uuid for vgpu in others}
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 3"):
         claim(host, ONE)
     simulated(host).destroy_domain("instance-00000001")
@@ -256,7 +256,7 @@ def test_a_vgpu_used_by_a_foreign_guest_is_not_assigned_until_released(
     reconcile_vgpus(host.host, host.node_id)
     take_inventory(host.host)
     assert totals(host) == {CARD: {"VGPU": 4}}
-    assert [vgpu.uuid for vgpu in boot(host, ONE)[1]] == [mine.uuid]
+    assert [vgpu.uuid for vgpu in boot(host, ONE)[1]] == [assigned.uuid]
 
 
 def test_vgpus_of_a_running_build_are_not_reconciled(bench: MakeBench) -> None:
@@ -267,7 +267,7 @@ def test_vgpus_of_a_running_build_are_not_reconciled(bench: MakeBench) -> None:
     assert existing(host) == {}
     host.host.database.write(lambda conn: servers.soft_delete(conn, server.uuid, now=host.host.now()))
     reconcile_vgpus(host.host, host.node_id)
-    assert [vgpu.server for vgpu in ours(host)] == [server.uuid]
+    assert [vgpu.server for vgpu in recorded_vgpus(host)] == [server.uuid]
 
 
 def test_a_vgpu_claimed_during_reconciliation_is_not_removed(bench: MakeBench) -> None:
@@ -281,14 +281,16 @@ def test_a_vgpu_claimed_during_reconciliation_is_not_removed(bench: MakeBench) -
     simulated(host).stop_mdev(f"mdev_{stopped.uuid.replace('-', '_')}_0000_3b_00_0")
     claimed: list[Server] = []
 
-    def faster(event: HypervisorEvent) -> None:
+    def claim_concurrently(event: HypervisorEvent) -> None:
         if event.kind == "device-added" and not claimed:
             claimed.append(claim(host, wanted)[0])
 
-    simulated(host).subscribe(faster)
+    simulated(host).subscribe(claim_concurrently)
     reconcile_vgpus(host.host, host.node_id)
     [server] = claimed
-    assert [(vgpu.uuid, vgpu.server) for vgpu in ours(host) if vgpu.card != CARD] == [(reserved.uuid, server.uuid)]
+    assert [(vgpu.uuid, vgpu.server) for vgpu in recorded_vgpus(host) if vgpu.card != CARD] == [
+        (reserved.uuid, server.uuid)
+    ]
     assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
         reserved.uuid
     ]

@@ -31,14 +31,14 @@ from tests.unit.compute.vgpu_hosts import (
     VENDOR,
     WHOLE,
     boot,
-    carried,
     claim,
     delete,
     existing,
     make_foreign,
-    ours,
+    recorded_vgpus,
     settings,
     totals,
+    vf_type,
 )
 from tests.unit.virt.fleets import LAB
 
@@ -47,7 +47,7 @@ def test_a_free_mdev_is_used_again(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [first] = boot(host, ONE)
     delete(host, server)
-    [kept] = ours(host)
+    [kept] = recorded_vgpus(host)
     assert (kept.uuid, kept.server, kept.state) == (first.uuid, None, State.READY)
     _, [second] = boot(host, ONE)
     assert second.uuid == first.uuid
@@ -57,7 +57,7 @@ def test_a_free_mdev_is_used_again(bench: MakeBench) -> None:
 def test_a_vgpu_is_recorded_before_it_is_created(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
     server, [reserved] = claim(host, ONE)
-    assert ours(host) == (reserved,)
+    assert recorded_vgpus(host) == (reserved,)
     assert (reserved.server, reserved.state) == (server.uuid, State.RESERVED)
     assert existing(host) == {}
 
@@ -71,10 +71,10 @@ def test_concurrent_builds_get_distinct_vgpus(bench: MakeBench) -> None:
     def build(server: Server) -> str | None:
         try:
             claim(host, ONE, server=server)
-            [mine] = vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+            [assigned] = vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
         except ComputeResourcesUnavailable:
             return None
-        return mine.uuid
+        return assigned.uuid
 
     with ThreadPoolExecutor(6) as pool:
         got = [uuid for uuid in pool.map(build, waiting) if uuid is not None]
@@ -100,48 +100,48 @@ def test_a_vf_type_is_set_on_boot_and_cleared_on_delete(bench: MakeBench) -> Non
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     card = VgpuRequest("pci_0000_65_00_0", "VGPU", 1)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # the driver does not reveal that only two fit
-    server, [mine] = boot(host, card)
-    assert (mine.parent, carried(host, 1)) == ("pci_0000_65_00_1", "558")
-    assert [vgpu.address for vgpu in vgpus.guest_vgpus(host.host, [mine])] == ["0000:65:00.1"]
+    server, [assigned] = boot(host, card)
+    assert (assigned.parent, vf_type(host, 1)) == ("pci_0000_65_00_1", "558")
+    assert [vgpu.address for vgpu in vgpus.guest_vgpus(host.host, [assigned])] == ["0000:65:00.1"]
     boot(host, card)
     take_inventory(host.host)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 2}}
     with pytest.raises(ComputeResourcesUnavailable, match="has 0 of 2"):
         claim(host, card)
     delete(host, server)
-    assert carried(host, 1) == "0"
-    assert [vgpu.parent for vgpu in ours(host)] == ["pci_0000_65_00_2"]
+    assert vf_type(host, 1) == "0"
+    assert [vgpu.parent for vgpu in recorded_vgpus(host)] == ["pci_0000_65_00_2"]
     boot(host, card)
 
 
 def test_creating_a_reserved_vgpu_on_a_full_card_raises_placement_outdated(bench: MakeBench) -> None:
     """The VFs advertise capacity until the card is full, so all three early claims could reserve a vGPU."""
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
-    quick = [claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
-    for server in quick[:2]:
+    reserving = [claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
+    for server in reserving[:2]:
         vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     with pytest.raises(PlacementOutdated, match=r"carries no more vGPUs of type nvidia-558: .*Input/output error"):
-        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, quick[2].uuid))
+        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, reserving[2].uuid))
 
 
 def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
-    server, mine = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
+    server, assigned = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
-        vgpu.uuid for vgpu in mine
+        vgpu.uuid for vgpu in assigned
     ]
-    assert carried(host, 1) == "558"
+    assert vf_type(host, 1) == "558"
 
 
 def test_a_vf_type_set_outside_jetbridge_is_left_alone(bench: MakeBench) -> None:
     host = bench(devices=[VENDOR], settings=settings("nvidia-558"))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "558")
     take_inventory(host.host)
-    server, [mine] = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
-    assert mine.parent == "pci_0000_65_00_2"
+    server, [assigned] = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
+    assert assigned.parent == "pci_0000_65_00_2"
     delete(host, server)
     reconcile(host.host, starting=True)
-    assert (carried(host, 1), carried(host, 2)) == ("558", "0")
+    assert (vf_type(host, 1), vf_type(host, 2)) == ("558", "0")
 
 
 def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> None:
@@ -151,16 +151,16 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     with pytest.raises(HypervisorError, match="it carries nvidia-559, which was set outside Jetbridge"):
         vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     vgpus.unmake(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
-    assert carried(host, 1) == "559"
+    assert vf_type(host, 1) == "559"
 
 
 def test_a_server_gets_several_vgpus_of_one_card_and_one_of_a_virtual_parent(bench: MakeBench) -> None:
     host = bench(nodedevs=str(LAB), settings=settings("labvgpu-1", "mtty-2", mtty_2=TypeOptions(("mtty_mtty",))))
     # Each parent in the lab's node devices already has one foreign mdev.
     assert totals(host) == {"pci_0000_42_00_0": {"VGPU": 23}, "mtty_mtty": {"VGPU": 11}}
-    _, mine = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
-    assert [vgpu.parent for vgpu in mine] == ["pci_0000_42_00_0", "pci_0000_42_00_0", "mtty_mtty"]
-    assert [vgpu.uuid for vgpu in vgpus.guest_vgpus(host.host, mine)] == [vgpu.uuid for vgpu in mine]
+    _, assigned = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
+    assert [vgpu.parent for vgpu in assigned] == ["pci_0000_42_00_0", "pci_0000_42_00_0", "mtty_mtty"]
+    assert [vgpu.uuid for vgpu in vgpus.guest_vgpus(host.host, assigned)] == [vgpu.uuid for vgpu in assigned]
 
 
 def test_a_claim_that_fails_leaves_nothing_reserved(bench: MakeBench) -> None:
@@ -168,7 +168,7 @@ def test_a_claim_that_fails_leaves_nothing_reserved(bench: MakeBench) -> None:
     server = host.server()
     with pytest.raises(ComputeResourcesUnavailable, match="5 wanted"):
         claim(host, ONE, VgpuRequest(CARD, "VGPU", 5), server=server)
-    assert ours(host) == ()
+    assert recorded_vgpus(host) == ()
     assert host.get(server).compute_node_id is None
 
 
@@ -189,12 +189,12 @@ def test_a_hundred_servers_leak_nothing(bench: MakeBench) -> None:
     make_foreign(host)
     made: Sequence[str] = ()
     for _ in range(100):
-        server, mine = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
-        made = [vgpu.uuid for vgpu in mine if vgpu.parent == CARD]
+        server, assigned = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
+        made = [vgpu.uuid for vgpu in assigned if vgpu.parent == CARD]
         delete(host, server)
     assert set(existing(host)) == {FOREIGN, *made}
-    assert [carried(host, number) for number in range(1, 5)] == ["0"] * 4
-    assert [vgpu.uuid for vgpu in ours(host)] == list(made)
+    assert [vf_type(host, number) for number in range(1, 5)] == ["0"] * 4
+    assert [vgpu.uuid for vgpu in recorded_vgpus(host)] == list(made)
 
 
 def test_a_failed_mdev_creation_raises_and_can_be_retried(bench: MakeBench) -> None:

@@ -74,14 +74,14 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
 def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
     """Claim and create the vGPUs and set the server ACTIVE, without defining a domain."""
     server, _ = claim(bench, *wanted)
-    mine = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
+    created = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     now = bench.host.now()
     bench.host.database.write(
         lambda conn: servers.update(
             conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None, launched_at=now, now=now
         )
     )
-    return server, mine
+    return server, created
 
 
 def delete(bench: Bench, server: Server) -> None:
@@ -89,7 +89,7 @@ def delete(bench: Bench, server: Server) -> None:
     tracker.leave(bench.host, CONTEXT, server.uuid, bench.node_id)
 
 
-def ours(bench: Bench) -> tuple[Vgpu, ...]:
+def recorded_vgpus(bench: Bench) -> tuple[Vgpu, ...]:
     with bench.host.database.read() as conn:
         return rows.of_node(conn, bench.node_id)
 
@@ -105,7 +105,7 @@ def existing(bench: Bench) -> dict[str, str]:
     return {node.mdev.uuid: node.parent or "" for node in nodes if node.mdev and node.path}
 
 
-def carried(bench: Bench, number: int) -> str:
+def vf_type(bench: Bench, number: int) -> str:
     return (bench.host.files.read_text(f"/sys/bus/pci/devices/0000:65:00.{number}/nvidia/current_vgpu_type") or "")[:-1]
 
 

@@ -96,15 +96,15 @@ def test_packing_uses_only_eligible_providers() -> None:
 
 
 sizes = st.lists(st.integers(1, 4), min_size=1, max_size=5)
-rooms = st.lists(st.integers(0, 6), min_size=3, max_size=3)
+capacities = st.lists(st.integers(0, 6), min_size=3, max_size=3)
 
 
-@given(sizes, rooms, st.data())
+@given(sizes, capacities, st.data())
 def test_packing_succeeds_exactly_when_brute_force_does(
-    sizes: list[int], rooms: list[int], data: st.DataObject
+    sizes: list[int], capacities: list[int], data: st.DataObject
 ) -> None:
     eligible = [data.draw(st.lists(st.sampled_from(PROVIDERS), min_size=1, unique=True)) for _ in sizes]
-    free = {card: {"VGPU": room} for card, room in zip(PROVIDERS, rooms, strict=True)}
+    free = {card: {"VGPU": capacity} for card, capacity in zip(PROVIDERS, capacities, strict=True)}
 
     def fits(choice: Sequence[str]) -> bool:
         taken: Counter[str] = Counter()

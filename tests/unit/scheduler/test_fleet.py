@@ -38,7 +38,7 @@ FACTS = st.tuples(st.integers(0, 3), st.sampled_from([0, 1, 1, 70]), st.booleans
 CHANGES = st.lists(st.dictionaries(st.integers(0, 40), FACTS, max_size=6), max_size=5)
 
 
-def plainly(
+def check_each_host(
     states: Sequence[HostState], one: RequestSpec, excluded: Sequence[str]
 ) -> dict[tuple[str | None, str | None], list[HostState]]:
     """Check every host without a cache, and group them in order by refusing filter and reason text."""
@@ -84,7 +84,7 @@ def test_cached_filtering_matches_checking_each_host(
     for change in [{}, *changes]:
         fleet = fleet.changed({at: host(at, facts) for at, facts in change.items() if at < len(first)})
         judged = filter_hosts(CONTEXT, fleet, one, memo.question(one), excluded)
-        plain = plainly(list(fleet), one, excluded)
+        plain = check_each_host(list(fleet), one, excluded)
         assert [
             ((group.filter, group.reason and group.reason.text), group.host_count, list(group.hosts))
             for group in grouped(judged)

@@ -74,7 +74,7 @@ def test_the_log_of_a_refusal_due_to_pending_servers_ends_with_zero_hosts(
         pytest.raises(NoValidHost, match="pending builds"),
     ):
         ask(scheduler, refused)
-    assert [told for told in caplog.messages if "returned" in told][-1].endswith("returned 0 hosts")
+    assert [line for line in caplog.messages if "returned" in line][-1].endswith("returned 0 hosts")
 
 
 def test_a_server_that_claimed_is_counted_once(cloud: Cloud) -> None:
@@ -109,45 +109,45 @@ def test_a_rescheduled_server_is_not_counted_against_itself(cloud: Cloud) -> Non
 
 def test_a_pending_server_is_forgotten_after_the_timeout() -> None:
     now = 0.0
-    book = InFlight(packing=False, monotonic=lambda: now)
+    in_flight = InFlight(packing=False, monotonic=lambda: now)
     sent = spec(request())
     host = state(pools=gpus(1))
-    book.add(host.compute_node_id, sent)
-    assert book.applied(Fleet([host]))[0].pools == ()
+    in_flight.add(host.compute_node_id, sent)
+    assert in_flight.applied(Fleet([host]))[0].pools == ()
     now = LONGEST_WAIT_SECONDS
-    book.keep_only({sent.instance_uuid})
-    assert list(book.applied(Fleet([host]))) == [host]
-    assert book.servers == frozenset()
+    in_flight.keep_only({sent.instance_uuid})
+    assert list(in_flight.applied(Fleet([host]))) == [host]
+    assert in_flight.servers == frozenset()
 
 
 def test_a_pending_server_consumes_the_devices_of_its_placement_providers() -> None:
     """This holds even if it was first counted before Placement responded."""
-    book, asked = InFlight(packing=False), request()
+    in_flight, asked = InFlight(packing=False), request()
     sent = spec(asked, groups=pci_groups([asked]))
     cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(2))
     host = state(pools=cards)
 
     def left() -> list[str]:
-        return [each.address for each in book.applied(Fleet([host]))[0].pools or ()]
+        return [each.address for each in in_flight.applied(Fleet([host]))[0].pools or ()]
 
-    book.add(host.compute_node_id, sent)
+    in_flight.add(host.compute_node_id, sent)
     assert len(left()) == 1
     for card in cards:
-        book.add(host.compute_node_id, sent, {sent.groups[0].requester_id: (str(card.rp_uuid),)})
+        in_flight.add(host.compute_node_id, sent, {sent.groups[0].requester_id: (str(card.rp_uuid),)})
         assert left() == [each.address for each in cards if each is not card]
 
 
 def test_pending_servers_are_reapplied_to_a_changed_host_and_other_hosts_are_reused() -> None:
-    book = InFlight(packing=False)
+    in_flight = InFlight(packing=False)
     sent = [spec(request()) for _ in range(3)]
     host, other = state("h1", 1, pools=gpus(4)), state("h2", 2)
     for number, one in enumerate(sent, start=1):
-        book.add(1, one)
-        first, second = book.applied(Fleet([host, other]))
+        in_flight.add(1, one)
+        first, second = in_flight.applied(Fleet([host, other]))
         assert first.pools is not None
         assert (len(first.pools), first.vcpus_used) == (4 - number, 2 * number)
         assert second is other
     moved = state("h1", 1, pools=gpus(3), generation=2)
-    assert len(book.applied(Fleet([moved]))[0].pools or ()) == 0
-    book.keep_only({sent[2].instance_uuid})
-    assert len(book.applied(Fleet([moved]))[0].pools or ()) == 2
+    assert len(in_flight.applied(Fleet([moved]))[0].pools or ()) == 0
+    in_flight.keep_only({sent[2].instance_uuid})
+    assert len(in_flight.applied(Fleet([moved]))[0].pools or ()) == 2

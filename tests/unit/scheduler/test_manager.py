@@ -118,8 +118,8 @@ def test_used_pfs_that_the_alias_cannot_match_are_reported_by_type(cloud: Cloud)
     node = cloud.host("h1", devices=[{"address": "0000:81:00.0", "dev_type": DeviceType.PF}])
     others, uuid = cloud.server(spec(request())), cloud.server(spec(request()))
     cloud.take_devices(node, others, 1)
-    told = r"\. 1 device matches GPU but is type-PF: set device_type to type-PF in the alias$"
-    with pytest.raises(NoValidHost, match=told):
+    message = r"\. 1 device matches GPU but is type-PF: set device_type to type-PF in the alias$"
+    with pytest.raises(NoValidHost, match=message):
         ask(manager(cloud), uuid)
 
 

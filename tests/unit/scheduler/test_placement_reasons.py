@@ -40,12 +40,12 @@ def test_the_hint_is_the_equivalent_allocation_candidate_command() -> None:
 
 def test_conflicts_on_different_providers_give_the_same_reason() -> None:
     """Placement's own message names the provider, which would keep the hosts from being grouped."""
-    said = [
+    conflicts = [
         PlacementConflict(reason=f"Unable to allocate inventory: Unable to create allocation for '{name}' on {where}")
         for name, where in (("VCPU", "resource provider 'one'"), ("VCPU", "resource provider 'two'"))
     ]
-    assert len({no_room(conflict, {}) for conflict in said}) == 1
-    assert no_room(said[0], {}).text == "Placement has not enough VCPU free"
+    assert len({no_room(conflict, {}) for conflict in conflicts}) == 1
+    assert no_room(conflicts[0], {}).text == "Placement has not enough VCPU free"
     assert no_room(PlacementConflict(reason="something else"), {}).text.endswith("something else")
 
 
@@ -54,7 +54,7 @@ def test_an_unknown_custom_name_is_explained_as_never_reported() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cards", "told"),
+    ("cards", "suffix"),
     [
         ((), ""),
         ((CardRoom("pci_0000_3b_00_0", {"VGPU": (0, 16)}),), ": card pci_0000_3b_00_0 has 0 of 16 VGPU free"),
@@ -73,12 +73,12 @@ def test_an_unknown_custom_name_is_explained_as_never_reported() -> None:
         ((CardRoom("a"),), ""),
     ],
 )
-def test_a_refusal_names_each_card_with_its_free_capacity(cards: tuple[CardRoom, ...], told: str) -> None:
+def test_a_refusal_names_each_card_with_its_free_capacity(cards: tuple[CardRoom, ...], suffix: str) -> None:
     one = RequestGroup("1", {"VGPU": 1})
-    assert none_free(one, cards).text == f"Placement has no free VGPU{told}"
+    assert none_free(one, cards).text == f"Placement has no free VGPU{suffix}"
     text = "Placement has too few providers for all of VGPU; VGPU"
-    assert too_few([one, one], 1, cards, apart=False).text == text + told
-    apart = f"{text}, each of another provider as group_policy isolate asks{told}"
+    assert too_few([one, one], 1, cards, apart=False).text == text + suffix
+    apart = f"{text}, each of another provider as group_policy isolate asks{suffix}"
     assert too_few([one, one], 1, cards, apart=True).text == apart
 
 

@@ -100,8 +100,8 @@ def test_the_per_host_maximum_is_omitted_when_earlier_servers_are_counted() -> N
     """
     asked = [spec(request(3)) for _ in range(3)]
     outcome = choose([state("one", 1, pools=gpus(4)), state("two", 2, pools=gpus(4))], asked)
-    told = failure(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
-    assert "8 devices of GPU in all, 8 of them free. 2 servers before it" in told
+    message = failure(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
+    assert "8 devices of GPU in all, 8 of them free. 2 servers before it" in message
 
 
 @pytest.mark.parametrize(
@@ -192,15 +192,15 @@ def test_only_the_forced_host_is_checked() -> None:
 
 
 def test_fleet_device_totals_are_read_only_for_alias_requests() -> None:
-    def not_to_be_asked() -> list[Existing]:
+    def must_not_be_called() -> list[Existing]:
         raise AssertionError("asked without an alias")
 
     port = [spec(replace(request(), alias_name=None, requester_id="p1"))]
-    assert "in all" not in failure(choose([state()], port), port, not_to_be_asked)
+    assert "in all" not in failure(choose([state()], port), port, must_not_be_called)
     aliased = [spec(request(name="GPU"))]
-    there = [Existing("10de", "1eb8", DeviceType.PCI, 3, 1)]
-    told = failure(choose([state()], aliased), aliased, lambda: there)
-    assert ". 3 devices of GPU in all, 1 of them free" in told
+    existing = [Existing("10de", "1eb8", DeviceType.PCI, 3, 1)]
+    message = failure(choose([state()], aliased), aliased, lambda: existing)
+    assert ". 3 devices of GPU in all, 1 of them free" in message
 
 
 def test_results_are_grouped_by_reason_and_name_the_first_hundred_hosts() -> None:
@@ -263,9 +263,9 @@ def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -
     outcome = select_destinations(
         CONTEXT, Fleet([state(pools=cards)]), specs, Choosing(FILTERS, random.Random(1)), placer=placer
     )
-    (told,) = outcome.verdicts[specs[0].instance_uuid]
-    assert told.reason is not None
-    assert told.reason.text == "chosen: GPU gets 0000:02:00.0"
+    (result,) = outcome.verdicts[specs[0].instance_uuid]
+    assert result.reason is not None
+    assert result.reason.text == "chosen: GPU gets 0000:02:00.0"
     assert left == [["0000:01:00.0", "0000:02:00.0", "0000:03:00.0"], ["0000:01:00.0", "0000:03:00.0"]]
 
 
@@ -314,16 +314,16 @@ def test_shuffle_best_randomises_only_the_equally_best_hosts() -> None:
 
 def test_host_subset_size_picks_randomly_among_the_best() -> None:
     states = [state(f"h{number}", number, memory_mb_used=number * 100) for number in range(5)]
-    told: dict[str, set[str]] = {}
+    reasons_by_host: dict[str, set[str]] = {}
     for seed in range(60):
         asked = spec()
         outcome = choose(states, [asked], host_subset_size=3, random=random.Random(seed))
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
-        told.setdefault(hosts(outcome)[0][0], set()).add(why.text)
+        reasons_by_host.setdefault(hosts(outcome)[0][0], set()).add(why.text)
     less = "chosen; the next best host ranks lower by free memory, CPUs and disk, or has more free devices"
     turns = "chosen; the next best host is better, but several of the best take turns"
-    assert told == {"h0": {less}, "h1": {turns}, "h2": {turns}}
+    assert reasons_by_host == {"h0": {less}, "h1": {turns}, "h2": {turns}}
     (order,) = hosts(choose(states, [spec()], host_subset_size=99, alternates=9))
     assert sorted(order) == ["h0", "h1", "h2", "h3", "h4"]
 

@@ -68,20 +68,20 @@ def test_the_statement_count_does_not_depend_on_how_many_hosts_changed(cloud: Cl
     nodes = [cloud.host(f"h{number}", gpus=2) for number in range(6)]
     snapshot = cache(cloud)
     first, _ = statements(cloud, snapshot.hosts)
-    looked = ["compute_nodes", "services"]  # generations and agent status
-    moved = [
-        *looked,
+    always_read = ["compute_nodes", "services"]  # generations and agent status
+    reload = [
+        *always_read,
         "claims",
         "host_networks",
         "aggregate_hosts",
         "pci_devices",
         "compute_nodes",
     ]  # no query for guest topologies: no guest has one
-    assert sorted(first) == sorted([*moved, "services"])  # the first read also lists the agents' hosts
+    assert sorted(first) == sorted([*reload, "services"])  # the first read also lists the agents' hosts
     for node in nodes[:4]:
         cloud.take_devices(node, "somebody", 1)
     again, states = statements(cloud, snapshot.hosts)
-    assert sorted(again) == sorted(moved)
+    assert sorted(again) == sorted(reload)
     assert [len(state.pools or ()) for state in states] == [1, 1, 1, 1, 2, 2]
 
 
@@ -159,12 +159,12 @@ def test_equal_hosts_share_one_fingerprint_and_one_topology(cloud: Cloud) -> Non
         cloud.host(f"h{number}", gpus=2, numa=host(host_cell(0, shared=4)))
     node = cloud.host("other", gpus=2, numa=host(host_cell(0, shared=4)))
     snapshot = cache(cloud)
-    *alike, other = snapshot.hosts()
+    *equal, other = snapshot.hosts()
     cloud.take_devices(node, "somebody", 1)
     changed = list(snapshot.hosts())[-1]
-    assert len({id(state.fingerprint) for state in [*alike, other]}) == 1
-    assert len({id(state.numa) for state in [*alike, changed]}) == 1
-    assert changed.fingerprint != alike[0].fingerprint
+    assert len({id(state.fingerprint) for state in [*equal, other]}) == 1
+    assert len({id(state.numa) for state in [*equal, changed]}) == 1
+    assert changed.fingerprint != equal[0].fingerprint
     cloud.take_devices(cloud.host("late", gpus=2, numa=host(host_cell(0, shared=4))), "somebody", 1)
     assert list(snapshot.hosts())[-1].fingerprint is changed.fingerprint
 

@@ -87,11 +87,11 @@ def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> 
 
     def on(host: str, number: int, *pairs: str) -> HostState:
         other, *cards = gpus(len(pairs) + 1)
-        mine = [
+        matching = [
             replace(one, resource_class="gpu", rp_uuid=f"{host}{at}", groups=(Group(Level.FABRIC, pairs[at], 2),))
             for at, one in enumerate(cards)
         ]
-        return state(host, number, pools=(replace(other, resource_class="other", rp_uuid=f"{host}-other"), *mine))
+        return state(host, number, pools=(replace(other, resource_class="other", rp_uuid=f"{host}-other"), *matching))
 
     wanted = PciRequest("r1", 1, ({"resource_class": "gpu"},), alias_name="G")
     hosts = [on("whole", 1, "a", "a"), on("odd", 2, "a", "b", "b")]
@@ -112,7 +112,7 @@ def test_only_devices_of_the_requested_resource_class_are_counted(by_ids: bool) 
     ids = {"vendor_id": "10de", "product_id": "1eb8"} if by_ids else {}
     wanted = PciRequest("r1", 1, ({**ids, "resource_class": "big"},), alias_name="BIG")
     assert best(hosts, spec(wanted, groups=pci_groups([wanted]))) == "a"
-    assert best(hosts, spec(wanted)) == "b", "without Placement nobody serves a request by its class"
+    assert best(hosts, spec(wanted)) == "b", "without Placement the resource class is ignored"
 
 
 def test_devices_that_are_near_each_other_come_before_packing() -> None:
@@ -205,9 +205,9 @@ def test_the_weigher_uses_the_numa_nodes_that_the_claim_will_take() -> None:
         replace(one, numa_node=at // 2, groups=(Group(Level.SWITCH, groups[at], 2),)) for at, one in enumerate(gpus(8))
     )
     cells = [host_cell(at, shared=4, cpu_usage=0 if at < 2 else 3) for at in range(4)]
-    there = state("h1", 1, pools=pools, numa=host(*cells))
+    candidate = state("h1", 1, pools=pools, numa=host(*cells))
     asked = spec(request(policy=NumaPolicy.REQUIRED), numa_topology=guest(2, shared=1))
-    broken = {packing: Weigher(asked, packing=packing).weight(there).broken for packing in (False, True)}
+    broken = {packing: Weigher(asked, packing=packing).weight(candidate).broken for packing in (False, True)}
     assert broken == {False: 1, True: 0}
 
 
