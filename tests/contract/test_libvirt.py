@@ -118,11 +118,17 @@ def test_foreign_domains_are_listed(connection: LibvirtConnection) -> None:
 
 
 def test_destroy_and_undefine_are_idempotent(connection: LibvirtConnection, defined: str) -> None:
-    connection.destroy_domain(defined)
-    connection.destroy_domain("instance-0000dead")
-    connection.undefine_domain("instance-0000dead")
-    connection.undefine_domain(defined)
-    connection.undefine_domain(defined)
+    def states() -> dict[str, str]:
+        return {each.name: each.state for each in connection.domains()}
+
+    others = {name: state for name, state in states().items() if name != defined}
+    connection.start_domain(defined)
+    for name in (defined, defined, "instance-0000dead"):
+        connection.destroy_domain(name)
+        assert states() == {**others, defined: "shutoff"}
+    for name in (defined, defined, "instance-0000dead"):
+        connection.undefine_domain(name)
+        assert states() == others
 
 
 def test_errors_carry_libvirts_own_text(connection: LibvirtConnection, defined: str) -> None:

@@ -32,7 +32,7 @@ BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for mo
     KillPoint(call, SENT) for call in ("create_mdev", "set_vgpu_type", "define_domain")
 ]
 DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in Moment), KillPoint("clear_vgpu_type", SENT)]
-"""``spared=1`` skips the build's step of the same name."""
+"""``skip=1`` skips the build's step of the same name."""
 
 
 @pytest.fixture

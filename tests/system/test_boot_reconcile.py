@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import time
+import threading
 import uuid
-from datetime import datetime
 from pathlib import Path
 
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.db.clock import utcnow
 from jetbridge.steps.runtime import Moment
 from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import SimulatedConnection
@@ -387,20 +385,30 @@ def test_every_claim_allocate_and_free_is_one_line_naming_host_device_server_and
         assert all(part in line for part in ("INFO", "[req-", "h1", "0000:01:00.0", server_id))
 
 
-def test_a_process_whose_workers_are_all_busy_counts_as_alive(launch: Launch) -> None:
+def test_heartbeats_continue_while_every_worker_is_busy(tmp_path: Path) -> None:
     """If busy workers delayed the heartbeat, boots would be refused and a second process could take the database."""
-    slow = fleet(host("h1", [gpu(1), gpu(2)], simulate={"delay": {"create_root_disk": 8}}))
-    cloud = launch(slow, Settings(workers=1, service_down_time=5, report_interval=1))
-    for _ in range(2):
-        cloud.boot(cloud.flavor(f"f-{uuid.uuid4()}", {"pci_passthrough:alias": "GPU:1"}))
-    silent = []
-    for _ in range(18):
-        time.sleep(0.5)
-        silent.append(heartbeat_age(cloud))
-    assert max(silent) < 5
+    blocked, released = threading.Event(), threading.Event()
 
+    def block_the_worker(step: str, moment: Moment) -> None:
+        if step == "define":
+            blocked.set()
+            released.wait()
 
-def heartbeat_age(cloud: Cloud) -> float:
-    """Return the age in seconds of the oldest service heartbeat."""
-    [(seen,)] = cloud.sql("SELECT MIN(last_seen_up) FROM services WHERE deleted = 0")
-    return (utcnow() - datetime.fromisoformat(seen)).total_seconds()
+    def heartbeats() -> set[tuple[str, str]]:
+        return set(cloud.sql("SELECT id, last_seen_up FROM services WHERE deleted = 0"))
+
+    cloud = Cloud(tmp_path, Settings(workers=1, report_interval=1))
+    cloud.write_fleet(fleet(host("h1", [gpu(1)])))
+    cloud.start(block_the_worker)
+    try:
+        server_id = cloud.boot(cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}))
+        cloud.until(blocked.is_set, "the build occupies the only worker")
+        for _ in range(2):  # the first heartbeat may have begun earlier
+            before = heartbeats()
+            assert before
+            cloud.until(lambda before=before: heartbeats().isdisjoint(before), "every service sends a heartbeat")
+        released.set()
+        cloud.wait(server_id, "ACTIVE")
+    finally:
+        released.set()
+        cloud.stop()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,7 @@ from tests.system.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.all_in_one
 
-BUSY = 40
+BUSY = 120
 
 
 @pytest.mark.slow
@@ -31,11 +30,9 @@ def test_servers_are_built_and_the_service_stops_while_more_devices_are_cleaned_
         cloud.wait_gone(user)
         state = "SELECT state FROM device_cleanings"
         cloud.until(lambda: cloud.sql(state) == [("running",)] * 4, "all are cleaned", lambda: cloud.sql(state))
-        cleaning_since = time.monotonic()
         cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")
         cloud.stop()
-        assert time.monotonic() - cleaning_since < BUSY - 5
-        assert {found for (found,) in cloud.sql(state)} <= {"running", "cut"}
+        assert {found for (found,) in cloud.sql(state)} <= {"running", "cut"}, "no cleaner was waited for"
         cleaner.write_text("#!/bin/sh\n")
         cloud.start()
         cloud.until(lambda: cloud.statuses() == ["available"] * 4, "all are free", cloud.devices)

@@ -9,11 +9,12 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import flavors
+from jetbridge.db import compute_nodes, flavors, pci_devices
 from jetbridge.db.engine import Database
 from jetbridge.db.sql import run_query
 from jetbridge.errors import DatabaseUnusable, InvalidQuery
-from tests.contract.db.rows import flavor
+from jetbridge.pci.device import Condition, Status
+from tests.contract.db.rows import device, flavor, new_id, node
 from tests.servers.databases import DatabaseServer
 
 DOCS = Path(__file__).parents[3] / "docs"
@@ -38,12 +39,33 @@ def test_read_only_queries_return_their_rows(url: str) -> None:
     assert run_query(url, "SELECT ':name %s %(x)s ?' AS x").rows == ((":name %s %(x)s ?",),)
 
 
-def test_the_queries_of_the_documents_run(url: str) -> None:
-    texts = [(DOCS / name).read_text() for name in ("reference/database.md", "how-to/database.md")]
-    queries = [query for text in texts for query in re.findall(r'^    jetbridge sql "([^"]+)"', text, re.MULTILINE)]
-    assert len(queries) >= 2
-    for query in queries:
-        run_query(url, query)
+def documented_query(page: str) -> str:
+    [query] = re.findall(r'^    jetbridge sql "([^"]+)"', (DOCS / page).read_text(), re.MULTILINE)
+    return query
+
+
+def test_the_documented_queries_list_the_devices_and_count_the_free_ones(url: str, database: Database) -> None:
+    owner = new_id()
+    host = database.write(lambda conn: compute_nodes.upsert(conn, node())).id
+    devices = [
+        device(host, "0000:01:00.0"),
+        device(host, "0000:02:00.0"),
+        device(host, "0000:03:00.0", numa_node=1),
+        device(host, "0000:04:00.0", status=Status.ALLOCATED, instance_uuid=owner, request_id="r1"),
+        device(host, "0000:05:00.0", condition=Condition.CLEANING),
+    ]
+    database.write(lambda conn: pci_devices.save(conn, devices))
+    assert sorted(run_query(url, documented_query("how-to/database.md")).rows) == [
+        ("0000:01:00.0", "available", None),
+        ("0000:02:00.0", "available", None),
+        ("0000:03:00.0", "available", None),
+        ("0000:04:00.0", "allocated", owner),
+        ("0000:05:00.0", "available", None),
+    ]
+    assert sorted(run_query(url, documented_query("reference/database.md")).rows) == [
+        (host, "10de", "1eb8", "type-PCI", 0, 2),
+        (host, "10de", "1eb8", "type-PCI", 1, 1),
+    ]
 
 
 CHANGES = {

@@ -67,7 +67,11 @@ def test_every_listed_change_is_still_there(entry: dict[str, object]) -> None:
     assert str(entry["reason"]).strip()
 
 
-def test_changed_files_still_compile() -> None:
+def test_every_mutant_compiles_and_differs_from_the_original() -> None:
     file = ROOT / "jetbridge/pci/pool.py"
-    for change in changes("jetbridge/pci/pool.py", file.read_text(encoding="utf-8")):
-        ast.parse(change.source)
+    source = file.read_text(encoding="utf-8")
+    mutants = list(changes("jetbridge/pci/pool.py", source))
+    assert mutants
+    for change in mutants:
+        compile(change.source, file, "exec")
+        assert ast.dump(ast.parse(change.source)) != ast.dump(ast.parse(source))

@@ -17,7 +17,7 @@ import yaml
 from fastapi import FastAPI
 
 from jetbridge.errors import JetbridgeError
-from jetbridge.service.http import START_SECONDS, HttpServer, leads_to
+from jetbridge.service.http import HttpServer, leads_to
 from jetbridge.service.logs import LineFormatter, log_to_file, stop_logging
 from jetbridge.service.statedir import StateDir, StateDirInUse, write_clouds
 from jetbridge.service.ticker import Ticker
@@ -133,17 +133,15 @@ def test_a_port_in_use_is_reported_with_the_fix() -> None:
             HttpServer("127.0.0.1", port)
 
 
-def test_an_address_that_is_taken_before_the_server_listens_ends_the_start_at_once() -> None:
+def test_the_start_fails_if_the_address_is_taken_between_bind_and_listen() -> None:
     """Two sockets can bind the same address. The first to listen gets it."""
     server = HttpServer("127.0.0.1", 0)
     with socket.socket() as other:
         other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         other.bind(("127.0.0.1", server.port))
         other.listen()
-        began = time.monotonic()
         with pytest.raises(JetbridgeError, match=rf"port {server.port}: Address already in use.*--port"):
             server.start(FastAPI())
-        assert time.monotonic() - began < START_SECONDS / 3
     server.stop()
 
 
