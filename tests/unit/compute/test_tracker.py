@@ -231,7 +231,7 @@ def test_a_device_without_node_in_a_guest_with_topology_is_warned_about(
 
 
 @pytest.mark.parametrize(
-    ("options", "company"),
+    ("options", "shared_with_others"),
     [({}, True), ({"cpu_dedicated_set": "0-3"}, False), ({"cpu_dedicated_set": "0-3", "cpu_shared_set": "4-7"}, False)],
 )
 def test_dedicated_cpus_without_cpu_dedicated_set_log_one_warning(
