@@ -26,7 +26,9 @@ class Reason:
 OTHER_DEVICES = "pci.properties"
 """The rule that refuses hosts whose devices are of other kinds."""
 
-UNASKED = Reason("placement.unasked", "not checked in Placement, because a better host was chosen first")
+NOT_CHECKED_IN_PLACEMENT = Reason(
+    "placement.unasked", "not checked in Placement, because a better host was chosen first"
+)
 """The verdict on hosts that passed the filters, for a request that also depends on Placement."""
 
 

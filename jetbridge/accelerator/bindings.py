@@ -25,18 +25,18 @@ logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
-class Wanted:
+class RequestedProfile:
     """A device profile that a server's flavor or one of its ports requests."""
 
     profile: str
     port_id: str | None = None
 
 
-def wanted_of(spec: RequestSpec) -> tuple[Wanted, ...]:
+def requested_profiles(spec: RequestSpec) -> tuple[RequestedProfile, ...]:
     """Return the device profiles of a server's flavor and ports."""
     profile = spec.flavor.extra_specs.get(PROFILE)
-    of_ports = tuple(Wanted(name, port_id) for port_id, name in spec.port_profiles.items())
-    return (*((Wanted(profile),) if profile else ()), *of_ports)
+    of_ports = tuple(RequestedProfile(name, port_id) for port_id, name in spec.port_profiles.items())
+    return (*((RequestedProfile(profile),) if profile else ()), *of_ports)
 
 
 @dataclass(frozen=True)
@@ -52,17 +52,22 @@ class ServerBindings:
         """Return a copy whose calls are traced as coming from ``source``, for this request and server."""
         return self if self.client is None else replace(self, client=self.client.by(source, context, server))
 
-    def asking(self) -> AcceleratorClient:
+    def require_client(self) -> AcceleratorClient:
         """Return the client. Raises ``AcceleratorRequestOpFailed`` if there is none."""
         if self.client is None:
             raise AcceleratorRequestOpFailed(op="reach", reason=self.why_none)
         return self.client
 
     def create(
-        self, server: str, build_id: int, project: str, wanted: Sequence[Wanted], claim_uuid: str | None = None
+        self,
+        server: str,
+        build_id: int,
+        project: str,
+        wanted: Sequence[RequestedProfile],
+        claim_uuid: str | None = None,
     ) -> tuple[ServerArq, ...]:
         """Create and record the ARQs of the given profiles. Raises ``AcceleratorRequestOpFailed``."""
-        client = self.asking()
+        client = self.require_client()
         made: list[ServerArq] = []
         for each in wanted:
             intent = ServerArq(server, build_id, each.profile, project, port_id=each.port_id, claim_uuid=claim_uuid)
@@ -99,7 +104,7 @@ class ServerBindings:
                 server_arqs.bound_to(conn, uuid, hostname, binding.device_rp_uuid, now=self.now())
 
         self.database.write(note)
-        self.asking().bind(bindings)
+        self.require_client().bind(bindings)
 
     def of_server(self, server: str) -> tuple[ServerArq, ...]:
         with self.database.read() as conn:
@@ -140,7 +145,7 @@ class ServerBindings:
 
     def _delete(self, server: str, rows: Sequence[ServerArq]) -> list[ServerArq]:
         """Delete the ARQs, and return the rows of those that no longer exist."""
-        client = self.asking()
+        client = self.require_client()
         if any(row.hostname is not None for row in rows):
             client.delete_of_server(server)
         left = [row for row in rows if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]

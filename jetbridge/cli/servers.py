@@ -12,7 +12,7 @@ from jetbridge.cli import completion
 from jetbridge.cli.dry_run import show_dry_run
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.reasons import OTHER_DEVICES, UNASKED
+from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES
 
 Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
@@ -180,7 +180,7 @@ def explanation(answer: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
 def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[str, str]]:
     count = verdict["host_count"]
     who = "1 host" if count == 1 else f"{count} hosts"
-    if verdict["rule"] == UNASKED.rule:
+    if verdict["rule"] == NOT_CHECKED_IN_PLACEMENT.rule:
         lines = [(f"  {who} {verdict['text']}", "dim")]
     elif verdict["passed"]:
         chosen = f" and was {verdict['text']}" if verdict["text"] else ""

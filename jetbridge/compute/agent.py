@@ -128,7 +128,7 @@ class ComputeAgent:
         """Stop background work, but keep handling messages until a successor serves."""
         self._retired = True
 
-    def take_back(self) -> None:
+    def resume_background_work(self) -> None:
         """Resume work after the successor failed to start."""
         self._retired = False
 
@@ -352,7 +352,7 @@ class ComputeAgent:
         """
         with self.host.locks.hold(uuid):
             with self.host.database.read() as conn:
-                if actions.is_answered(conn, uuid, context.request_id):
+                if actions.is_finished(conn, uuid, context.request_id):
                     raise Conflict(f"{event} of server {uuid} arrived after its request had ended. Retry the request.")
             with action_event(self.host, context, uuid, event):
                 yield

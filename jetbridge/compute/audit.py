@@ -6,10 +6,10 @@ import shlex
 from collections.abc import Mapping, Sequence
 
 from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, store
-from jetbridge.compute.devices.base import Finding, HostView
+from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import known_guests, known_servers, stray_domains
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.reporting.allocations import judge
+from jetbridge.compute.reporting.allocations import classify_consumers
 from jetbridge.db import providers
 from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import JetbridgeError
@@ -23,7 +23,7 @@ from jetbridge.rpc import replies
 from jetbridge.virt.connection import DomainInfo
 
 
-def audit(host: AgentHost) -> list[Finding]:
+def audit(host: AgentHost) -> list[AuditFinding]:
     """Return the differences found.
 
     Raises ``HypervisorError`` or ``PlacementUnavailable`` if a source cannot be read.
@@ -34,7 +34,7 @@ def audit(host: AgentHost) -> list[Finding]:
     return [finding for finding in _findings(host) if finding in findings] if findings else []
 
 
-def _findings(host: AgentHost) -> list[Finding]:
+def _findings(host: AgentHost) -> list[AuditFinding]:
     view = store.view(host)
     domains = list(view.domains.values())
     placed = {uuid: server.domain_name for uuid, server in view.servers.items()}
@@ -54,10 +54,10 @@ def _findings(host: AgentHost) -> list[Finding]:
 
 def _domains(
     placed: Mapping[str, str], busy: frozenset[str], domains: Sequence[DomainInfo], orphans: Sequence[DomainInfo]
-) -> list[Finding]:
+) -> list[AuditFinding]:
     defined = {info.uuid for info in domains}
     orphan_findings = [
-        Finding(
+        AuditFinding(
             "domains",
             info.name,
             f"is an orphan of server {info.uuid}, which is not on this host. Reconciliation will remove it",
@@ -65,7 +65,7 @@ def _domains(
         for info in orphans
     ]
     return orphan_findings + [
-        Finding(
+        AuditFinding(
             "domains", name, f"of server {uuid} does not exist. If its folder does, `openstack server start` defines it"
         )
         for uuid, name in placed.items()
@@ -73,28 +73,28 @@ def _domains(
     ]
 
 
-def _guests_of_other_hosts(host: AgentHost, view: HostView) -> list[Finding]:
+def _guests_of_other_hosts(host: AgentHost, view: HostView) -> list[AuditFinding]:
     known = known_servers(host, view.domains.keys() - view.claimants - view.busy)
     text = "is a guest of server {}, which the database does not place on this host. It is left alone, with its devices"
     return [
-        Finding("domains", view.domains[uuid].name, text.format(uuid))
+        AuditFinding("domains", view.domains[uuid].name, text.format(uuid))
         for uuid in sorted(known - known_guests(host, known))
     ]
 
 
-def _reverted_resizes(host: AgentHost, view: HostView) -> list[Finding]:
+def _reverted_resizes(host: AgentHost, view: HostView) -> list[AuditFinding]:
     return [
-        Finding("domains", server.folder, f"of server {server.uuid} is missing. {revert_advice(server.uuid)}")
+        AuditFinding("domains", server.folder, f"of server {server.uuid} is missing. {revert_advice(server.uuid)}")
         for server in view.servers.values()
         if server.vm_state is VmState.RESIZED and not server.task_state and not ownership.owns_folder(host, server)
     ]
 
 
-def _retained_disk(host: AgentHost, claim: Claim) -> Finding:
+def _retained_disk(host: AgentHost, claim: Claim) -> AuditFinding:
     path = host.connection.folders.path(claim.server.folder)
     text = f"is an earlier disk of server {claim.server.uuid}. It stays in {path} until the server is deleted."
     text += f" {UnusedDisk(claim.server.folder, DiskKind.RETAINED, host.name).advice}"
-    return Finding("domains", claim.server.folder, text, notice=True)
+    return AuditFinding("domains", claim.server.folder, text, notice=True)
 
 
 def _removal_commands(info: DomainInfo) -> list[str]:
@@ -102,7 +102,7 @@ def _removal_commands(info: DomainInfo) -> list[str]:
     return [*stop, f"virsh undefine --nvram {info.uuid}"]
 
 
-def _lost_disk(disk: UnusedDisk, view: HostView) -> Finding:
+def _lost_disk(disk: UnusedDisk, view: HostView) -> AuditFinding:
     name = f"{disk.note.name} ({disk.server})" if disk.note else disk.server
     guest = view.domains.get(str(disk.server)) if disk.guest else None
     by_hand = [*(_removal_commands(guest) if guest else ()), shlex.join(["rm", "-r", str(disk.path)])]
@@ -110,10 +110,10 @@ def _lost_disk(disk: UnusedDisk, view: HostView) -> Finding:
         f"holds a disk of server {name} that the database has no record of, and is left alone. After a restore it may be"
         f" the newest one. {disk.advice} (or: {'; '.join(by_hand)})"
     )
-    return Finding("domains", disk.id, text)
+    return AuditFinding("domains", disk.id, text)
 
 
-def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[Finding]:
+def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[AuditFinding]:
     """List the domains and guest folders that the database has no server for, with the commands that remove them."""
     folders = host.connection.folders
     owners = folders.owners()
@@ -130,27 +130,27 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
         if has_folder:
             commands.append(shlex.join(["rm", "-r", str(folders.path(info.name))]))
         text = f"is not in the database and is left alone, with its devices. To remove it: {'; '.join(commands)}"
-        findings.append(Finding("domains", info.name, text, notice=not has_folder))
+        findings.append(AuditFinding("domains", info.name, text, notice=not has_folder))
     for name in sorted(name for name in unknown if name.startswith("instance-") and not owners[name]):
         command = shlex.join(["rm", "-r", str(folders.path(name))])
-        findings.append(Finding("domains", name, f"is a guest folder without a server. To remove it: {command}"))
+        findings.append(AuditFinding("domains", name, f"is a guest folder without a server. To remove it: {command}"))
     return findings
 
 
-def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> list[Finding]:
+def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> list[AuditFinding]:
     node = view.node
     with host.database.read() as conn:
         records = providers.of_node(conn, node.id)
     if not node.reported:
-        return [Finding("allocations", host.name, "is not reported to Placement yet")]
+        return [AuditFinding("allocations", host.name, "is not reported to Placement yet")]
     live = {provider.uuid for provider in client.in_tree(node.uuid)}
     findings = [
-        Finding("allocations", record.name, "is recorded as a provider but is missing from Placement")
+        AuditFinding("allocations", record.name, "is recorded as a provider but is missing from Placement")
         for record in records
         if record.uuid not in live
     ]
     allocated = client.provider_allocations(node.uuid)
-    found = judge(host, node, allocated)
+    found = classify_consumers(host, node, allocated)
     busy = view.busy | found.moving
     sizes = {
         claim.consumer: server_resources(claim.spec.flavor, claim.topology)
@@ -158,18 +158,18 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         if not claim.overlaps
     }
     findings += [
-        Finding("allocations", uuid, "has an orphaned allocation on this host") for uuid in sorted(found.strays)
+        AuditFinding("allocations", uuid, "has an orphaned allocation on this host") for uuid in sorted(found.orphans)
     ]
     findings += [
-        Finding("allocations", uuid, "has an allocation on the host but is not a known server")
+        AuditFinding("allocations", uuid, "has an allocation on the host but is not a known server")
         for uuid in sorted(found.unknown)
     ]
     findings += [
-        Finding("allocations", uuid, "is on this host but has no allocation in Placement")
+        AuditFinding("allocations", uuid, "is on this host but has no allocation in Placement")
         for uuid in sorted(found.lacking)
     ]
     findings += [
-        Finding(
+        AuditFinding(
             "allocations", uuid, f"takes {_amounts(sizes[uuid])} of the host and has {_amounts(has)} of it allocated"
         )
         for uuid, has in sorted(allocated.items())
@@ -189,7 +189,7 @@ def _amounts(resources: Resources) -> str:
 
 def _provider_allocations(
     record: ProviderRecord, client: PlacementClient, owned: Mapping[str, int], busy: frozenset[str], noun: str
-) -> list[Finding]:
+) -> list[AuditFinding]:
     """Compare a provider's allocations with the owners of its devices."""
     allocated = {
         consumer: sum(amounts.values()) for consumer, amounts in client.provider_allocations(record.uuid).items()
@@ -199,7 +199,7 @@ def _provider_allocations(
         in_placement, in_database = allocated.get(server, 0), owned.get(server, 0)
         if in_placement != in_database:
             findings.append(
-                Finding(
+                AuditFinding(
                     "allocations",
                     record.name,
                     f"server {server} owns {in_database} of its {noun} and has {in_placement} of it allocated",
@@ -213,4 +213,4 @@ def audit_message(host: AgentHost) -> replies.Audit:
     try:
         return {"findings": [finding.to_json() for finding in audit(host)]}
     except JetbridgeError as error:
-        return {"findings": [Finding("unknown", host.name, f"can't be audited: {error.message}").to_json()]}
+        return {"findings": [AuditFinding("unknown", host.name, f"can't be audited: {error.message}").to_json()]}

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterable
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import Finding
+from jetbridge.compute.devices.base import AuditFinding
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.operations import power
 from jetbridge.errors import JetbridgeError
@@ -42,9 +42,9 @@ def advice(host: AgentHost) -> str:
     )
 
 
-def findings(host: AgentHost, domains: Iterable[DomainInfo]) -> list[Finding]:
+def findings(host: AgentHost, domains: Iterable[DomainInfo]) -> list[AuditFinding]:
     text = f"is paused because the host's disk is full: {advice(host)}"
-    return [Finding("domains", info.name, text) for info in domains if info.io_error]
+    return [AuditFinding("domains", info.name, text) for info in domains if info.io_error]
 
 
 def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:

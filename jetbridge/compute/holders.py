@@ -15,7 +15,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.server import Server
 from jetbridge.virt.children import paths_of
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.guest import hostdevs_of, lent_paths, mdevs_of
+from jetbridge.virt.guest import host_backed_paths, hostdevs_of, mdevs_of
 from jetbridge.virt.nodedev import parse_node_device
 
 logger = logging.getLogger(__name__)
@@ -116,7 +116,7 @@ def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
             continue
         try:
             held.update(dict.fromkeys((*hostdevs_of(xml), *mdevs_of(xml)), info))
-            by_path.update(dict.fromkeys(lent_paths(xml), info))
+            by_path.update(dict.fromkeys(host_backed_paths(xml), info))
         except JetbridgeError as error:
             logger.warning("Domain %s on host %s can't be read: %s", info.name, host.name, error)
     if by_path:

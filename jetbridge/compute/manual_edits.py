@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
-from jetbridge.compute.devices.base import Finding, HostView
+from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import actions
@@ -108,13 +108,13 @@ def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending
     host.database.write(write)
 
 
-def findings(host: AgentHost, view: HostView) -> list[Finding]:
+def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
     found = []
     for claim in view.live.values():
         if claim.role is Role.CURRENT and claim.server.uuid not in view.busy:
             for change in _changes(host, claim):
                 text = f"of server {claim.server.uuid} has {change.text}, added by hand. {_lifetime_text(change)}"
-                found.append(Finding("domains", claim.server.domain_name, text, notice=True))
+                found.append(AuditFinding("domains", claim.server.domain_name, text, notice=True))
     return found
 
 

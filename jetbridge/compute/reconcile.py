@@ -178,7 +178,7 @@ def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
     """Fail the unfinished actions of servers that have no task."""
     cutoff = host.now() - timedelta(seconds=host.settings.service_down_time)
     with host.database.read() as conn:
-        found = actions.forgotten(conn, compute_node_id=view.node.id, before=None if starting else cutoff)
+        found = actions.abandoned(conn, compute_node_id=view.node.id, before=None if starting else cutoff)
     for uuid in sorted(found.keys() - view.busy):
 
         def write(conn: Connection, uuid: str = uuid) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from dataclasses import dataclass
 
-from jetbridge.accelerator.bindings import ServerBindings, Wanted, wanted_of
+from jetbridge.accelerator.bindings import RequestedProfile, ServerBindings, requested_profiles
 from jetbridge.db import compute_nodes, operations, server_arqs, servers
 from jetbridge.db.engine import Database
 from jetbridge.errors import BuildAborted
@@ -25,7 +25,7 @@ class Accelerating:
     server: str
     build_id: int
     project: str
-    wanted: tuple[Wanted, ...]
+    wanted: tuple[RequestedProfile, ...]
     node: str
     selection: Selection
 
@@ -62,7 +62,7 @@ def accelerate(
     observe: Observer,
 ) -> None:
     """Create the server's ARQs and bind them to the selected providers. Raises ``StepFailed`` after a rollback."""
-    wanted = wanted_of(spec)
+    wanted = requested_profiles(spec)
     if not wanted:
         return
     with database.read() as conn:

@@ -38,7 +38,7 @@ def answer_for_gone_hosts(database: Database, *, now: Callable[[], datetime], se
         agents = services.computes(conn)
         dead = operations.dead(conn, now=now(), service_down_time=service_down_time)
         waiting = servers.find(conn, ServerFilter(task_states=UNDER_WAY))
-        forgotten = actions.forgotten(conn, before=silent)
+        forgotten = actions.abandoned(conn, before=silent)
     ended = 0
     for build in dead:
         if build.kind == "build" and build.step is not None and _is_gone(agents, build.host, silent):

@@ -31,8 +31,8 @@ def _old(name: str, group: str) -> cfg.DeprecatedOpt:
     return cfg.DeprecatedOpt(name, group=group)
 
 
-def _whole(least: int, most: int | None = None) -> str:
-    return f"a whole number of at least {least}" if most is None else f"a whole number from {least} to {most}"
+def _whole(minimum: int, maximum: int | None = None) -> str:
+    return f"a whole number of at least {minimum}" if maximum is None else f"a whole number from {minimum} to {maximum}"
 
 
 TRUTH = "true or false"
@@ -492,15 +492,15 @@ def lookup_old(group: str, name: str) -> Setting | None:
     return _by_old_name().get((group, name))
 
 
-def nearest(word: str, known: Iterable[str], likeness: float = 0.65) -> str | None:
-    """Return the most similar known word, if any. A ``likeness`` of 1 requires an exact match."""
-    found = difflib.get_close_matches(word, list(known), n=1, cutoff=likeness)
+def nearest(word: str, known: Iterable[str], cutoff: float = 0.65) -> str | None:
+    """Return the most similar known word, if any. A ``cutoff`` of 1 requires an exact match."""
+    found = difflib.get_close_matches(word, list(known), n=1, cutoff=cutoff)
     return found[0] if found else None
 
 
-def nearest_option(group: str, name: str, likeness: float = 0.65) -> str | None:
+def nearest_option(group: str, name: str, cutoff: float = 0.65) -> str | None:
     """Suggest an option as ``[section]name``: a similar name in this section, or the same name in another."""
-    here = nearest(name, (setting.name for setting in SETTINGS if setting.group == group), likeness)
+    here = nearest(name, (setting.name for setting in SETTINGS if setting.group == group), cutoff)
     if here is not None:
         return f"[{group}]{here}"
     elsewhere = [setting.label for setting in SETTINGS if setting.name == name]

@@ -52,12 +52,12 @@ _FAIL = (
     .values(updated_at=_AT, message="Error")
 )
 # An action's update time is derived from its newest event. Storing it would double the cost of writing an event.
-_NEWS = (
+_LAST_EVENT_TIME = (
     sa.select(sa.func.max(sa.func.coalesce(_e.finish_time, _e.start_time), type_=_e.start_time.type))
     .where(_e.action_id == _a.id)
     .scalar_subquery()
 )
-_ACTIONS = sa.select(instance_actions, _NEWS.label("news")).order_by(_a.id.desc())
+_ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("news")).order_by(_a.id.desc())
 
 
 @dataclass(frozen=True)
@@ -149,7 +149,7 @@ def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None
     conn.execute(_END_ALL, {"server": instance_uuid, **values})
 
 
-def forgotten(
+def abandoned(
     conn: Connection, *, compute_node_id: int | None = None, before: datetime | None = None
 ) -> Mapping[str, str | None]:
     """Return the host of each server that has an unfinished action but no task that would finish it.
@@ -169,7 +169,7 @@ def forgotten(
     return {row.uuid: row.host for row in conn.execute(query)}
 
 
-def is_answered(conn: Connection, instance_uuid: str, request_id: str) -> bool:
+def is_finished(conn: Connection, instance_uuid: str, request_id: str) -> bool:
     """Return whether the request's action on the server is recorded and finished."""
     query = sa.select(_a.finish_time).where(_a.id == _action_id(conn, instance_uuid, request_id))
     return conn.execute(query).scalar() is not None

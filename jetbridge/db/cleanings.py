@@ -23,7 +23,7 @@ _LAST = sa.select(device_cleanings).where(
 )
 
 RUNNING, DONE, FAILED, CUT = "running", "done", "failed", "cut"
-"""``cut`` means interrupted: the process that ran the cleaner died."""
+"""``mark_interrupted`` means interrupted: the process that ran the cleaner died."""
 
 
 @dataclass(frozen=True)
@@ -83,7 +83,7 @@ def finish(
     return ended.rowcount == 1
 
 
-def cut(conn: Connection, cleaning_id: int, *, now: datetime) -> bool:
+def mark_interrupted(conn: Connection, cleaning_id: int, *, now: datetime) -> bool:
     """Mark a cleaning as interrupted because its process died. Return False if it was no longer running."""
     ended = conn.execute(
         device_cleanings.update().where(_t.id == cleaning_id, _t.state == RUNNING).values(state=CUT, finished_at=now)

@@ -82,8 +82,8 @@ class HostInventory:
 
 def by_host(conn: Connection, now: datetime, service_down_time: int, only: int | None = None) -> list[HostInventory]:
     """Return every host by name. With ``only``, return that compute node and count by address."""
-    unwell = services.unavailable(conn, services.COMPUTE, now - timedelta(seconds=service_down_time))
-    states = {name: DISABLED if agent.is_alive(now, service_down_time) else DOWN for name, agent in unwell.items()}
+    unavailable = services.unavailable(conn, services.COMPUTE, now - timedelta(seconds=service_down_time))
+    states = {name: DISABLED if agent.is_alive(now, service_down_time) else DOWN for name, agent in unavailable.items()}
     query = sa.select(compute_nodes.c.id, compute_nodes.c.host).where(compute_nodes.c.deleted == 0)
     if only is not None:
         query = query.where(compute_nodes.c.id == only)

@@ -120,11 +120,11 @@ def errors(conn: Connection) -> dict[int, str]:
     return {row.compute_node_id: row.error for row in conn.execute(query)}
 
 
-def save_report(conn: Connection, compute_node_id: int, stands: Report, *, now: datetime | None = None) -> None:
+def save_report(conn: Connection, compute_node_id: int, report_state: Report, *, now: datetime | None = None) -> None:
     values = {
-        "digest": stands.digest,
-        "waiting": stands.waiting,
-        "error": stands.error,
+        "digest": report_state.digest,
+        "waiting": report_state.waiting,
+        "error": report_state.error,
         "updated_at": now or utcnow(),
     }
     changed = conn.execute(provider_reports.update().where(_r.compute_node_id == compute_node_id).values(**values))

@@ -1,6 +1,6 @@
 """The record of an assignable PCI function, and its state machine.
 
-``LIFE`` lists the allowed transitions and their effect on related devices. A PF and its VFs (including vDPA devices)
+``TRANSITIONS`` lists the allowed transitions and their effect on related devices. A PF and its VFs (including vDPA devices)
 exclude each other: while one side is owned, the other is blocked. An owned device also blocks the rest of its IOMMU
 group and card, but only for other servers. The functions take a host's devices by address (at least the target device
 and its relatives) and return the changed devices.
@@ -162,7 +162,7 @@ def _all_to(target: Status, sources: Iterable[Status]) -> dict[Status, Status]:
 
 _A, _U, _N = Status.AVAILABLE, Status.UNCLAIMABLE, Status.UNAVAILABLE
 
-LIFE: Mapping[str, Transition] = {
+TRANSITIONS: Mapping[str, Transition] = {
     "claim": Transition(
         sources=frozenset({_A}),
         target=Status.CLAIMED,
@@ -325,7 +325,7 @@ def _parent(devices: Devices, device: PciDevice) -> PciDevice | None:
 
 
 def _check_status(action: str, device: PciDevice) -> None:
-    sources = LIFE[action].sources
+    sources = TRANSITIONS[action].sources
     if device.status not in sources:
         raise PciDeviceInvalidStatus(
             node_id=device.compute_node_id, address=device.address, status=device.status, wanted=_status_list(sources)
@@ -344,7 +344,7 @@ def _check_owner(device: PciDevice, wanted: str | None) -> None:
 
 def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevice]:
     """Apply ``action``. Return the changed relatives, followed by the device."""
-    transition = LIFE[action]
+    transition = TRANSITIONS[action]
     _check_status(action, device)
     children, parent = children_of(devices, device), _parent(devices, device)
     if transition.children is not None:

@@ -14,7 +14,7 @@ from jetbridge.pci.request import NumaPolicy, PciRequest, Properties
 NOT_COMPARED = frozenset({"resource_class", "traits", "rp_uuid", "rp_uuids"})
 """Properties that only Placement evaluates. They are not matched against pools."""
 
-GIVEN_BY_NAME = frozenset({DeviceType.PF, DeviceType.VDPA})
+EXPLICIT_TYPES = frozenset({DeviceType.PF, DeviceType.VDPA})
 """Types that a request must name explicitly: a PF blocks all its VFs, and a vDPA device is not a plain PCI device."""
 
 _POOL_FACTS = frozenset({"vendor_id", "product_id", "numa_node", "dev_type", "address", "parent_ifname"})
@@ -100,7 +100,7 @@ def has_properties(pool: Pool, request: PciRequest) -> bool:
 def could_serve(pool: Pool, request: PciRequest) -> bool:
     """Return whether the pool suits the request, ignoring other requests and NUMA affinity."""
     return (
-        (pool.dev_type not in GIVEN_BY_NAME or _names_type(request, pool.dev_type))
+        (pool.dev_type not in EXPLICIT_TYPES or _names_type(request, pool.dev_type))
         and (not lenient_bool(pool.tags.get("remote_managed")) or _names_remote_managed(request))
         and has_properties(pool, request)
     )

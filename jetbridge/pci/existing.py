@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.pci.device import DeviceType, PciDevice
-from jetbridge.pci.eligible import GIVEN_BY_NAME
+from jetbridge.pci.eligible import EXPLICIT_TYPES
 from jetbridge.pci.request import PciRequest, Properties
 from jetbridge.reasons import counted
 
@@ -81,7 +81,7 @@ def _by_request(
         yield (
             request,
             of_it,
-            [kind for kind in of_it if (kind.dev_type in named if named else kind.dev_type not in GIVEN_BY_NAME)],
+            [kind for kind in of_it if (kind.dev_type in named if named else kind.dev_type not in EXPLICIT_TYPES)],
         )
 
 

@@ -152,7 +152,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
         text += ", each of another provider as group_policy isolate asks"
     wired = left_to_ports(situation.request, [candidate.pool for candidate in before])
     if wired:
-        return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", GIVE_TO_ALIASES)
+        return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", PHYSNET_ADVICE)
     hint = (
         "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider inventory list UUID` those"
         " that are reserved, and `openstack resource provider show --allocations UUID` the consumers of the others"
@@ -160,7 +160,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     return _reason("placement.eligible", situation, before, after, text, hint)
 
 
-GIVE_TO_ALIASES = "take physical_network out of their line in [pci]device_spec if aliases are to get them"
+PHYSNET_ADVICE = "take physical_network out of their line in [pci]device_spec if aliases are to get them"
 
 
 def left_to_ports(request: PciRequest, pools: Iterable[Pool]) -> str:

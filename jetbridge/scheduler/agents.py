@@ -43,13 +43,13 @@ class AgentWatch:
         Costs one query while all are healthy.
         """
         silent_since = now - timedelta(seconds=self._service_down_time)
-        census = services.counts(conn, services.COMPUTE, silent_since)
+        counts = services.counts(conn, services.COMPUTE, silent_since)
         hosts = self._known.hosts
-        if (census.services, census.newest) != self._registered:
-            self._registered = census.services, census.newest
+        if (counts.services, counts.newest) != self._registered:
+            self._registered = counts.services, counts.newest
             hosts = services.hosts_of(conn, services.COMPUTE)
         unavailable: dict[str, Facts] = {}
-        if census.unavailable:
+        if counts.unavailable:
             for host, service in services.unavailable(conn, services.COMPUTE, silent_since).items():
                 alive = service.is_alive(now, self._service_down_time)
                 unavailable[host] = (not service.disabled, alive, service.disabled_reason)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from jetbridge.errors import PlacementConflict, PlacementUnknownName
 from jetbridge.mdev.config import DEFAULT_CLASS
 from jetbridge.model.request_group import RequestGroup
-from jetbridge.pci.explain import GIVE_TO_ALIASES
+from jetbridge.pci.explain import PHYSNET_ADVICE
 from jetbridge.placement.groups import OWNERS
 from jetbridge.placement.names import CUSTOM, is_trait
 from jetbridge.reasons import Reason, counted
@@ -66,7 +66,7 @@ def none_free(
         text += f": {reserved} {'is' if reserved == 1 else 'are'} reserved there"
     if wired:
         text += f": {wired}"
-    advice = GIVE_TO_ALIASES if wired else hint(group)
+    advice = PHYSNET_ADVICE if wired else hint(group)
     return Reason("placement.eligible", text, request=alias, before=0, after=0, hint=advice)
 
 
@@ -131,7 +131,7 @@ def unknown(error: PlacementUnknownName, wired: str = "") -> Reason:
     return Reason(
         "placement.unknown",
         f"{error.message}: {wired or 'no host has ever reported it'}",
-        hint=GIVE_TO_ALIASES if wired else "compare the name with the resource_class and traits of [pci]device_spec",
+        hint=PHYSNET_ADVICE if wired else "compare the name with the resource_class and traits of [pci]device_spec",
     )
 
 

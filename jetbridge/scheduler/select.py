@@ -17,7 +17,7 @@ from jetbridge.pci.existing import Existing, in_all, with_devices
 from jetbridge.pci.explain import label
 from jetbridge.pci.fit import explained
 from jetbridge.placement.groups import groups_of
-from jetbridge.reasons import OTHER_DEVICES, UNASKED, Reason, counted
+from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, Reason, counted
 from jetbridge.scheduler.consume import consumed, fitted_on
 from jetbridge.scheduler.explain import summary
 from jetbridge.scheduler.filters.base import HostFilter
@@ -141,7 +141,7 @@ def select_destinations(
             verdicts[spec.instance_uuid],
             seen,
             f"{_choice(seen, chosen, spec, choosing.packing)}{_why(score, others, spec)}",
-            UNASKED if spec.groups else None,
+            NOT_CHECKED_IN_PLACEMENT if spec.groups else None,
         )
         selections.append((chosen, *(_selection(fleet[other]) for _, other in others)))
         if number < len(specs):
@@ -162,7 +162,7 @@ def _in_vain(verdicts: Mapping[str, tuple[VerdictGroup, ...]], number: int) -> d
                     text=f"{group.reason.text}; not built, since server {number} of the request found none",
                 ),
             )
-            if group.passed and group.reason is not None and group.reason != UNASKED
+            if group.passed and group.reason is not None and group.reason != NOT_CHECKED_IN_PLACEMENT
             else group
             for group in verdicts[uuid]
         )

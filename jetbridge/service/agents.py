@@ -254,7 +254,7 @@ class Agents:
         try:
             self.start([agent])
         except BaseException:
-            before.take_back()
+            before.resume_background_work()
             self._watch(before, max(before.host.settings.update_resources_interval, 1), after=0)
             raise
 

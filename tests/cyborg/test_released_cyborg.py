@@ -7,7 +7,7 @@ import uuid
 import httpx
 import pytest
 
-from jetbridge.accelerator.bindings import Wanted
+from jetbridge.accelerator.bindings import RequestedProfile
 from jetbridge.accelerator.service import Binding
 from jetbridge.db import server_arqs
 from jetbridge.errors import AcceleratorRequestBindingFailed, AcceleratorRequestOpFailed, DeviceProfileError
@@ -56,7 +56,7 @@ def test_a_profile_is_found_by_name(cyborg: Cyborg, profile: str) -> None:
 
 def test_requests_are_created_bound_reported_by_event_and_deleted(cyborg: Cyborg, profile: str, server: str) -> None:
     project = new_id()
-    made = cyborg.bindings.create(server, 1, project, [Wanted(profile)])
+    made = cyborg.bindings.create(server, 1, project, [RequestedProfile(profile)])
     assert [row.requester_id for row in made] == ["device_profile_0", "device_profile_1"]
     assert {arq.state for arq in cyborg.client.unbound()} == {ArqState.INITIAL}
     cyborg.bindings.bind(server, HOST, providers(cyborg))
@@ -75,7 +75,7 @@ def test_a_bound_request_is_visible_to_the_servers_project_and_not_to_another(
     cyborg: Cyborg, profile: str, server: str
 ) -> None:
     project = new_id()
-    cyborg.bindings.create(server, 1, project, [Wanted(profile)])
+    cyborg.bindings.create(server, 1, project, [RequestedProfile(profile)])
     cyborg.bindings.bind(server, HOST, providers(cyborg))
 
     def seen(by: str) -> set[str]:
@@ -91,7 +91,7 @@ def test_a_bound_request_is_visible_to_the_servers_project_and_not_to_another(
 
 
 def test_a_binding_that_is_refused_leaves_nothing(cyborg: Cyborg, profile: str, server: str) -> None:
-    cyborg.bindings.create(server, 1, new_id(), [Wanted(profile)])
+    cyborg.bindings.create(server, 1, new_id(), [RequestedProfile(profile)])
     with pytest.raises(AcceleratorRequestBindingFailed, match="invalid response"):
         cyborg.bindings.bind(server, HOST, {f"device_profile_{group}": [new_id()] for group in (0, 1)})
     assert cyborg.bindings.drop(server)
@@ -100,7 +100,7 @@ def test_a_binding_that_is_refused_leaves_nothing(cyborg: Cyborg, profile: str, 
 
 def test_all_of_a_servers_requests_are_bound_at_once(cyborg: Cyborg, profile: str, server: str) -> None:
     """Cyborg refuses a second bind call for the same server, so the client must bind in one call."""
-    cyborg.bindings.create(server, 1, new_id(), [Wanted(profile)])
+    cyborg.bindings.create(server, 1, new_id(), [RequestedProfile(profile)])
     cyborg.bindings.bind(server, HOST, providers(cyborg))
     late = cyborg.client.create(profile)
     with pytest.raises(AcceleratorRequestBindingFailed, match="already has accelerator requests"):

@@ -51,7 +51,9 @@ class Events(Body):
     dependencies=[needs("os_compute_api:os-server-external-events:create")],
 )
 def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any]:
-    """Answers each event with a code of its own: 200, 404 for a server that is not there, 400 for a request it doesn't have."""
+    """Deliver events to servers. Each event gets its own code: 200, 404 for an unknown server, or 400 for an unknown
+    accelerator request.
+    """
     for event in body.events:
         if event.name == arq_events.NAME and not call.at_least(ACCELERATOR_SINCE):
             raise Invalid(f"Invalid event name {event.name}: it is known from microversion 2.{ACCELERATOR_SINCE} on.")

@@ -66,7 +66,7 @@ def _length(value: Any) -> Any:
 
 
 class ConsoleOutput(fields.Body):
-    """``length``: that many last lines; None and -1: all."""
+    """``length`` is the number of lines to return from the end of the log. Null or -1 returns all."""
 
     length: Annotated[int, BeforeValidator(_length), Field(ge=-1, le=MAX_INT)] | None = None
 

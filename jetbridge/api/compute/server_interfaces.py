@@ -86,7 +86,7 @@ def show(server_id: str, port_id: str, call: ComputeCall) -> dict[str, Any]:
 
 @router.post("/servers/{server_id}/os-interface", dependencies=[needs("os_compute_api:os-attach-interfaces:create")])
 def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str, Any]:
-    """Answers when the NIC is in the guest."""
+    """Attach a NIC to a server. The response is sent once the guest has the NIC."""
     wanted = body.interfaceAttachment
     check_request("interface", wanted.model_fields_set, call.version)
     if wanted.port_id and wanted.net_id:

@@ -44,7 +44,7 @@ class Unshelve(Migrate):
 
 
 class Evacuate(Migrate):
-    """``force`` would skip the scheduler, which chooses the devices."""
+    """``force`` is refused: it would skip the scheduler, which chooses the devices."""
 
     onSharedStorage: bool = False
     force: Literal[False] = False

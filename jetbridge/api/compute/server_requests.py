@@ -69,7 +69,7 @@ Tags = Annotated[tuple[Tag, ...], Field(max_length=MAX_TAGS), AfterValidator(_un
 
 
 class NetworkItem(Body):
-    """A port, or a network on which one is made."""
+    """An existing port, or a network on which to create one."""
 
     uuid: Line | None = None
     port: Line | None = None

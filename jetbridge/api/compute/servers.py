@@ -130,7 +130,8 @@ def _list(
 
 @router.get("/servers/{server_id}", response_model=dict[str, Any], dependencies=[needs("os_compute_api:servers:show")])
 def show(server_id: str, call: ComputeCall) -> Response:
-    """Asked more often than all others together, by those who wait: so the answer isn't looked at again on its way."""
+    """Show the details of a server."""
+    # Clients poll this route, so it bypasses FastAPI's response validation.
     return JSONResponse({"server": _shown(call, server_id, server_views.detailed)})
 
 
@@ -168,7 +169,7 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
 
 @router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])
 def delete(server_id: str, call: ComputeCall) -> Response:
-    """Deleting a server that is being deleted already starts it again: the earlier attempt may have been lost."""
+    """Delete a server. Repeating the request restarts the deletion, in case the earlier attempt was lost."""
 
     def mark(conn: Connection) -> Server:
         server = find(call, server_id, conn)

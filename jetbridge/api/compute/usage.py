@@ -42,7 +42,7 @@ class Period:
 
 
 class UsageQuery(BaseModel):
-    """The query of both: a page is one of servers, ordered by their ids."""
+    """The query parameters of both usage routes. Results are paged by server, in order of server id."""
 
     model_config = ConfigDict(frozen=True)
 

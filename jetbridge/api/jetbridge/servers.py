@@ -90,7 +90,7 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])
     def journey(key: str, context: ContextOf) -> Any:
-        """The requests that had to do with the server, the first one first, each with its spans."""
+        """List the requests that involved the server, oldest first, each with its spans."""
         server = find_server(services, context, key, deleted_too=True)
         services.settle_spans()
         with services.database.read() as conn:

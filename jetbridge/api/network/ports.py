@@ -56,7 +56,7 @@ Vnic = Annotated[VnicType, Field(alias="binding:vnic_type")]
 
 
 class PortFields(Body):
-    """``None`` is what clients send to take a value back."""
+    """The fields of a port that a client can set. Null resets a field that accepts it."""
 
     name: Line = ""
     description: Description = ""

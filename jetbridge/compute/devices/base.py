@@ -104,7 +104,7 @@ class HostView:
 
 
 @dataclass(frozen=True)
-class Finding:
+class AuditFinding:
     """One result of an audit.
 
     - ``ledger`` is the category: ``devices``, ``vgpus``, ``domains`` or ``allocations``.
@@ -232,7 +232,7 @@ class DeviceDriver:
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         """Free orphaned devices that no guest uses, and repair what ``audit`` would report."""
 
-    def audit(self, view: HostView) -> Sequence[Finding]:
+    def audit(self, view: HostView) -> Sequence[AuditFinding]:
         """Compare the database with the host. Change nothing."""
         return ()
 

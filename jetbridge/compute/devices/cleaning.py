@@ -108,7 +108,7 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
         if not (starting or unwritten) and (each.owner == host.owner or each.owner not in gone_owners):
             continue
         kill_marked(_mark(node.uuid, each.id))
-        if host.database.write(partial(cleanings.cut, cleaning_id=each.id, now=host.now())):
+        if host.database.write(partial(cleanings.mark_interrupted, cleaning_id=each.id, now=host.now())):
             logger.warning(
                 "The cleaning of device %s on host %s %s: it is run again",
                 each.address,
@@ -205,7 +205,7 @@ def _run(
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
     outcome = _refusal(host, node_id, address) or _execute(host, command, address, mark)
     if outcome.cut:
-        host.database.write(partial(cleanings.cut, cleaning_id=cleaning_id, now=host.now()))
+        host.database.write(partial(cleanings.mark_interrupted, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(
             "The cleaning of device %s on host %s is interrupted because the service is stopping: the next start runs it again",
             address,

@@ -23,17 +23,17 @@ logger = logging.getLogger(__name__)
 class Consumers:
     """The consumers of a host's allocations, classified.
 
-    ``strays`` have an orphaned allocation. ``unknown`` are not Jetbridge servers. ``moving`` have an operation in
+    ``orphans`` have an orphaned allocation. ``unknown`` are not Jetbridge servers. ``moving`` have an operation in
     progress. ``lacking`` have a claim but no allocation.
     """
 
-    strays: frozenset[str]
+    orphans: frozenset[str]
     unknown: frozenset[str]
     moving: frozenset[str]
     lacking: frozenset[str]
 
 
-def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consumers:
+def classify_consumers(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consumers:
     """Classify the consumers ``found`` in Placement. Read Placement before this call, so that the database is newer."""
     with host.database.read() as conn:
         busy = operations.busy_servers(conn)
@@ -46,12 +46,12 @@ def judge(host: AgentHost, node: ComputeNode, found: Collection[str]) -> Consume
         )
         # Claims that a move is about to create or has released. The conductor removes their allocations.
         of_moves = noted_consumers.among(conn, others - known.keys())
-    strays = frozenset(uuid for uuid in known if uuid not in busy and _is_elsewhere_or_deleted(known[uuid], node.id))
+    orphans = frozenset(uuid for uuid in known if uuid not in busy and _is_elsewhere_or_deleted(known[uuid], node.id))
     changing = {uuid for uuid, claim in here.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
     return Consumers(
-        strays=strays,
+        orphans=orphans,
         unknown=others - known.keys() - of_moves,
-        moving=(frozenset(known) - strays) | of_moves | changing,
+        moving=(frozenset(known) - orphans) | of_moves | changing,
         lacking=frozenset(
             uuid
             for uuid, claim in here.items()
@@ -73,47 +73,47 @@ def reconcile_allocations(host: AgentHost) -> None:
     if node.probe_error is not None or not node.reported:
         return
     consumers = client.provider_allocations(node.uuid)
-    found = judge(host, node, consumers)
-    _remove_allocations(host, client, node, found.strays)
+    found = classify_consumers(host, node, consumers)
+    _remove_allocations(host, client, node, found.orphans)
     for uuid in sorted(found.lacking):
         with host.locks.try_hold(uuid) as free:
-            if free and uuid in judge(host, node, []).lacking:
+            if free and uuid in classify_consumers(host, node, []).lacking:
                 _restore_allocation(host, client, node, uuid)
 
 
 @dataclass(frozen=True)
-class TakenBack:
+class RemovedOrphans:
     """The ``consumers`` whose allocations were removed. ``complete`` is False if some must be checked again."""
 
     consumers: frozenset[str] = frozenset()
     complete: bool = True
 
 
-def take_back_strays(
+def remove_orphaned_allocations(
     host: AgentHost, client: PlacementClient, node: ComputeNode, consumers: Collection[str]
-) -> TakenBack:
+) -> RemovedOrphans:
     """Remove orphaned allocations, including those that hold only a device. Do nothing after a failed discovery."""
     if node.probe_error is not None or not consumers:
-        return TakenBack()
-    found = judge(host, node, consumers)
-    taken = _remove_allocations(host, client, node, found.strays)
-    return TakenBack(taken, complete=not found.moving and taken == found.strays)
+        return RemovedOrphans()
+    found = classify_consumers(host, node, consumers)
+    taken = _remove_allocations(host, client, node, found.orphans)
+    return RemovedOrphans(taken, complete=not found.moving and taken == found.orphans)
 
 
 def _remove_allocations(
-    host: AgentHost, client: PlacementClient, node: ComputeNode, strays: Collection[str]
+    host: AgentHost, client: PlacementClient, node: ComputeNode, orphans: Collection[str]
 ) -> frozenset[str]:
     """Remove the allocations of the consumers that are not busy, and return those consumers."""
-    if not strays:
+    if not orphans:
         return frozenset()
     with host.database.read() as conn:
         host_providers = {record.uuid for record in providers.of_node(conn, node.id)}
     taken = set()
-    for uuid in sorted(strays):
+    for uuid in sorted(orphans):
         with host.locks.try_hold(uuid) as free:
             if (
                 free
-                and uuid in judge(host, node, [uuid]).strays
+                and uuid in classify_consumers(host, node, [uuid]).orphans
                 and _remove_allocation(host, client, host_providers, uuid)
             ):
                 taken.add(uuid)

@@ -17,7 +17,7 @@ from jetbridge.placement.records import ConsumerAllocations, Resources
 
 
 @dataclass(frozen=True)
-class Placed:
+class ExistingProvider:
     """The current state of a provider that Jetbridge created in Placement.
 
     The record's ``inventories`` and ``generation`` match Placement. ``held`` has the inventories that ``reshape`` has
@@ -29,7 +29,7 @@ class Placed:
     traits: frozenset[str] | None = None  # includes traits set by others; None: not read
     held: Mapping[str, Mapping[str, Any]] | None = None
 
-    def without(self, consumers: Collection[str]) -> Placed:
+    def without(self, consumers: Collection[str]) -> ExistingProvider:
         """Return a copy without these consumers' allocations."""
         left = {name: amounts for name, amounts in self.allocations.items() if name not in consumers}
         return replace(self, allocations=left)
@@ -64,14 +64,14 @@ class ProviderWriter:
         self._ensure_class = cache(client.ensure_class)
         self._ensure_trait = cache(client.ensure_trait)
 
-    def look(self, record: ProviderRecord) -> Placed:
+    def read(self, record: ProviderRecord) -> ExistingProvider:
         """Read an existing provider. Fetch its traits and inventories only if they may have changed."""
         live = self._live[record.uuid]
         # Deleting an allocation does not increment the generation, so always read allocations. The root provider's
         # allocations are reconciled separately.
         allocations = {} if record.kind == ROOT else self._client.provider_allocations(record.uuid)
         if not self._changed and live.generation == record.generation:
-            return Placed(record, allocations)
+            return ExistingProvider(record, allocations)
         _, traits = self._client.traits(record.uuid)
         generation, inventories = self._client.inventories(record.uuid)
         seen = replace(
@@ -79,24 +79,24 @@ class ProviderWriter:
             generation=generation,
             inventories={name: _without_generation(each) for name, each in inventories.items()},
         )
-        return Placed(seen, allocations, traits)
+        return ExistingProvider(seen, allocations, traits)
 
     def write(
         self,
         record: ProviderRecord,
         wanted: Provider,
-        placed: Placed | None,
+        placed: ExistingProvider | None,
         *,
         parent: str | None,
         hold_inventories: bool,
-    ) -> Placed:
+    ) -> ExistingProvider:
         """Create the provider if needed, and write its inventories and traits.
 
         With ``hold_inventories``, the inventories are deferred to ``reshape``. Raises ``ProviderNotOurs``,
         ``PlacementPciException`` if an inventory in use would be removed, and the client's errors.
         """
         if placed is None:
-            placed = Placed(self._create(record, parent), traits=frozenset())
+            placed = ExistingProvider(self._create(record, parent), traits=frozenset())
         inventories = merged_inventories(wanted.inventories, placed.record.inventories, wanted.traits)
         if hold_inventories:
             placed = replace(placed, held=inventories)
@@ -104,7 +104,9 @@ class ProviderWriter:
             placed = self._with_inventories(placed, inventories)
         return self._with_traits(placed, wanted.traits - self._unsupported)
 
-    def reshape(self, placed: Iterable[Placed], allocations: Mapping[str, ConsumerAllocations]) -> dict[str, Placed]:
+    def reshape(
+        self, placed: Iterable[ExistingProvider], allocations: Mapping[str, ConsumerAllocations]
+    ) -> dict[str, ExistingProvider]:
         """Write the deferred inventories and the allocations atomically. Return the providers by name."""
         held = [(each, each.held) for each in placed if each.held is not None]
         relaxed = {
@@ -125,7 +127,7 @@ class ProviderWriter:
             after[each.record.name] = replace(each, record=record, held=None)
         return after
 
-    def retire(self, record: ProviderRecord, placed: Placed | None) -> bool:
+    def retire(self, record: ProviderRecord, placed: ExistingProvider | None) -> bool:
         """Delete the provider. Return False if it still has allocations."""
         if placed is None:
             return True
@@ -149,7 +151,9 @@ class ProviderWriter:
             created = self._client.create_provider(record.uuid, record.name, parent)
         return replace(record, generation=created.generation, inventories={}, traits=frozenset())
 
-    def _with_inventories(self, placed: Placed, inventories: Mapping[str, Mapping[str, Any]]) -> Placed:
+    def _with_inventories(
+        self, placed: ExistingProvider, inventories: Mapping[str, Mapping[str, Any]]
+    ) -> ExistingProvider:
         self._ensure_classes(inventories)
         try:
             generation = self._client.set_inventories(placed.record.uuid, _generation(placed), inventories)
@@ -159,7 +163,7 @@ class ProviderWriter:
             ) from error
         return replace(placed, record=replace(placed.record, generation=generation, inventories=inventories))
 
-    def _with_traits(self, placed: Placed, wanted: frozenset[str]) -> Placed:
+    def _with_traits(self, placed: ExistingProvider, wanted: frozenset[str]) -> ExistingProvider:
         record = placed.record
         if placed.traits is None:
             return placed
@@ -179,13 +183,13 @@ class ProviderWriter:
                 self._ensure_class(name)
 
 
-def _generation(placed: Placed) -> int:
+def _generation(placed: ExistingProvider) -> int:
     assert placed.record.generation is not None, "it is in Placement"
     return placed.record.generation
 
 
 def _with_reservations_lowered(
-    placed: Placed, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
+    placed: ExistingProvider, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
 ) -> Mapping[str, Mapping[str, Any]]:
     """Return the ``held`` inventories with ``reserved`` lowered just enough for ``allocations`` to fit.
 

@@ -16,8 +16,8 @@ from functools import partial
 
 from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.reporting.allocations import take_back_strays
-from jetbridge.compute.reporting.provider_writer import Placed, ProviderWriter
+from jetbridge.compute.reporting.allocations import remove_orphaned_allocations
+from jetbridge.compute.reporting.provider_writer import ExistingProvider, ProviderWriter
 from jetbridge.compute.reporting.server_allocations import drop_misplaced, healed_allocations
 from jetbridge.db import compute_nodes, providers
 from jetbridge.db.codec import canonical
@@ -164,9 +164,9 @@ class ProviderReport:
             gone=self._delete_orphan_named,
             unsupported=self._unsupported,
         )
-        placed = {uuid: writer.look(record) for uuid, record in stored.records.items() if uuid in live}
+        placed = {uuid: writer.read(record) for uuid, record in stored.records.items() if uuid in live}
         consumers = {consumer for each in placed.values() for consumer in each.allocations}
-        taken = take_back_strays(self._host, client, stored.node, consumers)
+        taken = remove_orphaned_allocations(self._host, client, stored.node, consumers)
         placed = {uuid: each.without(taken.consumers) for uuid, each in placed.items()}
         if drop_misplaced(self._host, client, stored.node, stored.desired.owned, placed.values()):
             self._pass(client, after_healing=after_healing)  # the generations have changed
@@ -186,7 +186,7 @@ class ProviderReport:
         writer: ProviderWriter,
         stored: _StoredState,
         wanted: _DesiredTree,
-        placed: Mapping[str, Placed],
+        placed: Mapping[str, ExistingProvider],
         *,
         settled: bool,
     ) -> bool:
@@ -196,7 +196,7 @@ class ProviderReport:
         """
         records = self._record_providers(stored, wanted, placed)
         by_name = {record.name: record for record in records}
-        after: dict[str, Placed] = {}
+        after: dict[str, ExistingProvider] = {}
         to_heal = {name for _, name, _, _ in wanted.tree.heal}
         for provider in (wanted.tree.root, *wanted.tree.children):
             record = by_name[provider.name]
@@ -227,7 +227,7 @@ class ProviderReport:
         self._notify_drivers(stored.node, wanted, after)
         return bool(to_heal) and healed
 
-    def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, Placed]) -> None:
+    def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, ExistingProvider]) -> None:
         for driver in self._host.drivers:
             of_driver = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
             driver.reported(
@@ -292,7 +292,7 @@ class ProviderReport:
     # --- records ---
 
     def _record_providers(
-        self, stored: _StoredState, wanted: _DesiredTree, placed: Mapping[str, Placed]
+        self, stored: _StoredState, wanted: _DesiredTree, placed: Mapping[str, ExistingProvider]
     ) -> list[ProviderRecord]:
         """Record new providers and traits before they are written to Placement, and return all of the host's records.
 
@@ -353,8 +353,8 @@ class ProviderReport:
         writer: ProviderWriter,
         node: ComputeNode,
         records: Iterable[ProviderRecord],
-        after: Mapping[str, Placed],
-        placed: Mapping[str, Placed],
+        after: Mapping[str, ExistingProvider],
+        placed: Mapping[str, ExistingProvider],
     ) -> tuple[list[ProviderRecord], list[str]]:
         """Delete obsolete providers. Return the records of those still in use, and the UUIDs of those deleted."""
         kept, retired = [], []
@@ -374,7 +374,7 @@ class ProviderReport:
         writer: ProviderWriter,
         node: ComputeNode,
         tree: ProviderTree,
-        after: dict[str, Placed],
+        after: dict[str, ExistingProvider],
     ) -> bool:
         """Write missing allocations atomically with their deferred inventories. Return False after a conflict."""
         if not tree.heal:
@@ -450,7 +450,7 @@ def _heals_new_devices(wanted: _DesiredTree, before: _DesiredTree) -> bool:
     return any(consumer in changed for consumer, *_ in wanted.tree.heal)
 
 
-def _index_by_kind(placed: Iterable[Placed]) -> dict[str, dict[str, ObservedProvider]]:
+def _index_by_kind(placed: Iterable[ExistingProvider]) -> dict[str, dict[str, ObservedProvider]]:
     """Index the providers' state by kind and name."""
     found: dict[str, dict[str, ObservedProvider]] = {}
     for each in placed:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.reporting.provider_writer import Placed
+from jetbridge.compute.reporting.provider_writer import ExistingProvider
 from jetbridge.db import claims, operations
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.placement.client import PlacementClient
@@ -40,7 +40,7 @@ def drop_misplaced(
     client: PlacementClient,
     node: ComputeNode,
     owned: Mapping[str, frozenset[tuple[str, str]]],
-    placed: Collection[Placed],
+    placed: Collection[ExistingProvider],
 ) -> bool:
     """Remove the allocations that renumbered or replaced devices left behind. Return whether there were any.
 

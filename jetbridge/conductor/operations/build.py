@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from jetbridge.accelerator.bindings import wanted_of
+from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.conductor.accelerators import STEP_NAMES, accelerate
 from jetbridge.conductor.operations.base import TOPIC, ConductorOperations
 from jetbridge.conductor.outcome import context_of, server_failed, start_builds
@@ -226,7 +226,7 @@ class Builds(ConductorOperations):
         uuid = build.instance_uuid
         with self.database.read() as conn:
             spec = request_specs.get_many(conn, [uuid]).get(uuid)
-        if spec is None or not wanted_of(spec):
+        if spec is None or not requested_profiles(spec):
             return True
         try:
             accelerate(self.database, self.bindings.by(TOPIC, context, uuid), build, spec, selection, self.observe)

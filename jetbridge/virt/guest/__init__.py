@@ -3,7 +3,7 @@
 from jetbridge.virt.guest.address import read_address
 from jetbridge.virt.guest.disks import GuestFiles
 from jetbridge.virt.guest.document import build_domain, hostdev_xml, hostdevs_of, mdevs_of, parse_domain, uses_nvram
-from jetbridge.virt.guest.nics import GuestNic, attached_xml, lent_paths, nic_xml
+from jetbridge.virt.guest.nics import GuestNic, attached_xml, host_backed_paths, nic_xml
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.spec import GuestSpec, HostAddress, PciHostdev
 from jetbridge.virt.guest.translate import (
@@ -26,9 +26,9 @@ __all__ = [
     "attached_xml",
     "build_domain",
     "guest_spec",
+    "host_backed_paths",
     "hostdev_xml",
     "hostdevs_of",
-    "lent_paths",
     "mdevs_of",
     "nic_xml",
     "parse_domain",

@@ -138,7 +138,7 @@ def _without_additions(element: etree._Element) -> etree._Element:
     return copied
 
 
-def lent_paths(xml: str) -> tuple[str, ...]:
+def host_backed_paths(xml: str) -> tuple[str, ...]:
     """Return the host interfaces (macvtap) and vDPA character devices that a domain uses. Their functions are in use."""
     devices = mapping.read(xml).find("devices")
     found = []

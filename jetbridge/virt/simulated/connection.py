@@ -38,6 +38,7 @@ from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.rules import (
     PciUse,
     Refused,
+    backing_use,
     check_define,
     check_devices,
     check_mdevs,
@@ -45,7 +46,6 @@ from jetbridge.virt.simulated.rules import (
     check_placement,
     check_resources,
     device_use,
-    lent_use,
     read_domain,
 )
 from jetbridge.virt.simulated.state import Domain, Memory, write
@@ -152,7 +152,7 @@ class SimulatedConnection:
             if document.host_cpus or document.host_nodes:
                 check_placement(document, host_resources(self._machine.capabilities(), None, None))
             check_resources(document, self._machine.spec.networks)
-            uses = [*document.pci, *(lent_use(path, self._machine) for path in document.lent)]
+            uses = [*document.pci, *(backing_use(path, self._machine) for path in document.host_backed)]
             check_devices(uses, name, memory.domains, self._machine)
             check_mdevs(document.mdevs, name, memory.domains, mdevs.active_uuids(self._machine, memory))
             create_state(self.firmware, domain.uuid, domain.xml)
@@ -381,7 +381,7 @@ class SimulatedConnection:
     def _assign(self, memory: Memory, domain: Domain, uses: Sequence[PciUse]) -> None:
         for use in uses:
             driver = self._machine.driver_of(use.address)
-            if use.managed and not use.lent and not is_vfio(driver):
+            if use.managed and not use.host_backed and not is_vfio(driver):
                 domain.restore[use.address] = driver
                 self._machine.set_driver(memory, use.address, "vfio-pci")
             domain.held.append(use.address)

@@ -32,11 +32,11 @@ class Refused(Exception):
 
 @dataclass(frozen=True)
 class PciUse:
-    """A domain's use of a function. ``lent``: through macvtap or vDPA, while the host driver stays bound."""
+    """A domain's use of a function. ``host_backed``: through macvtap or vDPA, while the host driver stays bound."""
 
     address: str
     managed: bool
-    lent: bool = False
+    host_backed: bool = False
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,7 @@ class DomainDocument:
     """The parts of a domain's XML that the rules check.
 
     ``files`` and ``boot_files`` must exist at start. ``host_cpus`` and ``host_nodes`` are those that it is pinned to.
-    ``lent`` are its macvtap interfaces and vDPA character devices.
+    ``host_backed`` are its macvtap interfaces and vDPA character devices.
     """
 
     name: str
@@ -59,7 +59,7 @@ class DomainDocument:
     boot_files: tuple[str, ...] = ()
     host_cpus: frozenset[int] = frozenset()
     host_nodes: frozenset[int] = frozenset()
-    lent: tuple[str, ...] = ()
+    host_backed: tuple[str, ...] = ()
 
 
 @lru_cache(maxsize=1024)
@@ -114,7 +114,7 @@ def read_domain(xml: str) -> DomainDocument:
         boot_files=tuple(file for file in boot_files if file),
         host_cpus=_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
         host_nodes=_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
-        lent=tuple(path for device in root.findall("devices/interface") if (path := lent_path(device))),
+        host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
     )
 
 
@@ -148,7 +148,7 @@ def is_pci(device: Element) -> bool:
     return device.get("type") == "pci"
 
 
-def lent_path(device: Element) -> str | None:
+def backing_path(device: Element) -> str | None:
     """Return the host interface or vDPA character device that an ``<interface>`` uses, or None."""
     source = device.find("source")
     if device.tag != "interface" or source is None or device.get("type") not in ("direct", "vdpa"):
@@ -156,18 +156,18 @@ def lent_path(device: Element) -> str | None:
     return source.get("dev")
 
 
-def lent_use(path: str, machine: Machine) -> PciUse:
+def backing_use(path: str, machine: Machine) -> PciUse:
     """Find the function that provides an interface or vDPA device. Raises ``Refused`` if none does."""
     for address, part in machine.parts().items():
-        if machine.driver_of(address) == part.node.driver and path in lent_by(part):
-            return PciUse(address, managed=False, lent=True)
+        if machine.driver_of(address) == part.node.driver and path in backing_paths_of(part):
+            return PciUse(address, managed=False, host_backed=True)
     if path.startswith("/"):
         raise Refused(f"Unable to open '{path}' for vdpa device: No such file or directory")
     raise Refused(f"Cannot get interface flags on '{path}': No such device")
 
 
 @lru_cache(maxsize=8192)
-def lent_by(part: Part) -> tuple[str, ...]:
+def backing_paths_of(part: Part) -> tuple[str, ...]:
     """Return the interface names and vDPA character devices of a function under its host driver."""
     nodes = [parse_node_device(document) for document in part.children]
     return tuple(path for node in nodes for path in (node.net.interface if node.net else None, node.vdpa) if path)
@@ -201,8 +201,8 @@ def device_use(xml: str, machine: Machine) -> PciUse | None:
     device = _device(xml)
     if device.tag in {"hostdev", "interface"} and is_pci(device):
         return pci_use(device)
-    path = lent_path(device)
-    return lent_use(path, machine) if path else None
+    path = backing_path(device)
+    return backing_use(path, machine) if path else None
 
 
 def check_network(xml: str, networks: Iterable[str]) -> None:
@@ -280,7 +280,7 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
             raise _absent(use.address)
         _check_endpoint(part, use)
         _check_free(use.address, part, holders)
-        if not use.managed and not use.lent and not is_vfio(machine.driver_of(use.address)):
+        if not use.managed and not use.host_backed and not is_vfio(machine.driver_of(use.address)):
             if not part.vgpu_types:
                 raise Refused(
                     f"Requested operation is not valid: Unmanaged PCI device {use.address} must be manually detached from the host"
@@ -291,14 +291,14 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
                     f" {part.pci.iommu_group}: No such device"
                 )
     for use in wanted.values():
-        if use.lent:
+        if use.host_backed:
             continue
         _check_without_vfs(parts[use.address], holders, machine)
         _check_group(parts[use.address], wanted.keys(), machine)
 
 
 def _check_endpoint(part: Part, use: PciUse) -> None:
-    if part.pci.iommu_group is None and not use.lent:
+    if part.pci.iommu_group is None and not use.host_backed:
         raise Refused("unsupported configuration: host doesn't support passthrough of host PCI devices")
     if part.off_bus:
         raise Refused(f"internal error: Unknown PCI header type '127' for device '{use.address}'")

@@ -163,11 +163,11 @@ def test_unfinished_actions_of_idle_servers_are_found(database: Database) -> Non
 
     database.write(ask)
     with database.read() as conn:
-        assert actions.forgotten(conn) == {idle.uuid: "gpu1", elsewhere.uuid: "gpu2"}
-        assert actions.forgotten(conn, compute_node_id=1) == {idle.uuid: "gpu1"}
-        assert actions.forgotten(conn, compute_node_id=1, before=NOW) == {}
-        assert actions.forgotten(conn, compute_node_id=1, before=later) == {idle.uuid: "gpu1"}
-        assert [actions.is_answered(conn, idle.uuid, f"req-{number}") for number in (1, 2, 3)] == [True, False, False]
+        assert actions.abandoned(conn) == {idle.uuid: "gpu1", elsewhere.uuid: "gpu2"}
+        assert actions.abandoned(conn, compute_node_id=1) == {idle.uuid: "gpu1"}
+        assert actions.abandoned(conn, compute_node_id=1, before=NOW) == {}
+        assert actions.abandoned(conn, compute_node_id=1, before=later) == {idle.uuid: "gpu1"}
+        assert [actions.is_finished(conn, idle.uuid, f"req-{number}") for number in (1, 2, 3)] == [True, False, False]
 
 
 def test_keys_belong_to_users(database: Database) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.accelerator.bindings import ServerBindings, Wanted
+from jetbridge.accelerator.bindings import RequestedProfile, ServerBindings
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.inventory import declared
 from jetbridge.accelerator.service import AcceleratorService
@@ -85,7 +85,7 @@ def harness(tmp_path: Path) -> Iterator[Harness]:
 
 def test_requests_are_bound_to_the_providers_chosen_and_belong_to_the_servers_owner(harness: Harness) -> None:
     server = new_id()
-    harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     assert harness.service.list(OWNER) == ()  # they belong to the service project until they are bound
     one, two = harness.providers
     harness.bindings.bind(server, "gpu1", {"device_profile_0": [two], "device_profile_1": [one]})
@@ -101,7 +101,7 @@ def test_requests_are_bound_to_the_providers_chosen_and_belong_to_the_servers_ow
 
 def test_drop_releases_all_requests_after_one_binding_fails(harness: Harness) -> None:
     server = new_id()
-    harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     (one, _) = harness.providers
     harness.bindings.bind(server, "gpu1", {"device_profile_0": [one], "device_profile_1": [one]})
     assert sorted(arq.state.value for arq in harness.service.list(OWNER)) == ["BindFailed", "Bound"]
@@ -112,7 +112,7 @@ def test_drop_releases_all_requests_after_one_binding_fails(harness: Harness) ->
 def test_drop_keeps_requests_until_the_guest_is_gone(harness: Harness) -> None:
     """This happens when a build is rolled back but its guest could not be stopped."""
     server = new_id()
-    (row, _) = harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    (row, _) = harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     one, two = harness.providers
     harness.bindings.bind(server, "gpu1", {"device_profile_0": [one], "device_profile_1": [two]})
     assert row.arq_uuid is not None
@@ -127,7 +127,7 @@ def test_drop_keeps_requests_until_the_guest_is_gone(harness: Harness) -> None:
 
 def test_a_group_without_a_provider_binds_nothing(harness: Harness) -> None:
     server = new_id()
-    harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     with pytest.raises(AcceleratorRequestOpFailed, match="device_profile_1"):
         harness.bindings.bind(server, "gpu1", {"device_profile_0": harness.providers[:1]})
     assert {arq.state.value for arq in harness.service.list(ADMIN)} == {"Initial"}
@@ -137,7 +137,7 @@ def test_a_group_without_a_provider_binds_nothing(harness: Harness) -> None:
 
 def test_a_refused_binding_is_raised_and_all_can_be_deleted(harness: Harness) -> None:
     server = new_id()
-    (row, *_) = harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    (row, *_) = harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     assert row.arq_uuid is not None
     harness.service.delete(ADMIN, [row.arq_uuid])  # deleted without Jetbridge's knowledge
     with pytest.raises(AcceleratorRequestBindingFailed, match="404"):
@@ -149,7 +149,7 @@ def test_a_refused_binding_is_raised_and_all_can_be_deleted(harness: Harness) ->
 def test_port_profile_with_two_devices_is_refused(harness: Harness) -> None:
     server, port = new_id(), new_id()
     with pytest.raises(AcceleratorRequestOpFailed, match=port):
-        harness.bindings.create(server, 1, "physics", [Wanted("nic", port)])
+        harness.bindings.create(server, 1, "physics", [RequestedProfile("nic", port)])
     assert [row.requester_id for row in harness.rows()] == [f"device_profile_0{port}"] * 2
     assert harness.bindings.drop(server)
     assert harness.nothing_left()
@@ -159,7 +159,7 @@ def killed_while_creating(harness: Harness) -> str:
     """Simulate a conductor that dies after creating ARQs and before recording them."""
     server = new_id()
     harness.database.write(lambda conn: server_arqs.insert(conn, [ServerArq(server, 1, "infer", "physics")]))
-    harness.bindings.asking().create("infer")
+    harness.bindings.require_client().create("infer")
     return server
 
 
@@ -213,18 +213,18 @@ def test_drop_waits_while_another_conductor_is_creating_requests(harness: Harnes
 
 def test_records_are_kept_while_no_service_is_configured(harness: Harness) -> None:
     server = new_id()
-    harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     away = replace(harness.bindings, client=None, why_none="set [cyborg]endpoint_override")
     assert not away.drop(server)
     with pytest.raises(AcceleratorRequestOpFailed, match="endpoint_override"):
-        away.create(new_id(), 1, "physics", [Wanted("infer")])
+        away.create(new_id(), 1, "physics", [RequestedProfile("infer")])
     assert harness.bindings.drop(server)
     assert harness.nothing_left()
 
 
 def test_binding_succeeds_after_a_service_restart(harness: Harness) -> None:
     server, providers = new_id(), {f"device_profile_{group}": [rp] for group, rp in enumerate(harness.providers)}
-    harness.bindings.create(server, 1, "physics", [Wanted("infer")])
+    harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
     harness.endpoint.stop()
     with pytest.raises(AcceleratorRequestBindingFailed, match="could not communicate"):
         harness.bindings.bind(server, "gpu1", providers)
@@ -232,7 +232,7 @@ def test_binding_succeeds_after_a_service_restart(harness: Harness) -> None:
     # The host is recorded, so the ARQs can be deleted later even if the call took effect.
     assert [row.hostname for row in harness.rows()] == ["gpu1", "gpu1"]
     with pytest.raises(AcceleratorRequestOpFailed, match="could not communicate"):
-        harness.bindings.create(new_id(), 2, "physics", [Wanted("infer")])
+        harness.bindings.create(new_id(), 2, "physics", [RequestedProfile("infer")])
     (intent,) = [row for row in harness.rows() if row.arq_uuid is None]
     assert intent.profile == "infer"
     harness.database.write(lambda conn: server_arqs.forget(conn, [intent.id]))
@@ -250,8 +250,8 @@ def test_binding_succeeds_after_a_service_restart(harness: Harness) -> None:
 def test_only_requests_without_a_build_or_host_are_dropped_as_orphans(harness: Harness) -> None:
     lost, built, placed, on_host = (new_id() for _ in range(4))
     for uuid_ in (lost, built, placed):
-        harness.bindings.create(uuid_, 1, "physics", [Wanted("infer")])
-    harness.bindings.create(on_host, 1, "physics", [Wanted("infer")])
+        harness.bindings.create(uuid_, 1, "physics", [RequestedProfile("infer")])
+    harness.bindings.create(on_host, 1, "physics", [RequestedProfile("infer")])
     one, two = harness.providers
     harness.bindings.bind(on_host, "gpu1", {"device_profile_0": [one], "device_profile_1": [two]})
 

@@ -17,9 +17,9 @@ from jetbridge.virt.guest import (
     HostAddress,
     attached_xml,
     build_domain,
+    host_backed_paths,
     hostdev_xml,
     hostdevs_of,
-    lent_paths,
     mdevs_of,
     nic_xml,
     parse_domain,
@@ -91,7 +91,7 @@ def test_a_nic_is_found_again_in_its_domain(nic: GuestNic) -> None:
 
 def test_host_paths_and_devices_are_read_from_the_domain() -> None:
     xml = build_domain(translate(nics=(*NICS, *port_nics().values())).guest)
-    assert lent_paths(xml) == ("enp161s0f0v1", "/dev/vhost-vdpa-3")
+    assert host_backed_paths(xml) == ("enp161s0f0v1", "/dev/vhost-vdpa-3")
     passed = ("0000:a1:00.2", "0000:a1:00.4", "0000:a1:00.7", "0000:c1:00.0", "0000:d1:00.0")
     assert sorted(hostdevs_of(xml)) == sorted(passed)
 

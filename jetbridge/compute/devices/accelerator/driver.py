@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from jetbridge.accelerator.bindings import wanted_of
+from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.accelerator.inventory import address_of, identity_of
 from jetbridge.compute.devices.accelerator import inventory, providers, requests
 from jetbridge.compute.devices.base import (
+    AuditFinding,
     Contribution,
     DeviceDriver,
-    Finding,
     Fit,
     FollowUp,
     GuestDevice,
@@ -57,7 +57,7 @@ class AcceleratorDriver(DeviceDriver):
             server_arqs.assign(tx.conn, claim.server.uuid, claim.uuid)
 
     def serves(self, claim: Claim) -> bool:
-        return bool(wanted_of(claim.spec))
+        return bool(requested_profiles(claim.spec))
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         arqs = self._arqs(claim)
@@ -109,11 +109,13 @@ class AcceleratorDriver(DeviceDriver):
             self.host, view.node.hypervisor_hostname, view.claimants, frozenset(view.domains)
         )
 
-    def audit(self, view: HostView) -> Sequence[Finding]:
+    def audit(self, view: HostView) -> Sequence[AuditFinding]:
         with self.host.database.read() as conn:
             arqs = server_arqs.of_host(conn, view.node.hypervisor_hostname)
         return [
-            Finding("devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which is not on this host")
+            AuditFinding(
+                "devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which is not on this host"
+            )
             for arq in arqs
             if arq.instance_uuid not in view.claimants | view.busy
         ]
@@ -126,7 +128,7 @@ class AcceleratorDriver(DeviceDriver):
                 op="delete", reason=f"the service still has earlier requests of server {uuid}"
             )
         bindings = host.bindings.by(host.source, context, uuid)
-        bindings.create(uuid, 0, claim.spec.project_id, wanted_of(claim.spec), claim.uuid)
+        bindings.create(uuid, 0, claim.spec.project_id, requested_profiles(claim.spec), claim.uuid)
         bindings.bind(uuid, host.name, {group.requester_id: group.providers for group in claim.spec.groups})
 
     def _arqs(self, claim: Claim) -> list[ServerArq]:

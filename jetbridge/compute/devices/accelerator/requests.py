@@ -34,7 +34,7 @@ from jetbridge.virt.node_xml import mdev_name_of, mdev_xml, pci_node_name
 
 logger = logging.getLogger(__name__)
 
-LOOK_SECONDS = 1.0
+POLL_SECONDS = 1.0
 """The interval at which a wait polls the database, in case the wake-up message is lost."""
 
 Report = Mapping[str, Any]
@@ -113,7 +113,7 @@ def _wait_until_resolved(
     still_wanted: Callable[[], None],
 ) -> dict[str, BoundArq]:
     """Wait until every binding has succeeded or failed, and return the server's ARQs by UUID."""
-    client = host.bindings.asking().by(host.source, context, server.uuid)
+    client = host.bindings.require_client().by(host.source, context, server.uuid)
     wanted = {str(row.arq_uuid) for row in rows}
     seen = host.events.expect(server.uuid)  # before the query, so that no later event is missed
     try:
@@ -129,7 +129,7 @@ def _wait_until_resolved(
             if not missing or remaining <= 0:
                 break
             still_wanted()
-            seen = host.events.wait(server.uuid, seen, min(remaining, LOOK_SECONDS))
+            seen = host.events.wait(server.uuid, seen, min(remaining, POLL_SECONDS))
         if missing:
             raise BuildAborted(
                 server=server.uuid,

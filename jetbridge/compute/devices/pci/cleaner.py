@@ -17,9 +17,9 @@ from typing import BinaryIO
 MARK = "JETBRIDGE_CLEANING"
 """The environment variable that marks a cleaner and its child processes, so that they can be found and killed."""
 LAST_LINES = 20
-LOOK_SECONDS = 0.5
-LONGEST_OUTPUT = 4096
-READ_BACK = 4 * LONGEST_OUTPUT  # bytes: a UTF-8 character has at most four
+POLL_SECONDS = 0.5
+MAX_OUTPUT_LENGTH = 4096
+READ_BACK = 4 * MAX_OUTPUT_LENGTH  # bytes: a UTF-8 character has at most four
 
 
 @dataclass(frozen=True)
@@ -77,7 +77,7 @@ def _wait_for_exit(process: subprocess.Popen[bytes], timeout: float, stopping: t
     while not stopping.is_set():
         left = end - time.monotonic()
         with contextlib.suppress(subprocess.TimeoutExpired):
-            process.wait(max(0, min(left, LOOK_SECONDS)))
+            process.wait(max(0, min(left, POLL_SECONDS)))
             return True
         if left <= 0:
             return False
@@ -99,7 +99,7 @@ def _tail(output: BinaryIO) -> str:
     # would be cleaned endlessly.
     text = output.read().decode(errors="replace").replace("\x00", "\N{REPLACEMENT CHARACTER}")
     lines = text.splitlines()
-    return "\n".join(lines[-LAST_LINES:])[-LONGEST_OUTPUT:]
+    return "\n".join(lines[-LAST_LINES:])[-MAX_OUTPUT_LENGTH:]
 
 
 def kill_marked(mark: str) -> None:

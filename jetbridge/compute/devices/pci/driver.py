@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from jetbridge.compute.devices.base import (
+    AuditFinding,
     Contribution,
     DeviceDriver,
-    Finding,
     Fit,
     GuestDevice,
     HostTransaction,
@@ -116,7 +116,7 @@ class PciDriver(DeviceDriver):
         orphans.free_orphans(self.host, view)
         note_holders(self.host, view.node.id, starting=starting)
 
-    def audit(self, view: HostView) -> Sequence[Finding]:
+    def audit(self, view: HostView) -> Sequence[AuditFinding]:
         return [*orphans.findings(self.host, view), *partitions.findings(self.host, view)]
 
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterator, Mapping
 
 from jetbridge.compute import claims, store
-from jetbridge.compute.devices.base import Finding, HostView
+from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.devices.pci import assignment
 from jetbridge.compute.holders import Holders, describe_use, holders_of
 from jetbridge.compute.host import AgentHost, about
@@ -67,7 +67,7 @@ def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:
             claims.release(host, None, claim)
 
 
-def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
+def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, view.node.id)
     held = holders_of(host, view.domains.values())
@@ -76,11 +76,15 @@ def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
         if owner in view.busy:
             continue
         if device.owned and view.owner(device.claim_uuid, owner) is None:
-            yield Finding("devices", device.address, f"is {device.status} by server {owner}, which is not on this host")
+            yield AuditFinding(
+                "devices", device.address, f"is {device.status} by server {owner}, which is not on this host"
+            )
         elif _is_orphan(device, view.live):
-            yield Finding("devices", device.address, f"is claimed by server {owner}, which has no build in progress")
+            yield AuditFinding(
+                "devices", device.address, f"is claimed by server {owner}, which has no build in progress"
+            )
         # A function that moved to [pci]device_spec is held back while a guest still has it as an accelerator.
         accelerator = device.condition is Condition.ACCELERATOR and not device.owned
         if holder is not None and holder.uuid != owner and holder.uuid not in view.busy and not accelerator:
             whose = f"server {owner}" if device.owned else "nobody"
-            yield Finding("domains", device.address, f"is owned by {whose}, and {describe_use(holder)}")
+            yield AuditFinding("domains", device.address, f"is owned by {whose}, and {describe_use(holder)}")

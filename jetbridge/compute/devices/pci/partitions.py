@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import Finding, HostView
+from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING, unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.config.nvlink_options import read_nvlink_options
@@ -95,7 +95,7 @@ def reconcile(host: AgentHost) -> None:
                 deactivate(host, uuid)
 
 
-def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
+def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
     """Report the partitions whose state does not match their guest's.
 
     A running guest's inactive partition is not repaired, because activation resets the GPUs.
@@ -109,7 +109,7 @@ def findings(host: AgentHost, view: HostView) -> Iterator[Finding]:
             text = f"is inactive while server {uuid} runs. Reboot the server hard"
             if key in active:
                 text = f"is active while server {uuid} is stopped. The next pass deactivates it"
-            yield Finding("devices", f"NVLink partition {key}", text)
+            yield AuditFinding("devices", f"NVLink partition {key}", text)
 
 
 def _deactivate(host: AgentHost, manager: FabricManager, key: str, owner: str) -> bool:

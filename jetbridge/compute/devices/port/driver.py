@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import DeviceDriver, Finding, GuestDevice, HostView
+from jetbridge.compute.devices.base import AuditFinding, DeviceDriver, GuestDevice, HostView
 from jetbridge.compute.devices.port import addresses, binding, plugging
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import interfaces
@@ -77,9 +77,11 @@ class PortDriver(DeviceDriver):
         if view.claimants:
             addresses.refresh(host)
 
-    def audit(self, view: HostView) -> Sequence[Finding]:
+    def audit(self, view: HostView) -> Sequence[AuditFinding]:
         return [
-            Finding("devices", nic.port_id or nic.mac, f"is a port bound for server {uuid}, which is not on this host")
+            AuditFinding(
+                "devices", nic.port_id or nic.mac, f"is a port bound for server {uuid}, which is not on this host"
+            )
             for uuid, nics in self._orphans(view).items()
             for nic in nics
         ]

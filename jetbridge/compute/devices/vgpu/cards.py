@@ -45,7 +45,7 @@ def vgpu_claims(host: AgentHost) -> Claims:
     return {address: f"[mdev_{kind}]device_addresses" for address, kind in read_vgpu_config(host).by_address.items()}
 
 
-def look(host: AgentHost, context: RequestContext | None = None, server: str | None = None) -> HostVgpus:
+def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: str | None = None) -> HostVgpus:
     """Read the host's vGPUs and their parents. Raises ``ProbeFailed`` if the list is incomplete."""
     with host.library(context, "node_devices", server):
         documents = host.connection.node_devices()

@@ -7,9 +7,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from jetbridge.compute.devices.base import (
+    AuditFinding,
     Contribution,
     DeviceDriver,
-    Finding,
     Fit,
     FollowUp,
     GuestDevice,
@@ -52,7 +52,7 @@ class VgpuDriver(DeviceDriver):
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Plan:
         wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
-        return wanted, cards.look(self.host, context, claim.server.uuid) if wanted else HostVgpus()
+        return wanted, cards.read_vgpus(self.host, context, claim.server.uuid) if wanted else HostVgpus()
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Plan) -> None:
         host, node_id, (wanted, seen) = self.host, claim.compute_node_id, plan
@@ -110,21 +110,23 @@ class VgpuDriver(DeviceDriver):
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         reconcile_vgpus(self.host, view.node.id)
 
-    def audit(self, view: HostView) -> Sequence[Finding]:
+    def audit(self, view: HostView) -> Sequence[AuditFinding]:
         idle = [vgpu for vgpu in self._all(view) if vgpu.server not in view.busy]
         if not idle:
             return ()
-        seen, held = cards.look(self.host), holders_of(self.host, view.domains.values())
+        seen, held = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
         findings = []
         for vgpu in idle:
             owner, holder = vgpu.server, held.get(vgpu.held_as)
             if owner is not None and view.owner(vgpu.claim_uuid, owner) is None:
-                findings.append(Finding("vgpus", vgpu.uuid, f"is held by server {owner}, which is not on this host"))
+                findings.append(
+                    AuditFinding("vgpus", vgpu.uuid, f"is held by server {owner}, which is not on this host")
+                )
             elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in seen.instances):
-                findings.append(Finding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
+                findings.append(AuditFinding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
             if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:
                 whose = "nobody's" if owner is None else f"server {owner}'s"
-                findings.append(Finding("domains", vgpu.uuid, f"is {whose}, and {describe_use(holder)}"))
+                findings.append(AuditFinding("domains", vgpu.uuid, f"is {whose}, and {describe_use(holder)}"))
         return findings
 
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from jetbridge.compute.devices.base import HostTransaction
-from jetbridge.compute.devices.vgpu.cards import look, provider_name
+from jetbridge.compute.devices.vgpu.cards import provider_name, read_vgpus
 from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import compute_nodes, providers, vgpus
@@ -92,13 +92,13 @@ def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple
     with host.database.read() as conn:
         owned = vgpus.of_claim(conn, claim)
     if owned:
-        seen = look(host, context, claim.server.uuid)
+        seen = read_vgpus(host, context, claim.server.uuid)
         owned = tuple(_follow_driver(host, claim, seen, vgpu) for vgpu in owned)
         for vgpu in owned:
             try:
                 _create(host, context, seen, vgpu)
             except HypervisorError as error:
-                if (cause := _explain(look(host, context, claim.server.uuid), vgpu)) is None:
+                if (cause := _explain(read_vgpus(host, context, claim.server.uuid), vgpu)) is None:
                     raise
                 raise HypervisorError(f"{cause} {error.message}", **error.facts) from error
         _set_state(host, owned, State.READY, before=ALIVE)
@@ -112,7 +112,7 @@ def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     except HypervisorError as error:
         with host.database.read() as conn:
             owned = vgpus.of_claim(conn, claim)
-        if _have_capacity(look(host, context, claim.server.uuid), owned):
+        if _have_capacity(read_vgpus(host, context, claim.server.uuid), owned):
             raise
         raise PlacementOutdated(
             reason=f"card {owned[0].card} carries no more vGPUs of type {owned[0].type}: {error.message}"

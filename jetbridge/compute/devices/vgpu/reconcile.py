@@ -10,7 +10,7 @@ from functools import partial
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.vgpu import lifecycle as life
-from jetbridge.compute.devices.vgpu.cards import look, read_vgpu_config
+from jetbridge.compute.devices.vgpu.cards import read_vgpu_config, read_vgpus
 from jetbridge.compute.holders import Holders, holders_of
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.db import claims, compute_nodes, vgpus
@@ -37,7 +37,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
     except InvalidLibvirtMdevConfig as error:
         logger.error("The vGPUs of host %s are not reconciled: %s", host.name, error.message)
         return
-    seen = look(host)
+    seen = read_vgpus(host)
     held = holders_of(host, host.connection.domains())
     _free_orphans(host, node_id, recorded, held)
     with host.database.read() as conn:
@@ -146,7 +146,7 @@ def _reconcile_unassigned(
     if not _set_state_if_unassigned(host, node_id, vgpu, State.REMOVING):
         return  # a server claimed the vGPU meanwhile
     # rescan: a short-lived server may have created the vGPU since the first scan
-    life.take_down(host, look(host), vgpu)
+    life.take_down(host, read_vgpus(host), vgpu)
     host.database.write(lambda conn: vgpus.delete(conn, [vgpu.uuid]))
 
 
