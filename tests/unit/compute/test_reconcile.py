@@ -18,7 +18,7 @@ from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 GPU = {"address": "0000:01:00.0", **T4}
 
 
-def begun(made: Bench) -> tuple[Server, int]:
+def claimed_build(made: Bench) -> tuple[Server, int]:
     """Return a server whose build has claimed its device, and the build's ID."""
     server = made.server(request())
 
@@ -39,7 +39,7 @@ def states(made: Bench, server: Server) -> list[str]:
 
 def test_an_abandoned_build_is_failed_and_its_device_freed(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
-    server, _ = begun(made)
+    server, _ = claimed_build(made)
     reconcile(made.host)
     assert states(made, server) == ["failed"]
     assert [device.instance_uuid for device in made.devices().values()] == [None]
@@ -48,13 +48,13 @@ def test_an_abandoned_build_is_failed_and_its_device_freed(bench: MakeBench) -> 
 def test_a_build_returned_to_the_conductor_is_left_running(bench: MakeBench) -> None:
     """The conductor is about to reschedule it. Failing it here would cause an ERROR although other hosts are free."""
     made = bench(devices=[GPU])
-    server, build_id = begun(made)
+    server, build_id = claimed_build(made)
     made.host.database.write(lambda conn: operations.return_build(conn, build_id, made.host.name))
     reconcile(made.host)
     assert states(made, server) == ["running"]
 
 
-class JustFreed(ServerLocks):
+class LocksFreedOnAttempt(ServerLocks):
     """Locks that let the holder finish its work just before each ``try_hold``."""
 
     def __init__(self, finish: Callable[[], None]) -> None:
@@ -70,7 +70,7 @@ class JustFreed(ServerLocks):
 
 def test_a_build_that_finishes_during_reconciliation_keeps_its_device(bench: MakeBench) -> None:
     made = bench(devices=[GPU])
-    server, build_id = begun(made)
+    server, build_id = claimed_build(made)
 
     def finish(conn: Connection) -> None:
         operations.finish(conn, build_id)
@@ -79,6 +79,6 @@ def test_a_build_that_finishes_during_reconciliation_keeps_its_device(bench: Mak
     def activate() -> None:
         tracker.allocate(made.host, CONTEXT, server.uuid, made.node_id, finish)
 
-    reconcile(replace(made.host, locks=JustFreed(activate)))
+    reconcile(replace(made.host, locks=LocksFreedOnAttempt(activate)))
     assert states(made, server) == ["done"]
     assert [device.instance_uuid for device in made.devices().values()] == [server.uuid]

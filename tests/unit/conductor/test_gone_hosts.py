@@ -20,7 +20,7 @@ LONG_AGO = utcnow() - timedelta(seconds=3600)
 POWER = [TaskState.POWERING_OFF, TaskState.POWERING_ON, TaskState.REBOOTING, TaskState.REBOOTING_HARD]
 
 
-class Gone(Stage):
+class DownHost(Stage):
     """A setup in which host ``a``, served by process ``owner``, sent its last heartbeat an hour ago."""
 
     def __init__(self, database: Database) -> None:
@@ -51,12 +51,12 @@ class Gone(Stage):
 
 
 def test_a_build_on_a_down_host_ends_in_error_and_is_left_for_the_host_to_undo(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.building("define")
     assert stage.answer() == 1
     found = stage.get(server)
     assert (found.vm_state, found.task_state) == (VmState.ERROR, None)
-    assert (found.host, found.compute_node_id) == ("a", 1), "nothing is freed on a guess"
+    assert (found.host, found.compute_node_id) == ("a", 1), "the guest may still run, so nothing is freed"
     assert "stopped in step define on host a" in stage.fault(server).message
     assert stage.fault(server).message.endswith("create it again.")
     assert [(build.state, build.step) for build in stage.builds(server)] == [("running", "define")]
@@ -65,7 +65,7 @@ def test_a_build_on_a_down_host_ends_in_error_and_is_left_for_the_host_to_undo(d
 
 
 def test_a_build_that_the_down_host_had_returned_is_failed(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.building(RETURNED)
     assert stage.answer() == 1
     assert stage.get(server).vm_state is VmState.ERROR
@@ -74,7 +74,7 @@ def test_a_build_that_the_down_host_had_returned_is_failed(database: Database) -
 
 
 def test_a_delete_on_a_down_host_is_finished_in_the_database(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     deleting = stage.placed(TaskState.DELETING)
     building = stage.building("start")
     stage.write(servers.set_task_state, building, None, TaskState.DELETING, now=LONG_AGO)
@@ -87,7 +87,7 @@ def test_a_delete_on_a_down_host_is_finished_in_the_database(database: Database)
 
 @pytest.mark.parametrize("task", POWER)
 def test_a_power_task_on_a_down_host_is_abandoned_and_its_action_ended(database: Database, task: TaskState) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.placed(task)
     assert stage.answer() == 1
     found = stage.get(server)
@@ -96,27 +96,27 @@ def test_a_power_task_on_a_down_host_is_abandoned_and_its_action_ended(database:
 
 
 def test_an_old_action_without_a_task_is_ended(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.placed(None)
     stage.write(actions.start, server, "detach_interface", "req-1")
-    assert stage.answer() == 0, "it may be on its way"
+    assert stage.answer() == 0, "the message may still be in transit"
     stage.write(actions.finish, server, "req-1")
     stage.write(actions.start, server, "detach_interface", "req-2", now=LONG_AGO)
     assert stage.answer() == 1
     assert stage.unanswered(server) == []
 
 
-@pytest.mark.parametrize("sign", ["agent", "build"])
-def test_a_build_with_an_agent_or_operation_heartbeat_continues(database: Database, sign: str) -> None:
-    stage = Gone(database)
+@pytest.mark.parametrize("heartbeat_of", ["agent", "build"])
+def test_a_build_with_an_agent_or_operation_heartbeat_continues(database: Database, heartbeat_of: str) -> None:
+    stage = DownHost(database)
     server = stage.building("define")
-    stage.write(services.heartbeat if sign == "agent" else operations.heartbeat, "owner")
+    stage.write(services.heartbeat if heartbeat_of == "agent" else operations.heartbeat, "owner")
     assert stage.answer() == 0
     assert stage.get(server).vm_state is VmState.BUILDING
 
 
 def test_a_forced_down_host_with_a_heartbeat_keeps_its_build(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.building("define")
     stage.write(services.set_forced_down, "s1", True)
     stage.write(services.heartbeat, "owner")
@@ -125,7 +125,7 @@ def test_a_forced_down_host_with_a_heartbeat_keeps_its_build(database: Database)
 
 
 def test_a_recent_task_waits_for_the_host_to_restart(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.placed(TaskState.POWERING_OFF)
     stage.write(servers.set_task_state, server, None, TaskState.REBOOTING)
     assert stage.answer() == 0
@@ -134,12 +134,12 @@ def test_a_recent_task_waits_for_the_host_to_restart(database: Database) -> None
 
 def test_a_late_failure_from_a_timed_out_host_is_not_rescheduled(database: Database) -> None:
     """The host was only unreachable. Its late message must not revive a server that is in ERROR."""
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.building("define")
     stage.answer()
     [build] = stage.builds(server)
     stage.write(operations.return_build, build.id, "a")
-    told = {
+    failure = {
         "server_uuid": server,
         "build_id": build.id,
         "host": "a",
@@ -147,14 +147,14 @@ def test_a_late_failure_from_a_timed_out_host_is_not_rescheduled(database: Datab
         "kind": "host_failed",
         "reason": "?",
     }
-    stage.bus.cast(CONTEXT, "conductor", "build_failed", told, source="test")
+    stage.bus.cast(CONTEXT, "conductor", "build_failed", failure, source="test")
     assert stage.excluded == []
     assert [each.state for each in stage.builds(server)] == ["failed"]
     assert stage.get(server).vm_state is VmState.ERROR
 
 
 def test_a_delete_is_finished_when_the_host_service_was_removed(database: Database) -> None:
-    stage = Gone(database)
+    stage = DownHost(database)
     server = stage.placed(TaskState.DELETING)
 
     def forget(conn: Connection) -> None:

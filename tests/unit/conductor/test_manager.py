@@ -94,9 +94,9 @@ def test_no_valid_host_is_an_error_whose_fault_says_why(database: Database, capl
         with database.read() as conn:
             [action] = actions.of_server(conn, server)
         assert action.message == "Error"
-        [told] = [record for record in caplog.records if getattr(record, "server", None) == server]
-        assert told.levelname == "WARNING"
-        assert told.getMessage().startswith(f"Server {server} is in ERROR: No valid host")
+        [logged] = [record for record in caplog.records if getattr(record, "server", None) == server]
+        assert logged.levelname == "WARNING"
+        assert logged.getMessage().startswith(f"Server {server} is in ERROR: No valid host")
 
 
 def test_a_reschedule_without_a_valid_host_reports_the_earlier_failure(database: Database) -> None:
@@ -164,17 +164,17 @@ def test_a_server_without_a_host_is_deleted_by_the_conductor(database: Database)
         assert servers.get(conn, server, deleted_too=True).vm_state is VmState.DELETED
 
 
-@pytest.mark.parametrize(("host", "asked"), [("a", ["a"]), ("gone", [])])
+@pytest.mark.parametrize(("host", "recipients"), [("a", ["a"]), ("gone", [])])
 def test_a_placed_server_is_deleted_by_its_host_if_it_has_an_agent(
-    database: Database, host: str, asked: list[str]
+    database: Database, host: str, recipients: list[str]
 ) -> None:
     stage = Stage(database, [], [])
     server = stage.server()
     database.write(lambda conn: servers.place(conn, server, host, host, 1))
     stage.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
-    assert stage.deleted == asked
+    assert stage.deleted == recipients
     with database.read() as conn:
-        assert (servers.get_many(conn, [server]) == {}) == (not asked)
+        assert (servers.get_many(conn, [server]) == {}) == (not recipients)
 
 
 def test_a_delete_that_names_the_host_is_sent_without_a_query(database: Database) -> None:
@@ -261,12 +261,12 @@ def test_a_build_started_during_reconciliation_is_not_failed_as_lost(database: D
                         )
                     )
 
-    told, handler = logging.getLogger("jetbridge.conductor.reconcile"), Begun()
-    told.addHandler(handler)
+    logger, handler = logging.getLogger("jetbridge.conductor.reconcile"), Begun()
+    logger.addHandler(handler)
     try:
         assert reconcile_unplaced(database, now=utcnow, service_down_time=60, starting=True) == 1
     finally:
-        told.removeHandler(handler)
+        logger.removeHandler(handler)
     (begun,) = [server for server in waiting if stage.builds(server)]
     assert stage.get(begun).vm_state is (VmState.ACTIVE if ended else VmState.BUILDING)
     assert stage.get(begun).task_state is (None if ended else TaskState.SCHEDULING)
@@ -311,7 +311,7 @@ def test_a_delete_that_comes_twice_is_done_once(database: Database) -> None:
         assert servers.get(conn, server, deleted_too=True).vm_state is VmState.DELETED
 
 
-def _moved(database: Database, owner: str, at: datetime) -> None:
+def _set_build_activity(database: Database, owner: str, at: datetime) -> None:
     """Set the owner and the last activity time of every build."""
     database.write(lambda conn: conn.execute(tables.builds.update().values(owner=owner, heartbeat=at, updated_at=at)))
 
@@ -322,9 +322,9 @@ def test_a_lost_build_message_is_resent_only_by_its_own_conductor(database: Data
     stage.build(server)
     assert stage.conductor.send_again() == 0
     long_ago = utcnow() - timedelta(seconds=3600)
-    _moved(database, "another", long_ago)
+    _set_build_activity(database, "another", long_ago)
     assert stage.conductor.send_again() == 0
-    _moved(database, "me", long_ago)
+    _set_build_activity(database, "me", long_ago)
     assert stage.conductor.send_again() == 1
     assert stage.built == ["a", "b"]
     assert (stage.builds(server)[0].host, stage.builds(server)[0].attempts) == ("b", 0)
@@ -338,10 +338,10 @@ def test_an_unsent_build_is_failed_only_by_its_own_conductor(database: Database)
     database.write(lambda conn: operations.start(conn, server, "another", now=long_ago))
     stage.conductor.send_again()
     assert stage.builds(server)[0].state == "running"
-    _moved(database, "me", utcnow())
+    _set_build_activity(database, "me", utcnow())
     stage.conductor.send_again()
-    assert stage.builds(server)[0].state == "running", "it may still be at work"
-    _moved(database, "me", long_ago)
+    assert stage.builds(server)[0].state == "running", "the conductor may still be scheduling it"
+    _set_build_activity(database, "me", long_ago)
     stage.conductor.send_again()
     assert stage.builds(server)[0].state == "failed"
     with database.read() as conn:

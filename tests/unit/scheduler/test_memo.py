@@ -49,7 +49,7 @@ def answers(question: Question, states: Sequence[HostState]) -> list[Answer]:
     return [by_place[place] for place in range(len(states))]
 
 
-def told(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
+def refusals(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
     return [(answer.filter, answer.reason) for answer in answers]
 
 
@@ -146,7 +146,7 @@ def test_a_filter_runs_once_per_distinct_key() -> None:
     memo = Memo([counting])
     states = [state(f"h{at}", at, memory_mb_used=at % 3, vcpus_used=at % 5) for at in range(60)]
     first = answers(memo.question(spec()), states)
-    assert told(first) == [("Counting", Reason("odd", "odd")) if at % 3 == 1 else (None, None) for at in range(60)]
+    assert refusals(first) == [("Counting", Reason("odd", "odd")) if at % 3 == 1 else (None, None) for at in range(60)]
     assert answers(memo.question(spec()), states) == first
     assert counting.asked == 3  # its key is the used memory, which has three values
 
@@ -166,7 +166,7 @@ def test_a_filter_that_raises_leaves_the_cache_consistent() -> None:
         answers(memo.question(spec()), changed)
     changed[2] = replace(changed[2], memory_mb_used=5)
     odd = ("Counting", Reason("odd", "odd"))
-    assert told(answers(memo.question(spec()), changed)) == [odd, (None, None), odd, odd]
+    assert refusals(answers(memo.question(spec()), changed)) == [odd, (None, None), odd, odd]
 
 
 def test_uncacheable_filters_run_for_every_host_every_time() -> None:
@@ -174,7 +174,7 @@ def test_uncacheable_filters_run_for_every_host_every_time() -> None:
     memo = Memo([by_value, counting])
     states = [state(f"h{at}", at) for at in range(4)]
     for _ in range(2):
-        assert told(answers(memo.question(spec()), states)) == [(None, None)] * 4
+        assert refusals(answers(memo.question(spec()), states)) == [(None, None)] * 4
     assert (by_value.asked, counting.asked) == (1, 8)
 
 
@@ -232,5 +232,5 @@ def test_cached_results_equal_uncached_results(states: list[HostState], wanted: 
     for one in [*wanted, *wanted]:
         remembered = answers(memo.question(one), states)
         fresh = answers(Question(FILTERS, one, remember=False), states)
-        assert told(remembered) == told(fresh)
+        assert refusals(remembered) == refusals(fresh)
         assert [answer.weight for answer in remembered] == [answer.weight for answer in fresh]
