@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from jetbridge.config.options import nearest
 from jetbridge.moved import MOVED, RENAMED
+from tests.unit.scheduler.build import gpus, state
 
 RELEASED = [
     line.split()
@@ -71,3 +73,16 @@ def test_every_released_name_exists_and_takes_its_released_keywords():
             missing.append(entry)
     assert len(RELEASED) > 1900
     assert missing == []
+
+
+def test_old_attributes_methods_and_keywords_reach_the_new_ones():
+    host, twin = state(pools=gpus(1)), state(pools=gpus(1))
+    assert host.look is host.fingerprint
+    assert host.pools[0].look == host.pools[0].fingerprint
+    host.share_look(look=twin.look)
+    assert host.fingerprint is twin.fingerprint
+
+    assert nearest("alais", ["alias"], likeness=0.5) == "alias"
+    assert nearest("alais", ["alias"], likeness=0.99) is None
+    with pytest.raises(TypeError, match="cutoff"):
+        nearest("alais", ["alias"], likeness=0.5, cutoff=0.5)
