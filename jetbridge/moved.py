@@ -110,9 +110,14 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "jetbridge.cli.demo.passthrough": {"Story": "DemoResults", "Journey": "DemoRun"},
     "jetbridge.cli.demo.printer": {"Teller": "Printer"},
-    "jetbridge.compute.devices.accelerator.requests": {"LOOK_SECONDS": "POLL_SECONDS"},
+    "jetbridge.compute.devices.accelerator.requests": {
+        "LOOK_SECONDS": "POLL_SECONDS",
+        "drop_stray_accelerators": "drop_orphaned_accelerators",
+    },
     "jetbridge.compute.devices.base": {"Finding": "AuditFinding"},
+    "jetbridge.compute.devices.port.binding": {"tell_changed_ports": "log_changed_ports"},
     "jetbridge.compute.devices.vgpu.cards": {"look": "read_vgpus"},
+    "jetbridge.compute.devices.vgpu.lifecycle": {"unmake": "clear_vendor_types", "take_down": "remove_unassigned"},
     "jetbridge.compute.reporting.allocations": {
         "judge": "classify_consumers",
         "TakenBack": "RemovedOrphans",
@@ -148,6 +153,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "jetbridge.numa.order": {"Judged": "ScoredChoice", "ordered_cells(judged)": "fit_on_nodes"},
     "jetbridge.numa.request": {"Asked": "FlavorImageSetting"},
+    "jetbridge.numa.search": {"Answer": "Result"},
     "jetbridge.pci.choice": {"Take": "PoolPick"},
     "jetbridge.pci.device": {"LIFE": "TRANSITIONS"},
     "jetbridge.pci.eligible": {"Situation": "FitContext", "GIVEN_BY_NAME": "EXPLICIT_TYPES"},

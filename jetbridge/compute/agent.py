@@ -207,7 +207,7 @@ class ComputeAgent:
         }
 
     def _external_event(self, context: RequestContext, payload: payloads.ExternalEvent) -> None:
-        self.host.events.tell(payload["server_uuid"])
+        self.host.events.notify(payload["server_uuid"])
 
     # --- server operations ---
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, store
 from jetbridge.compute.devices.base import AuditFinding, HostView
-from jetbridge.compute.holders import known_guests, known_servers, stray_domains
+from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import classify_consumers
 from jetbridge.db import providers
@@ -39,7 +39,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     domains = list(view.domains.values())
     placed = {uuid: server.domain_name for uuid, server in view.servers.items()}
     findings = [finding for driver in host.drivers for finding in driver.audit(view)]
-    findings += _domains(placed, view.busy, domains, stray_domains(host, domains, view.claimants, view.busy))
+    findings += _domains(placed, view.busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
     findings += _unknown_guests(host, domains, placed)
     findings += _guests_of_other_hosts(host, view)
     findings += full_disk.findings(host, domains)

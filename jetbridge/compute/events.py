@@ -10,7 +10,7 @@ class ExternalEvents:
         self._arrived = threading.Condition()
         self._count: dict[str, int] = {}
 
-    def tell(self, server_uuid: str) -> None:
+    def notify(self, server_uuid: str) -> None:
         with self._arrived:
             if server_uuid in self._count:
                 self._count[server_uuid] += 1

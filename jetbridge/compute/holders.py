@@ -126,7 +126,7 @@ def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
     return held
 
 
-def stray_domains(
+def orphaned_domains(
     host: AgentHost, domains: Iterable[DomainInfo], here: Collection[str], busy: Collection[str]
 ) -> list[DomainInfo]:
     """Return the domains of known servers that are neither ``here`` nor ``busy``."""

@@ -13,7 +13,7 @@ from functools import partial
 
 from jetbridge.compute import claims, firmware, ownership, store
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.holders import stray_domains
+from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, about
 from jetbridge.compute.operations import build, delete
 from jetbridge.compute.operations.power import info_of, record_state, state_changes
@@ -119,7 +119,7 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
     Keep the disk of an undeleted server that has run.
     """
     removed = False
-    for info in stray_domains(host, view.domains.values(), view.claimants, view.busy):
+    for info in orphaned_domains(host, view.domains.values(), view.claimants, view.busy):
         with host.locks.try_hold(info.uuid) as free:
             if not free or store.may_hold(host, info.uuid):
                 continue

@@ -17,7 +17,7 @@ from typing import TypeVar
 
 from jetbridge.errors import JetbridgeError
 
-Answer = TypeVar("Answer")
+Result = TypeVar("Answer")
 
 MAX_PLACEMENTS = 512
 """The maximum number of placements whose devices are fitted. Real hosts have far fewer classes of nodes."""
@@ -65,12 +65,12 @@ class SearchBound(JetbridgeError):
 def find_placement(
     fits: Sequence[Sequence[bool]],
     classes: Sequence[Hashable],
-    accept: Callable[[Sequence[int]], Answer | None],
+    accept: Callable[[Sequence[int]], Result | None],
     max_placements: int = MAX_PLACEMENTS,
     *,
     groups: Sequence[Hashable] | None = None,
     demands: Sequence[Demand] = (),
-) -> tuple[tuple[int, ...], Answer] | None:
+) -> tuple[tuple[int, ...], Result] | None:
     """Return the lexicographically first placement that ``accept`` accepts, with its result, or None.
 
     A placement gives each guest node its own host node and meets ``demands``. ``fits[guest][host]`` marks the possible
@@ -115,7 +115,7 @@ def find_placement(
                 tried.add(classes[host])
                 yield (*placed, host)
 
-    def descend(placed: tuple[int, ...]) -> tuple[tuple[int, ...], Answer] | None:
+    def descend(placed: tuple[int, ...]) -> tuple[tuple[int, ...], Result] | None:
         nonlocal looked_at
         state = alike.state(placed)
         if state in dead or not open_to(placed):

@@ -90,7 +90,7 @@ class TwoHosts:
         self.monkeypatch.setenv(SOCKET_VARIABLE, str(second.folder / "helper"))
         (state := second.folder / "state").mkdir(exist_ok=True)
         agents = cloud.service.agents
-        agents.start([local_agent(agents._kit, replace(self.settings[1], host="h2"), state)])
+        agents.start([local_agent(agents._resources, replace(self.settings[1], host="h2"), state)])
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
         cloud.reported()

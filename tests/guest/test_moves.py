@@ -56,7 +56,7 @@ def cloud(hosts, tmp_path):
     try:
         (state := hosts["h2"].folder / "state").mkdir()
         agents = cloud.service.agents
-        agents.start([local_agent(agents._kit, settings("h2", "h1"), state)])
+        agents.start([local_agent(agents._resources, settings("h2", "h1"), state)])
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
         cloud.reported()

@@ -76,7 +76,7 @@
   changes: [True -> False]
   reason: there is one group per host
 - file: jetbridge/numa/search.py
-  line: "alike = _Alike(groups, list(zip(classes, seen, strict=True)))"
+  line: "alike = _Symmetry(groups, list(zip(classes, seen, strict=True)))"
   changes: [True -> False]
   reason: there is one class per host
 - file: jetbridge/numa/search.py
@@ -88,15 +88,15 @@
   changes: [1 -> 2]
   reason: it goes only to those who want no parts, and here there are none
 - file: jetbridge/numa/devices.py
-  line: "MOST_TOGETHER = 3"
+  line: "MAX_TOGETHER = 3"
   changes: [3 -> 4]
   reason: more sums only end the search sooner
 - file: jetbridge/numa/devices.py
-  line: "MOST_DEMANDS = 100"
+  line: "MAX_DEMANDS = 100"
   changes: [100 -> 101]
   reason: more sums only end the search sooner
 - file: jetbridge/numa/devices.py
-  line: "self.orders = min(factorial(len(requests)), MOST_ORDERS)"
+  line: "self.orders = min(factorial(len(requests)), MAX_ORDERS)"
   changes: [min -> max]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/devices.py
@@ -112,7 +112,7 @@
   changes: [min -> max, 0 -> 1, max -> min, 1 -> 2]
   reason: which sums are made decides only how soon the search ends
 - file: jetbridge/numa/devices.py
-  line: "for size in dict.fromkeys([1, len(teams), *range(2, min(MOST_TOGETHER, len(teams)) + 1)]):"
+  line: "for size in dict.fromkeys([1, len(teams), *range(2, min(MAX_TOGETHER, len(teams)) + 1)]):"
   changes: [2 -> 3, Add -> Sub, min -> max, 1 -> 2]
   reason: which sums are made decides only how soon the search ends
 - file: jetbridge/numa/devices.py
@@ -168,7 +168,7 @@
   changes: ["filter has[cell.id] dropped"]
   reason: cells that have none of the devices come last, and get the same ones of other cells
 - file: jetbridge/pci/fit.py
-  line: "MOST_ORDERS = 24"
+  line: "MAX_ORDERS = 24"
   changes: [24 -> 25]
   reason: nothing depends on exactly how many orders are tried before one gives up
 - file: jetbridge/pci/fit.py
@@ -184,7 +184,7 @@
   changes: [returns None, 0 -> 1]
   reason: the longer way gives the same answer
 - file: jetbridge/pci/fit.py
-  line: "while last.served and len(tried) < MOST_ORDERS:"
+  line: "while last.served and len(tried) < MAX_ORDERS:"
   changes: [Lt -> LtE]
   reason: more orders are tried, in vain or one more
 - file: jetbridge/pci/fit.py

@@ -17,7 +17,7 @@ from jetbridge.compute.devices.accelerator.driver import AcceleratorDriver
 from jetbridge.compute.devices.accelerator.requests import (
     attach_accelerators,
     drop_accelerators,
-    drop_stray_accelerators,
+    drop_orphaned_accelerators,
 )
 from jetbridge.compute.domain import domain_xml
 from jetbridge.compute.host import AgentHost
@@ -121,7 +121,7 @@ def test_a_bound_event_ends_the_wait(stage: Stage) -> None:
         stage.arqs = ended
         for _ in range(2):  # the event may be delivered twice
             stage.tell(ended[1]["uuid"])
-        stage.host.events.tell(stage.server.uuid)
+        stage.host.events.notify(stage.server.uuid)
 
     sender = threading.Thread(target=bound)
     sender.start()
@@ -303,8 +303,8 @@ def test_arqs_of_a_server_with_a_claim_or_domain_are_not_dropped_as_orphans(stag
     stage.attach()
     stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
     this_server = frozenset({stage.server.uuid})
-    assert not drop_stray_accelerators(stage.host, "h1", placed=frozenset(), domains=this_server)
-    assert not drop_stray_accelerators(stage.host, "h1", placed=this_server, domains=frozenset())
+    assert not drop_orphaned_accelerators(stage.host, "h1", placed=frozenset(), domains=this_server)
+    assert not drop_orphaned_accelerators(stage.host, "h1", placed=this_server, domains=frozenset())
     assert len(stage.rows()) == 2
-    assert drop_stray_accelerators(stage.host, "h1", placed=frozenset(), domains=frozenset())
+    assert drop_orphaned_accelerators(stage.host, "h1", placed=frozenset(), domains=frozenset())
     assert stage.rows() == ()

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.compute.devices.port.binding import bind_port, function_of, release_ports, tell_changed_ports
+from jetbridge.compute.devices.port.binding import bind_port, function_of, log_changed_ports, release_ports
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations.interface import attach_interface
 from jetbridge.config.settings import Settings
@@ -100,16 +100,16 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
 ) -> None:
     made = bench(devices=[])
     host = replace(made.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
-    tell_changed_ports(host)
+    log_changed_ports(host)
     assert service[0].asked == [], "a host without ports sends no request"
     first, second = made.server(), made.server()
     bound(host, first, service[0], "direct")
     changes = bound(host, first, service[0], "direct")
     unserved = bound(host, second, service[0], "vdpa")
-    tell_changed_ports(host)
+    log_changed_ports(host)
     assert warnings_logged(caplog) == []
     changes["binding:vnic_type"], unserved["binding:vnic_type"] = "macvtap", "baremetal"
-    tell_changed_ports(host)
+    log_changed_ports(host)
     (one, other) = sorted(warnings_logged(caplog), key=lambda text: changes["id"] not in text)
     assert f"Port {changes['id']} of server {first.uuid} on host h1 was of VNIC type direct" in one
     assert "is macvtap now" in one
@@ -124,7 +124,7 @@ def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     host = replace(made.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
     bound(host, made.server(), service[0], "direct")
     service[0].refusing = 403
-    tell_changed_ports(host)
+    log_changed_ports(host)
     (warns,) = warnings_logged(caplog)
     assert "Could not check the ports of host h1" in warns
     assert service[1] in warns

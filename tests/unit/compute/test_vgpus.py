@@ -150,7 +150,7 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")
     with pytest.raises(HypervisorError, match="it carries nvidia-559, which was set outside Jetbridge"):
         vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
-    vgpus.unmake(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    vgpus.clear_vendor_types(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert vf_type(host, 1) == "559"
 
 

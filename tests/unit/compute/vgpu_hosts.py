@@ -85,7 +85,7 @@ def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
 
 
 def delete(bench: Bench, server: Server) -> None:
-    vgpus.unmake(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
+    vgpus.clear_vendor_types(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     tracker.leave(bench.host, CONTEXT, server.uuid, bench.node_id)
 
 

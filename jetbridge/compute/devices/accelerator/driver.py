@@ -105,7 +105,7 @@ class AcceleratorDriver(DeviceDriver):
             tx.follow_ups.update((FollowUp.CLEAN, FollowUp.REPORT))
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
-        requests.drop_stray_accelerators(
+        requests.drop_orphaned_accelerators(
             self.host, view.node.hypervisor_hostname, view.claimants, frozenset(view.domains)
         )
 

@@ -79,7 +79,7 @@ def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uu
     return host.bindings.by(host.source, context, server_uuid).drop(server_uuid)
 
 
-def drop_stray_accelerators(host: AgentHost, node: str, placed: frozenset[str], domains: frozenset[str]) -> bool:
+def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str], domains: frozenset[str]) -> bool:
     """Delete the ARQs of servers that are neither in ``placed`` nor in ``domains``. Return whether there were any."""
     with host.database.read() as conn:
         rows = server_arqs.of_host(conn, node)

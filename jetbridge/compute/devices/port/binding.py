@@ -176,7 +176,7 @@ def _find_unrecorded_port(host: AgentHost, server_uuid: str, nic: NetworkRequest
     return None
 
 
-def tell_changed_ports(host: AgentHost) -> None:
+def log_changed_ports(host: AgentHost) -> None:
     """Log the ports whose VNIC type changed while they were bound.
 
     This is only a warning: if the agent refused to start, one port's owner could take the host down.

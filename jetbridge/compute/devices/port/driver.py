@@ -28,7 +28,7 @@ class PortDriver(DeviceDriver):
     single_binding = True
 
     def started(self) -> None:
-        binding.tell_changed_ports(self.host)
+        binding.log_changed_ports(self.host)
 
     def serves(self, claim: Claim) -> bool:
         return bool(claim.server.networks)

@@ -96,7 +96,7 @@ class VgpuDriver(DeviceDriver):
         tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
-        lifecycle.unmake(self.host, context, claim)
+        lifecycle.clear_vendor_types(self.host, context, claim)
 
     def release(self, tx: HostTransaction, claim: Claim) -> None:
         lifecycle.free(self.host, claim.compute_node_id, claim.server.uuid, claim.uuid, tx)

@@ -126,7 +126,7 @@ def _have_capacity(seen: HostVgpus, owned: Iterable[Vgpu]) -> bool:
     return wanted <= available
 
 
-def unmake(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
+def clear_vendor_types(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
     """Clear the vendor types of the claim's VFs. Mediated devices are kept for reuse."""
     with host.database.read() as conn:
         owned = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
@@ -184,7 +184,7 @@ def _follow_driver(host: AgentHost, claim: Claim, seen: HostVgpus, vgpu: Vgpu) -
     parent = next((each for each in seen.parents if each.name == vgpu.parent), None)
     if parent is None or parent.kind is vgpu.kind or parent.offer(vgpu.type) is None:
         return vgpu
-    take_down(host, seen, vgpu)
+    remove_unassigned(host, seen, vgpu)
     changed = replace(vgpu, kind=parent.kind)
 
     def write(conn: Connection) -> None:
@@ -228,7 +228,7 @@ def _create(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vg
         return
     instance = instance_of(host, seen, vgpu)
     if instance is not None and instance.parent != vgpu.parent:  # its card was renumbered
-        take_down(host, seen, vgpu)
+        remove_unassigned(host, seen, vgpu)
         instance = None
     if instance is None:
         with host.library(context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid):
@@ -279,7 +279,7 @@ def _set_state(host: AgentHost, owned: Iterable[Vgpu], state: State, *, before: 
         host.database.write(lambda conn: vgpus.set_state(conn, changed, state, before=before, now=host.now()))
 
 
-def take_down(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
+def remove_unassigned(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
     """Remove an unassigned vGPU that Jetbridge created."""
     if vgpu.kind is Kind.VFIO:
         _clear(host, None, vgpu)
