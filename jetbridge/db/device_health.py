@@ -7,10 +7,11 @@ from collections.abc import Mapping
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables import compute_nodes
+from jetbridge.db.tables import compute_nodes, pci_devices
 from jetbridge.db.tables_hardware import device_health
+from jetbridge.pci.device import Condition
 from jetbridge.pci.health import HealthRecord
-from jetbridge.pci.problem import Problem, problem_from_text
+from jetbridge.pci.problem import Problem, held_by_other_guest, problem_from_text
 
 _OF_NODE = sa.select(device_health).where(device_health.c.compute_node_id == sa.bindparam("node"))
 
@@ -39,6 +40,19 @@ def listing(conn: Connection, node_id: int | None = None) -> list[tuple[str, str
     )
     rows = conn.execute(query if node_id is None else query.where(columns.compute_node_id == node_id))
     return [(row.host, row.address, problem) for row in rows if (problem := problem_from_text(row.problem))]
+
+
+def held(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
+    """Return host, address and problem of the devices that a guest uses without owning them."""
+    node, device = compute_nodes.c, pci_devices.c
+    query = (
+        sa.select(node.host, device.address)
+        .join_from(pci_devices, compute_nodes, node.id == device.compute_node_id)
+        .where(device.condition == Condition.HELD.value, device.deleted == 0, node.deleted == 0)
+        .order_by(node.host, device.address)
+    )
+    rows = conn.execute(query if node_id is None else query.where(node.id == node_id))
+    return [(row.host, row.address, held_by_other_guest(row.address)) for row in rows]
 
 
 def replace(conn: Connection, node_id: int, records: Mapping[str, HealthRecord]) -> None:

@@ -6,7 +6,7 @@ import json
 from typing import NamedTuple
 
 DISABLED, START_FAILED, FATAL_ERRORS = "disabled", "start_failed", "fatal_errors"
-UNCLEANED = "uncleaned"
+UNCLEANED, HELD = "uncleaned", "held"
 
 
 class Problem(NamedTuple):
@@ -22,6 +22,7 @@ class Problem(NamedTuple):
         return {
             DISABLED: "disabled",
             UNCLEANED: "cleaning",
+            HELD: "held",
             START_FAILED: "quarantined",
             FATAL_ERRORS: "quarantined",
         }.get(self.code, "unusable")
@@ -38,6 +39,15 @@ class Problem(NamedTuple):
 
     def to_text(self) -> str:
         return json.dumps(self._asdict())
+
+
+def held_by_other_guest(address: str) -> Problem:
+    return Problem(
+        HELD,
+        f"{address}, or a function that it depends on, is assigned to a guest that does not own it.",
+        "`jetbridge audit` names the guest. If `jetbridge disks` lists that guest, recover its disk. Otherwise remove the"
+        " device from the guest's definition, or from [pci]device_spec.",
+    )
 
 
 def problem_from_text(text: str | None) -> Problem | None:

@@ -135,6 +135,8 @@ def test_a_device_in_a_foreign_guest_is_logged_and_withheld_until_the_guest_is_u
     errors = [line for line in cloud.log().splitlines() if " ERROR " in line and "runs in domain foreign" in line]
     assert len(errors) == 1, "told once, not every minute"
     assert "0000:01:00.0" in errors[0]
+    (listed,) = cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
+    assert (listed["address"], listed["condition"]) == ("0000:01:00.0", "held")
     flavor = cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})
     assert cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")["status"] == "ERROR"
     assert cloud.statuses() == ["available"]

@@ -51,7 +51,11 @@ def router(services: ApiServices) -> APIRouter:
     def health(host: str | None = None) -> Any:
         with services.database.read() as conn:
             node_id = None if host is None else compute_nodes.of_host(conn, host).id
-            found = [*device_health.listing(conn, node_id), *used_devices.problems(conn, node_id)]
+            found = [
+                *device_health.listing(conn, node_id),
+                *used_devices.problems(conn, node_id),
+                *device_health.held(conn, node_id),
+            ]
         return {
             "devices": [
                 {"host": name, "address": address, "condition": problem.condition, "health": health_view(problem)}
