@@ -84,7 +84,7 @@ class ComputeAgent:
         self._inventory_pending = False
         self._retired = False
 
-    def start(self, gone_owners: Collection[str] = (), *, succeeds: bool = False) -> resume.Failed:
+    def start(self, dead_owners: Collection[str] = (), *, succeeds: bool = False) -> resume.Failed:
         """Take inventory, recover from earlier processes and start serving. Raises the errors of device_spec.
 
         With ``succeeds``, it replaces an agent of this process whose operations may still be running.
@@ -92,9 +92,9 @@ class ComputeAgent:
         """
         self.inventory(starting=True)
         self.providers.check()
-        cleaning.resume(self.host, gone_owners, starting=not succeeds)
+        cleaning.resume(self.host, dead_owners, starting=not succeeds)
         failed = {} if succeeds else resume.resume_guests(self.host)
-        reconcile(self.host, gone_owners=gone_owners, starting=not succeeds)
+        reconcile(self.host, dead_owners=dead_owners, starting=not succeeds)
         lost_disks.report(self.host)
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
@@ -137,16 +137,16 @@ class ComputeAgent:
         self.hand_over()
         self.host.bus.withdraw(TOPIC, server=self.host.name)
 
-    def periodic(self, gone_owners: Callable[[], Collection[str]] = tuple) -> None:
+    def periodic(self, dead_owners: Callable[[], Collection[str]] = tuple) -> None:
         """Run inventory, reconciliation and the Placement report. Errors are logged; the next pass retries."""
         try:
             self._follow_paused_guests()
             self._report_storage()
             self.inventory()
-            gone = gone_owners()
+            gone = dead_owners()
             self.resume_workflows(gone)
             cleaning.resume(self.host, gone, starting=False)
-            reconcile(self.host, gone_owners=gone)
+            reconcile(self.host, dead_owners=gone)
             self._clean()
             self._queue_report(self.report)
         except JetbridgeError as error:
@@ -278,9 +278,9 @@ class ComputeAgent:
     def _run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
         self._run_steps(partial(self._workflows.run, context, payload["server_uuid"], payload["operation_id"]))
 
-    def resume_workflows(self, gone_owners: Collection[str]) -> None:
+    def resume_workflows(self, dead_owners: Collection[str]) -> None:
         for operation in self._workflows.pending():
-            self._run_steps(partial(self._workflows.resume, operation, gone_owners))
+            self._run_steps(partial(self._workflows.resume, operation, dead_owners))
 
     def _run_steps(self, steps: Callable[[], None]) -> None:
         """Run workflow steps off the bus's workers, because a disk transfer can take hours."""

@@ -28,8 +28,8 @@ from jetbridge.model.server import Server, TaskState, VmState
 logger = logging.getLogger(__name__)
 
 
-def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: bool = False) -> None:
-    """Run one pass. ``gone_owners`` are dead processes. With ``starting``, no operation can be running on this host."""
+def reconcile(host: AgentHost, *, dead_owners: Collection[str] = (), starting: bool = False) -> None:
+    """Run one pass. ``dead_owners`` are dead processes. With ``starting``, no operation can be running on this host."""
     try:
         node = store.node(host)
         if node.probe_error is not None:
@@ -37,7 +37,7 @@ def reconcile(host: AgentHost, *, gone_owners: Collection[str] = (), starting: b
             return
         if starting and _is_idle(host, node):
             return
-        _recover_operations(host, gone_owners)
+        _recover_operations(host, dead_owners)
         view = store.view(host)
         if released := _remove_released_guests(host, view):
             view = store.view(host)
@@ -73,7 +73,7 @@ def _is_idle(host: AgentHost, node: ComputeNode) -> bool:
     return not host.connection.domains()
 
 
-def _recover_operations(host: AgentHost, gone_owners: Collection[str]) -> None:
+def _recover_operations(host: AgentHost, dead_owners: Collection[str]) -> None:
     with host.database.read() as conn:
         running = operations.running(conn, host=host.name)
     timed_out = host.now() - timedelta(seconds=host.settings.service_down_time)
@@ -90,7 +90,7 @@ def _recover_operations(host: AgentHost, gone_owners: Collection[str]) -> None:
                 operation.step == operations.RETURNED and (operation.updated_at or operation.created_at) >= timed_out
             )
             abandoned = operation.owner == host.owner and not returned
-            if abandoned or operation.owner in gone_owners or operation.heartbeat < timed_out:
+            if abandoned or operation.owner in dead_owners or operation.heartbeat < timed_out:
                 RECOVERY[operation.kind](host, operation)
 
 

@@ -26,7 +26,7 @@ def reconcile_unplaced(
     *,
     now: Callable[[], datetime],
     service_down_time: int,
-    gone_owners: Collection[str] = (),
+    dead_owners: Collection[str] = (),
     starting: bool = False,
     catching_up: bool = False,
     bindings: ServerBindings | None = None,
@@ -38,7 +38,7 @@ def reconcile_unplaced(
     - ``bindings``: if given, orphaned ARQs are deleted too.
     """
     with database.read() as conn:
-        dead = operations.dead(conn, now=now(), service_down_time=service_down_time, gone_owners=gone_owners)
+        dead = operations.dead(conn, now=now(), service_down_time=service_down_time, dead_owners=dead_owners)
         unbegun = [
             build
             for build in dead

@@ -261,11 +261,11 @@ def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> i
 
 
 def dead(
-    conn: Connection, *, now: datetime, service_down_time: int, gone_owners: Collection[str] = ()
+    conn: Connection, *, now: datetime, service_down_time: int, dead_owners: Collection[str] = ()
 ) -> tuple[Operation, ...]:
-    """Return the running operations whose heartbeat timed out or whose process is in ``gone_owners``."""
+    """Return the running operations whose heartbeat timed out or whose process is in ``dead_owners``."""
     silent = _t.heartbeat < now - timedelta(seconds=service_down_time)
-    condition = sa.or_(silent, _t.owner.in_(sorted(gone_owners))) if gone_owners else silent
+    condition = sa.or_(silent, _t.owner.in_(sorted(dead_owners))) if dead_owners else silent
     query = sa.select(builds).where(_t.state == "running", condition).order_by(_t.id)
     return tuple(_operation(row) for row in conn.execute(query))
 

@@ -50,7 +50,7 @@ def only_reads(recorded: ReadableSpan) -> bool:
 
 
 def span_of(recorded: ReadableSpan) -> Span:
-    """Convert an ended OpenTelemetry span, created by a ``Crossing``, to a ``Span``."""
+    """Convert an ended OpenTelemetry span, created by a ``HopSpan``, to a ``Span``."""
     attributes = recorded.attributes or {}  # read once, because the property builds a new object each time
     assert recorded.context is not None
     assert recorded.start_time is not None

@@ -17,7 +17,7 @@ from typing import TypeVar
 
 from jetbridge.errors import JetbridgeError
 
-Result = TypeVar("Answer")
+Result = TypeVar("Result")
 
 MAX_PLACEMENTS = 512
 """The maximum number of placements whose devices are fitted. Real hosts have far fewer classes of nodes."""

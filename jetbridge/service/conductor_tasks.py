@@ -115,7 +115,7 @@ class ConductorTasks:
             self._database,
             now=utcnow,
             service_down_time=self._settings.service_down_time,
-            gone_owners=self._dead_owners(),
+            dead_owners=self._dead_owners(),
             starting=starting,
             catching_up=time.monotonic() < self._caught_up_at,
             bindings=self._bindings,

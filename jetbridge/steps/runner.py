@@ -98,20 +98,20 @@ class Runner:
         with self.database.read() as conn:
             return [each for each in operations.unfinished(conn) if each.kind in WORKFLOWS and self._is_here(each)]
 
-    def resume(self, operation: Operation, gone_owners: Collection[str]) -> None:
+    def resume(self, operation: Operation, dead_owners: Collection[str]) -> None:
         """Run a step whose message was lost, whose process died, or that is to be retried."""
         with self.locks.try_hold(operation.instance_uuid) as free:
             if free:
-                self._run(None, operation.id, gone_owners)
+                self._run(None, operation.id, dead_owners)
 
     def _is_here(self, operation: Operation) -> bool:
         return operation.state in IN_PROGRESS and operation.host == self.host
 
-    def _run(self, context: RequestContext | None, operation_id: int, gone_owners: Collection[str]) -> None:
+    def _run(self, context: RequestContext | None, operation_id: int, dead_owners: Collection[str]) -> None:
         def take(conn: Connection) -> Job | None:
             server, operation = workflows.load(conn, operations.get(conn, operation_id))
             # This thread holds the server's lock, so no other thread of this process runs the step.
-            abandoned = operation.owner in (self.owner, *gone_owners) or operation.heartbeat < utcnow() - timedelta(
+            abandoned = operation.owner in (self.owner, *dead_owners) or operation.heartbeat < utcnow() - timedelta(
                 seconds=self.service_down_time
             )
             if not self._is_here(operation) or (operation.state == "running" and not abandoned):

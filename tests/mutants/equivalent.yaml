@@ -80,9 +80,9 @@
   changes: [True -> False]
   reason: there is one class per host
 - file: jetbridge/numa/search.py
-  line: "kinds = list(zip(groups, looks, strict=True))"
+  line: "kinds = list(zip(groups, fingerprints, strict=True))"
   changes: [True -> False]
-  reason: there is one group per host, as many as looks
+  reason: there is one group per host, as many as fingerprints
 - file: jetbridge/numa/devices.py
   line: "for weight in {1} if in_parts.issuperset(members) else heavy:"
   changes: [1 -> 2]

@@ -95,7 +95,7 @@ def clean(
     return DONE
 
 
-def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> None:
+def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> None:
     """Kill and requeue the cleanings whose process died or whose result was not stored.
 
     With ``starting``, do so for every running cleaning.
@@ -105,7 +105,7 @@ def resume(host: AgentHost, gone_owners: Collection[str], *, starting: bool) -> 
         running = [each for each in cleanings.last_of_host(conn, node.id).values() if each.state == RUNNING]
     for each in running:
         unwritten = each.id in host.unwritten_cleanings
-        if not (starting or unwritten) and (each.owner == host.owner or each.owner not in gone_owners):
+        if not (starting or unwritten) and (each.owner == host.owner or each.owner not in dead_owners):
             continue
         kill_marked(_mark(node.uuid, each.id))
         if host.database.write(partial(cleanings.mark_interrupted, cleaning_id=each.id, now=host.now())):

@@ -65,12 +65,12 @@ class Workflows:
     def run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
         self._runner.run(context, payload["server_uuid"], payload["operation_id"])
 
-    def reconcile(self, gone_owners: Collection[str]) -> None:
+    def reconcile(self, dead_owners: Collection[str]) -> None:
         self.divert()
         if self.settings.resize_confirm_window:
             self.database.write(self._confirm_overdue)
         for operation in self._runner.pending():
-            self._runner.resume(operation, gone_owners)
+            self._runner.resume(operation, dead_owners)
         self.remove_leftovers()
 
     def _confirm_overdue(self, conn: Connection) -> None:

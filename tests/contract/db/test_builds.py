@@ -150,14 +150,14 @@ def test_builds_with_an_old_heartbeat_or_a_dead_owner_are_dead(database: Databas
     beating = started(database, "beating", "process-3", host="gpu001")
     database.write(lambda conn: operations.finish(conn, started_in(conn, "done"), now=NOW))
     assert dead(database, 60) == []
-    assert dead(database, 0, gone_owners={"process-2"}) == ["gone"]
+    assert dead(database, 0, dead_owners={"process-2"}) == ["gone"]
     count = database.write(lambda conn: operations.heartbeat(conn, "process-3", now=NOW + timedelta(seconds=30)))
     assert count == 1
     assert dead(database, 61) == ["silent", "gone"]
     assert load(database, beating.id).heartbeat == NOW + timedelta(seconds=30)
     late = NOW + timedelta(seconds=90)
     assert database.write(lambda conn: operations.begin(conn, beating.id, "gpu001", "process-4", "claim", now=late))
-    assert dead(database, 100, gone_owners={"process-3"}) == ["silent", "gone"]
+    assert dead(database, 100, dead_owners={"process-3"}) == ["silent", "gone"]
 
 
 def started_in(conn: Any, server: str) -> int:

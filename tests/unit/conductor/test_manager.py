@@ -198,7 +198,7 @@ def test_requests_of_a_dead_process_are_ended_at_start(database: Database) -> No
         operations.start(conn, placed, "dead", host="a", step="start")
 
     database.write(write)
-    ended = reconcile_unplaced(database, now=utcnow, service_down_time=60, gone_owners={"dead"}, starting=True)
+    ended = reconcile_unplaced(database, now=utcnow, service_down_time=60, dead_owners={"dead"}, starting=True)
     assert ended == 3
     for server in (lost, scheduling):
         assert stage.get(server).vm_state is VmState.ERROR
@@ -217,7 +217,7 @@ def test_a_delete_is_finished_in_the_pass_that_ends_the_dead_build_of_its_server
         servers.set_task_state(conn, server, None, TaskState.DELETING)
 
     database.write(write)
-    reconcile_unplaced(database, now=utcnow, service_down_time=60, gone_owners={"dead"}, starting=True)
+    reconcile_unplaced(database, now=utcnow, service_down_time=60, dead_owners={"dead"}, starting=True)
     with database.read() as conn:
         assert servers.get_many(conn, [server]) == {}
         assert operations.running(conn) == ()
