@@ -14,7 +14,6 @@ from typing import Any
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.db.engine import RETRY_SECONDS
 from jetbridge.rpc.broker import SEND_SECONDS
 from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
@@ -54,9 +53,7 @@ def test_all_services_stop_promptly_during_a_database_outage(begin: Begin, datab
     server = database_server("postgresql")
     server.stop()
     try:
-        began = time.monotonic()
-        cloud.stop()
-        assert time.monotonic() - began < RETRY_SECONDS
+        cloud.stop()  # fails unless every service exits with 0 within STOP_SECONDS
     finally:
         server.start()
     assert "the heartbeat will time out in" in cloud.log()

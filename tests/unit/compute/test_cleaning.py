@@ -205,11 +205,13 @@ def test_a_killed_or_timed_out_cleaner_reports_the_reason(tmp_path: Path, text: 
 
 def test_background_processes_of_a_cleaner_are_not_waited_for(tmp_path: Path) -> None:
     """For example, a vendor tool may start a daemon that keeps the cleaner's output open."""
-    text = "printf '\\351'; seq 30; setsid sleep 20 & exit 0"
+    text = f"printf '\\351'; seq 30; setsid sleep 60 & echo $! >{tmp_path}/daemon"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 10, "of-a-daemon")
     assert (outcome.exit_code, outcome.reason) == (0, None)
     assert outcome.output.splitlines() == [str(number) for number in range(11, 31)]
-    assert outcome.seconds < 10
+    daemon = int((tmp_path / "daemon").read_text())
+    assert Path(f"/proc/{daemon}/stat").read_text().split()[2] != "Z", "the daemon is still running"
+    os.kill(daemon, signal.SIGKILL)
 
 
 def test_nul_bytes_in_cleaner_output_are_replaced(tmp_path: Path) -> None:
@@ -249,7 +251,7 @@ def test_a_timeout_kills_the_cleaner_and_its_children(tmp_path: Path) -> None:
     text = f"setsid sh -c 'echo $$ >{child}; exec sleep 30' & sleep 30"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 1, "of-a-slow-one")
     assert outcome.reason == "the cleaner timed out after 1 s"
-    assert outcome.seconds < 20
+    assert outcome.exit_code == -signal.SIGKILL
     left, end = Path("/proc") / child.read_text().strip() / "cmdline", time.monotonic() + 10
     while left.exists() and left.read_bytes():  # an empty cmdline means a zombie
         assert time.monotonic() < end, left.read_bytes()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import random
-import time
 from dataclasses import replace
 from datetime import timedelta
 from threading import Timer
@@ -22,7 +21,7 @@ from jetbridge.model.verdict import Selection
 from jetbridge.pci.device import Condition, DeviceType
 from jetbridge.pci.used import MARK, RESERVED
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.manager import LEAVING_SECONDS, SchedulerManager
+from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
@@ -243,28 +242,32 @@ def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, 
         ending.join()
 
 
+@pytest.fixture
+def endless_wait(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the scheduler wait an hour for a pending delete, so that a test which waits at all times out."""
+    monkeypatch.setattr("jetbridge.scheduler.manager.LEAVING_SECONDS", 3600)
+
+
+@pytest.mark.usefixtures("endless_wait")
 def test_a_deletion_that_is_stuck_is_not_waited_for(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=1)
     stuck = cloud.server(spec(request()))
     cloud.place(stuck, node)
     cloud.take_devices(node, stuck, 1)
-    began = utcnow() - timedelta(seconds=LEAVING_SECONDS + 1)
+    began = utcnow() - timedelta(hours=2)
     cloud.database.write(lambda conn: servers.set_task_state(conn, stuck, None, TaskState.DELETING, now=began))
-    start = time.monotonic()
     with pytest.raises(NoValidHost):
         ask(manager(cloud), cloud.server(spec(request())))
-    assert time.monotonic() - start < LEAVING_SECONDS
 
 
+@pytest.mark.usefixtures("endless_wait")
 def test_deletes_are_not_awaited_if_they_cannot_help_or_workers_are_few(cloud: Cloud) -> None:
     node = cloud.host("h1", gpus=1)
     leaving = cloud.server(spec(request()))
     cloud.place(leaving, node)
     cloud.take_devices(node, leaving, 1)
     cloud.database.write(lambda conn: servers.set_task_state(conn, leaving, None, TaskState.DELETING))
-    start = time.monotonic()
     with pytest.raises(NoValidHost):
         ask(manager(cloud), cloud.server(spec(request(2))))
     with pytest.raises(NoValidHost):
         ask(manager(cloud, workers=3), cloud.server(spec(request())))  # the few workers stay free for the delete
-    assert time.monotonic() - start < LEAVING_SECONDS

@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -581,16 +583,21 @@ def test_a_call_can_always_fail(tmp_path: Path) -> None:
             connection.networks()
 
 
-def test_a_slow_call_does_not_block_other_calls(tmp_path: Path) -> None:
+def test_a_slow_call_does_not_block_other_calls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     connection, _ = opened(tmp_path, "hardware: [t4x4]\nsimulate: {delay: {start_domain: 2}}")
     connection.define_domain(domain(A, GPU))
-    started = time.monotonic()
-    thread = threading.Thread(target=connection.start_domain, args=(A,))
-    thread.start()
-    assert connection.domains()[0].state == "shutoff"
-    assert thread.is_alive()
-    thread.join()
-    assert time.monotonic() - started >= 2
+    seen = []
+
+    with ThreadPoolExecutor(1) as pool:
+
+        def list_domains_instead(seconds: float) -> None:
+            seen.append((seconds, pool.submit(connection.domains).result(30)[0].state))
+
+        monkeypatch.setattr(
+            "jetbridge.virt.simulated.machine.time", SimpleNamespace(time=time.time, sleep=list_domains_instead)
+        )
+        connection.start_domain(A)
+    assert seen == [(2, "shutoff")]
     assert connection.domains()[0].state == "running"
 
 
