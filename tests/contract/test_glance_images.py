@@ -82,7 +82,7 @@ def test_a_download_leaves_the_reserve(fetch):
         fetch(DATA, "raw", min_free_mb=2**30)
 
 
-def test_a_conversion_asks_for_room_before_it_writes(tmp_path):
+def test_a_conversion_checks_free_space_before_it_writes(tmp_path):
     (tmp_path / "raw").write_bytes(DATA)
     qemu_img(tmp_path, "convert", "-f", "raw", "-O", "vmdk", "-o", "subformat=streamOptimized", "raw", "image")
     target, asked = tmp_path / "converted", []

@@ -15,7 +15,7 @@ def capacity(cloud):
 
 @pytest.mark.parametrize("in_placement", [False, True])
 @pytest.mark.slow
-def test_exactly_as_many_servers_boot_as_are_said_to_fit(launch, in_placement):
+def test_exactly_as_many_servers_boot_as_the_capacity_report_predicts(launch, in_placement):
     cloud = launch(
         fleet(
             host("first", [gpu(1), gpu(2), gpu(3), A40]),

@@ -80,7 +80,7 @@ def test_several_servers_are_counted_and_nothing_is_written(cloud, capsys):
     assert "PUT /allocations" not in repr(cloud.events[seen:])
 
 
-def test_hosts_that_placement_was_not_asked_about_are_not_said_to_pass(cloud, capsys):
+def test_hosts_not_checked_in_placement_are_not_reported_as_passing(cloud, capsys):
     server = cloud.boot(cloud.flavor("any", {"trait:COMPUTE_NODE": "required"}))
     cloud.wait(server, "ACTIVE")
     assert run(["explain", server, "--url", cloud.url]) == 0

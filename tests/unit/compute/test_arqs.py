@@ -39,7 +39,7 @@ CARD = {"address": "0000:01:00.0", **T4}
 
 
 @dataclass
-class Stage:
+class Harness:
     bench: Bench
     cyborg: FakeCyborg
     host: AgentHost
@@ -49,7 +49,7 @@ class Stage:
     def attach(self) -> None:
         attach_accelerators(self.host, CONTEXT, self.server, lambda: None)
 
-    def tell(self, uuid_: str, status: str = "completed") -> None:
+    def send_event(self, uuid_: str, status: str = "completed") -> None:
         events.deliver(self.host.database, self.host.bus, CONTEXT, [BoundEvent(self.server.uuid, uuid_, status)])
 
     def rows(self) -> tuple[ServerArq, ...]:
@@ -71,7 +71,7 @@ class Stage:
 
 
 @pytest.fixture
-def stage(bench: MakeBench) -> Iterator[Stage]:
+def harness(bench: MakeBench) -> Iterator[Harness]:
     """Create a server with two ARQs. The fake Cyborg returns the contents of ``arqs``."""
     made = bench(
         devices=[CARD, {**CARD, "address": "0000:02:00.0"}], device_spec=[], settings=Settings(arq_binding_timeout=30)
@@ -86,104 +86,107 @@ def stage(bench: MakeBench) -> Iterator[Stage]:
             for index, each in enumerate(uuids)
         ]
         made.host.database.write(lambda conn: server_arqs.insert(conn, rows))
-        stage = Stage(made, cyborg, replace(made.host, accelerator_client=cyborg.client), server, found)
-        cyborg.answer = lambda request: (200, {"arqs": stage.arqs}) if request.method == "GET" else (204, "")
-        yield stage
+        harness = Harness(made, cyborg, replace(made.host, accelerator_client=cyborg.client), server, found)
+        cyborg.answer = lambda request: (200, {"arqs": harness.arqs}) if request.method == "GET" else (204, "")
+        yield harness
 
 
-def test_bound_arqs_are_attached_after_one_query(stage: Stage) -> None:
-    stage.attach()
-    assert [request.method for request in stage.cyborg.requests] == ["GET"]
-    assert [row.identity for row in stage.rows()] == ["0000:01:00.0 [10de:1eb8]", "0000:02:00.0 [10de:1eb8]"]
-    assert sorted(hostdevs_of(stage.xml())) == ["0000:01:00.0", "0000:02:00.0"]
-    assert stage.xml().count('managed="yes"') == 2
+def test_bound_arqs_are_attached_after_one_query(harness: Harness) -> None:
+    harness.attach()
+    assert [request.method for request in harness.cyborg.requests] == ["GET"]
+    assert [row.identity for row in harness.rows()] == ["0000:01:00.0 [10de:1eb8]", "0000:02:00.0 [10de:1eb8]"]
+    assert sorted(hostdevs_of(harness.xml())) == ["0000:01:00.0", "0000:02:00.0"]
+    assert harness.xml().count('managed="yes"') == 2
 
 
-def make_pending(stage: Stage) -> list[dict[str, Any]]:
+def make_pending(harness: Harness) -> list[dict[str, Any]]:
     """Make the second ARQ's binding pending, and return the ARQs as they will be when it finishes."""
-    ended, stage.arqs = stage.arqs, [stage.arqs[0], {**stage.arqs[1], "state": "BindStarted", "attach_handle_type": ""}]
+    ended, harness.arqs = (
+        harness.arqs,
+        [harness.arqs[0], {**harness.arqs[1], "state": "BindStarted", "attach_handle_type": ""}],
+    )
     return ended
 
 
-def test_a_bound_event_ends_the_wait(stage: Stage) -> None:
-    ended = make_pending(stage)
+def test_a_bound_event_ends_the_wait(harness: Harness) -> None:
+    ended = make_pending(harness)
     asked = threading.Event()
 
     def answer(request: Request) -> tuple[int, Any]:
-        found = stage.arqs
+        found = harness.arqs
         asked.set()
         return 200, {"arqs": found}
 
-    stage.cyborg.answer = answer
+    harness.cyborg.answer = answer
 
     def bound() -> None:
         assert asked.wait(30)
-        stage.arqs = ended
+        harness.arqs = ended
         for _ in range(2):  # the event may be delivered twice
-            stage.tell(ended[1]["uuid"])
-        stage.host.events.notify(stage.server.uuid)
+            harness.send_event(ended[1]["uuid"])
+        harness.host.events.notify(harness.server.uuid)
 
     sender = threading.Thread(target=bound)
     sender.start()
-    stage.attach()
+    harness.attach()
     sender.join()
-    assert [row.attach_type for row in stage.rows()] == ["PCI", "PCI"]
-    assert len(stage.cyborg.requests) == 2
+    assert [row.attach_type for row in harness.rows()] == ["PCI", "PCI"]
+    assert len(harness.cyborg.requests) == 2
 
 
-def test_an_event_received_before_the_wait_is_not_missed(stage: Stage) -> None:
-    ended = make_pending(stage)
-    stage.tell(ended[1]["uuid"])
+def test_an_event_received_before_the_wait_is_not_missed(harness: Harness) -> None:
+    ended = make_pending(harness)
+    harness.send_event(ended[1]["uuid"])
 
     def answer(request: Request) -> tuple[int, Any]:
-        found, stage.arqs = stage.arqs, ended  # the binding finishes right after the first query
+        found, harness.arqs = harness.arqs, ended  # the binding finishes right after the first query
         return 200, {"arqs": found}
 
-    stage.cyborg.answer = answer
-    stage.attach()
-    assert [row.attach_type for row in stage.rows()] == ["PCI", "PCI"]
+    harness.cyborg.answer = answer
+    harness.attach()
+    assert [row.attach_type for row in harness.rows()] == ["PCI", "PCI"]
 
 
-def test_a_binding_timeout_aborts_the_build_and_names_the_pending_arq(stage: Stage) -> None:
-    ended = make_pending(stage)
-    stage.host = replace(stage.host, settings=replace(stage.host.settings, arq_binding_timeout=1))
+def test_a_binding_timeout_aborts_the_build_and_names_the_pending_arq(harness: Harness) -> None:
+    ended = make_pending(harness)
+    harness.host = replace(harness.host, settings=replace(harness.host.settings, arq_binding_timeout=1))
     with pytest.raises(BuildAborted, match="were not bound within 1 s") as aborted:
-        stage.attach()
+        harness.attach()
     assert ended[1]["uuid"] in aborted.value.message
     assert ended[0]["uuid"] not in aborted.value.message
 
 
-def test_a_cancelled_build_stops_waiting_for_its_arqs(stage: Stage) -> None:
-    make_pending(stage)
+def test_a_cancelled_build_stops_waiting_for_its_arqs(harness: Harness) -> None:
+    make_pending(harness)
 
     def unwanted() -> None:
-        raise BuildAborted(server=stage.server.uuid, reason="it is being deleted")
+        raise BuildAborted(server=harness.server.uuid, reason="it is being deleted")
 
     with pytest.raises(BuildAborted, match="being deleted"):
-        attach_accelerators(stage.host, CONTEXT, stage.server, unwanted)
+        attach_accelerators(harness.host, CONTEXT, harness.server, unwanted)
 
 
-def test_a_binding_that_failed_fails_the_build(stage: Stage) -> None:
-    stage.arqs[1] = {**stage.arqs[1], "state": "BindFailed"}
+def test_a_binding_that_failed_fails_the_build(harness: Harness) -> None:
+    harness.arqs[1] = {**harness.arqs[1], "state": "BindFailed"}
     with pytest.raises(PlacementOutdated, match=r"device_profile_1 .* is BindFailed"):
-        stage.attach()
+        harness.attach()
 
 
-def test_a_missing_arq_fails_the_build(stage: Stage) -> None:
-    stage.arqs.pop()
-    stage.host = replace(stage.host, settings=replace(stage.host.settings, arq_binding_timeout=1))
+def test_a_missing_arq_fails_the_build(harness: Harness) -> None:
+    harness.arqs.pop()
+    harness.host = replace(harness.host, settings=replace(harness.host.settings, arq_binding_timeout=1))
     with pytest.raises(BuildAborted, match="were not bound"):
-        stage.attach()
+        harness.attach()
 
 
-def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage) -> None:
+def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(harness: Harness) -> None:
     """Its attach handle already belongs to another server's ARQ."""
     handle = AttachHandle(str(uuid.uuid4()), AttachType.PCI, "0000:02:00.0", {}, arq_uuid=str(uuid.uuid4()))
-    stage.arqs[1] = {**stage.arqs[1], "attach_handle_uuid": handle.uuid}
+    harness.arqs[1] = {**harness.arqs[1], "attach_handle_uuid": handle.uuid}
     card = Accelerator(
         uuid=str(uuid.uuid4()),
         device_uuid=str(uuid.uuid4()),
-        compute_node_id=stage.server.compute_node_id or 1,
+        compute_node_id=harness.server.compute_node_id or 1,
         hostname="h1",
         name="h1_accelerator_0000:02:00.0",
         address="0000:02:00.0",
@@ -193,9 +196,9 @@ def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage
         resource_class="PGPU",
         handles=(handle,),
     )
-    stage.host.database.write(lambda conn: accelerators.save(conn, [card]))
+    harness.host.database.write(lambda conn: accelerators.save(conn, [card]))
     with pytest.raises(BuildAborted, match="was deleted or unbound"):
-        stage.attach()
+        harness.attach()
 
 
 @pytest.mark.parametrize(
@@ -211,10 +214,10 @@ def test_an_embedded_arq_that_was_unbound_meanwhile_fails_the_build(stage: Stage
         ({"attach_handle_type": "MDEV", "attach_handle_uuid": str(uuid.UUID(int=7))}, "has no mediated device"),
     ],
 )
-def test_an_unusable_attach_handle_fails_the_build(stage: Stage, change: dict[str, Any], message: str) -> None:
-    stage.arqs[1] = {**stage.arqs[1], **change}
+def test_an_unusable_attach_handle_fails_the_build(harness: Harness, change: dict[str, Any], message: str) -> None:
+    harness.arqs[1] = {**harness.arqs[1], **change}
     with pytest.raises(BuildAborted, match=message):
-        stage.attach()
+        harness.attach()
 
 
 # --- ARQs of ports ---
@@ -223,24 +226,24 @@ PORT = NetworkRequest("data", "fa:16:3e:00:00:01", None, "n", "port-1", VnicType
 WIRED = {"domain": "0000", "bus": "2", "device": "0", "function": "0", "physical_network": "n1"}
 
 
-def assign_to_port(stage: Stage, **handle: Any) -> None:
+def assign_to_port(harness: Harness, **handle: Any) -> None:
     """Assign the second ARQ to a port."""
-    stage.host.database.write(lambda conn: interfaces.add(conn, stage.server.uuid, [PORT]))
-    stage.server = stage.bench.get(stage.server)
-    (_, second) = stage.rows()
-    stage.host.database.write(lambda conn: server_arqs.forget(conn, [second.id]))
-    stage.host.database.write(lambda conn: server_arqs.insert(conn, [replace(second, port_id="port-1")]))
-    stage.arqs[1] = {**stage.arqs[1], "attach_handle_info": WIRED, **handle}
+    harness.host.database.write(lambda conn: interfaces.add(conn, harness.server.uuid, [PORT]))
+    harness.server = harness.bench.get(harness.server)
+    (_, second) = harness.rows()
+    harness.host.database.write(lambda conn: server_arqs.forget(conn, [second.id]))
+    harness.host.database.write(lambda conn: server_arqs.insert(conn, [replace(second, port_id="port-1")]))
+    harness.arqs[1] = {**harness.arqs[1], "attach_handle_info": WIRED, **handle}
 
 
-def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) -> None:
-    assign_to_port(stage)
-    stage.attach()
-    assert hostdevs_of(stage.xml()) == ("0000:01:00.0",)
-    stage.verify_devices()
-    stage.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})
+def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(harness: Harness) -> None:
+    assign_to_port(harness)
+    harness.attach()
+    assert hostdevs_of(harness.xml()) == ("0000:01:00.0",)
+    harness.verify_devices()
+    harness.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})
     with pytest.raises(DeviceIdentityMismatch, match=r"0000:02:00.0 \[10de:1eb8\]"):
-        stage.verify_devices()
+        harness.verify_devices()
 
 
 @pytest.mark.parametrize(
@@ -254,57 +257,57 @@ def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(stage: Stage) 
     ],
 )
 def test_a_port_handle_that_is_no_usable_nic_fails_the_build(
-    stage: Stage, handle: dict[str, Any], message: str
+    harness: Harness, handle: dict[str, Any], message: str
 ) -> None:
-    assign_to_port(stage, **handle)
+    assign_to_port(harness, **handle)
     with pytest.raises(BuildAborted, match=message):
-        stage.attach()
+        harness.attach()
 
 
 @pytest.mark.parametrize(("left", "message"), [(0, "for port port-1"), (1, "of device profile 'infer'")])
-def test_a_missing_arq_of_a_port_or_flavor_fails_the_build(stage: Stage, left: int, message: str) -> None:
-    assign_to_port(stage)
-    gone = stage.rows()[1 - left]
-    stage.host.database.write(lambda conn: server_arqs.forget(conn, [gone.id]))
+def test_a_missing_arq_of_a_port_or_flavor_fails_the_build(harness: Harness, left: int, message: str) -> None:
+    assign_to_port(harness)
+    gone = harness.rows()[1 - left]
+    harness.host.database.write(lambda conn: server_arqs.forget(conn, [gone.id]))
     with pytest.raises(BuildAborted, match=f"no accelerator requests? {message}"):
-        stage.attach()
+        harness.attach()
 
 
-def test_a_profile_without_requests_fails_the_build(stage: Stage) -> None:
-    stage.host.database.write(lambda conn: server_arqs.forget(conn, [row.id for row in stage.rows()]))
+def test_a_profile_without_requests_fails_the_build(harness: Harness) -> None:
+    harness.host.database.write(lambda conn: server_arqs.forget(conn, [row.id for row in harness.rows()]))
     with pytest.raises(BuildAborted, match="no accelerator requests of device profile 'infer'"):
-        stage.attach()
+        harness.attach()
 
 
-def test_verify_detects_another_device_at_an_accelerator_address(stage: Stage) -> None:
-    stage.attach()
-    stage.verify_devices()
-    stage.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})
+def test_verify_detects_another_device_at_an_accelerator_address(harness: Harness) -> None:
+    harness.attach()
+    harness.verify_devices()
+    harness.bench.change({"devices": [CARD, {**CARD, "address": "0000:02:00.0", "product_id": "26b9"}]})
     with pytest.raises(DeviceIdentityMismatch, match=r"0000:02:00.0 \[10de:1eb8\].*0000:02:00.0 \[10de:26b9\]"):
-        stage.verify_devices()
+        harness.verify_devices()
 
 
-def test_dropping_accelerators_deletes_the_arqs_and_their_rows(stage: Stage) -> None:
-    stage.attach()
-    stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
-    assert drop_accelerators(stage.host, CONTEXT, stage.server.uuid)
-    assert stage.rows() == ()
-    (deletion,) = [request for request in stage.cyborg.requests if request.method == "DELETE"]
-    assert deletion.query == {"instance": stage.server.uuid}
+def test_dropping_accelerators_deletes_the_arqs_and_their_rows(harness: Harness) -> None:
+    harness.attach()
+    harness.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
+    assert drop_accelerators(harness.host, CONTEXT, harness.server.uuid)
+    assert harness.rows() == ()
+    (deletion,) = [request for request in harness.cyborg.requests if request.method == "DELETE"]
+    assert deletion.query == {"instance": harness.server.uuid}
 
 
-def test_a_failed_arq_deletion_keeps_the_rows_for_a_retry(stage: Stage) -> None:
-    stage.cyborg.answer = lambda request: (500, {})
-    assert not drop_accelerators(stage.host, CONTEXT, stage.server.uuid)
-    assert len(stage.rows()) == 2
+def test_a_failed_arq_deletion_keeps_the_rows_for_a_retry(harness: Harness) -> None:
+    harness.cyborg.answer = lambda request: (500, {})
+    assert not drop_accelerators(harness.host, CONTEXT, harness.server.uuid)
+    assert len(harness.rows()) == 2
 
 
-def test_arqs_of_a_server_with_a_claim_or_domain_are_not_dropped_as_orphans(stage: Stage) -> None:
-    stage.attach()
-    stage.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
-    this_server = frozenset({stage.server.uuid})
-    assert not drop_orphaned_accelerators(stage.host, "h1", placed=frozenset(), domains=this_server)
-    assert not drop_orphaned_accelerators(stage.host, "h1", placed=this_server, domains=frozenset())
-    assert len(stage.rows()) == 2
-    assert drop_orphaned_accelerators(stage.host, "h1", placed=frozenset(), domains=frozenset())
-    assert stage.rows() == ()
+def test_arqs_of_a_server_with_a_claim_or_domain_are_not_dropped_as_orphans(harness: Harness) -> None:
+    harness.attach()
+    harness.cyborg.answer = lambda request: (404, {}) if request.path.count("/") > 1 else (204, "")
+    this_server = frozenset({harness.server.uuid})
+    assert not drop_orphaned_accelerators(harness.host, "h1", placed=frozenset(), domains=this_server)
+    assert not drop_orphaned_accelerators(harness.host, "h1", placed=this_server, domains=frozenset())
+    assert len(harness.rows()) == 2
+    assert drop_orphaned_accelerators(harness.host, "h1", placed=frozenset(), domains=frozenset())
+    assert harness.rows() == ()

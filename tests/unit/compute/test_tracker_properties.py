@@ -91,7 +91,7 @@ class Clock:
         return utcnow()
 
 
-class Ledgers(RuleBasedStateMachine):
+class TrackerMachine(RuleBasedStateMachine):
     """The model: ``owners`` maps each server to its expected device count, and ``settled`` has the running servers."""
 
     def __init__(self) -> None:
@@ -299,7 +299,7 @@ class Ledgers(RuleBasedStateMachine):
 def test_device_invariants_hold_under_random_operations(request: Any) -> None:
     long = request.config.getoption("--long")
     run_state_machine_as_test(
-        Ledgers,
+        TrackerMachine,
         settings=settings(
             max_examples=400 if long else 12,
             stateful_step_count=50 if long else 25,

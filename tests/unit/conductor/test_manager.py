@@ -16,81 +16,81 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.model.server import TaskState, VmState
 from jetbridge.model.verdict import VerdictGroup
-from tests.unit.conductor.stage import CONTEXT, Stage
+from tests.unit.conductor.harness import CONTEXT, Harness
 
 
 def test_a_server_goes_to_the_best_host_and_the_others_are_kept_as_alternates(database: Database) -> None:
-    stage = Stage(database, [["a", "b", "c"]], ["ok"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["a"]
-    [build] = stage.builds(server)
+    harness = Harness(database, [["a", "b", "c"]], ["ok"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["a"]
+    [build] = harness.builds(server)
     assert (build.host, build.state, build.attempts) == ("a", "running", 0)
     assert [selection.host for selection in build.alternates] == ["b", "c"]
 
 
 def test_a_host_failure_counts_as_an_attempt_and_excludes_the_host(database: Database) -> None:
     """A stored alternate has no allocation in Placement, so the scheduler is called again."""
-    stage = Stage(database, [["a", "b", "c"], ["b", "c"], ["c"]], ["host_failed", "host_failed", "ok"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["a", "b", "c"]
-    assert stage.excluded == [[], ["a"], ["a", "b"]]
-    [build] = stage.builds(server)
+    harness = Harness(database, [["a", "b", "c"], ["b", "c"], ["c"]], ["host_failed", "host_failed", "ok"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["a", "b", "c"]
+    assert harness.excluded == [[], ["a"], ["a", "b"]]
+    [build] = harness.builds(server)
     assert (build.attempts, build.tried_hosts, build.host) == (2, ("a", "b"), "c")
 
 
 def test_exceeding_max_attempts_reports_the_last_failure(database: Database) -> None:
-    stage = Stage(database, [["a"], ["b"], ["c"], ["d"]], ["host_failed"] * 3)
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["a", "b", "c"]
-    assert stage.get(server).vm_state is VmState.ERROR
-    fault = stage.fault(server)
+    harness = Harness(database, [["a"], ["b"], ["c"], ["d"]], ["host_failed"] * 3)
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["a", "b", "c"]
+    assert harness.get(server).vm_state is VmState.ERROR
+    fault = harness.fault(server)
     assert fault.code == 500
     assert "Exceeded max scheduling attempts 3" in fault.message
     assert "c said host_failed" in (fault.details or fault.message)
 
 
 def test_a_lost_claim_is_scheduled_again_and_is_no_attempt(database: Database) -> None:
-    stage = Stage(database, [["a"]] * 6, [*["claim_lost"] * 5, "ok"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["a"] * 6
-    assert stage.excluded == [[]] * 6
-    [build] = stage.builds(server)
+    harness = Harness(database, [["a"]] * 6, [*["claim_lost"] * 5, "ok"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["a"] * 6
+    assert harness.excluded == [[]] * 6
+    [build] = harness.builds(server)
     assert (build.attempts, build.tried_hosts) == (0, ())
 
 
 def test_too_many_lost_claims_count_as_a_host_failure(database: Database) -> None:
-    stage = Stage(database, [["a"], ["b"]], ["claim_lost", "ok"])
-    server = stage.server()
+    harness = Harness(database, [["a"], ["b"]], ["claim_lost", "ok"])
+    server = harness.server()
     seen = [VerdictGroup(None, None, 1, ("a",))]
     database.write(lambda conn: verdicts.store(conn, server, "req-1", MAX_LOST_CLAIMS, seen))
-    stage.build(server)
-    assert stage.built == ["a", "b"]
-    assert stage.excluded == [[], ["a"]]
-    [build] = stage.builds(server)
+    harness.build(server)
+    assert harness.built == ["a", "b"]
+    assert harness.excluded == [[], ["a"]]
+    [build] = harness.builds(server)
     assert (build.attempts, build.tried_hosts) == (1, ("a",))
 
 
 def test_an_aborted_build_is_not_rescheduled(database: Database) -> None:
-    stage = Stage(database, [["a", "b"]], ["aborted"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["a"]
-    assert stage.get(server).vm_state is VmState.ERROR
-    assert stage.fault(server).message == "a said aborted"
+    harness = Harness(database, [["a", "b"]], ["aborted"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["a"]
+    assert harness.get(server).vm_state is VmState.ERROR
+    assert harness.fault(server).message == "a said aborted"
 
 
 def test_no_valid_host_is_an_error_whose_fault_says_why(database: Database, caplog: pytest.LogCaptureFixture) -> None:
-    stage = Stage(database, [[]], [])
-    first, second = stage.server(), stage.server()
-    stage.build(first, second)
+    harness = Harness(database, [[]], [])
+    first, second = harness.server(), harness.server()
+    harness.build(first, second)
     for server in (first, second):
-        assert (stage.get(server).vm_state, stage.get(server).task_state) == (VmState.ERROR, None)
-        assert "3 refused by PciPassthroughFilter" in stage.fault(server).message
-        assert [build.state for build in stage.builds(server)] == ["failed"]
+        assert (harness.get(server).vm_state, harness.get(server).task_state) == (VmState.ERROR, None)
+        assert "3 refused by PciPassthroughFilter" in harness.fault(server).message
+        assert [build.state for build in harness.builds(server)] == ["failed"]
         with database.read() as conn:
             [action] = actions.of_server(conn, server)
         assert action.message == "Error"
@@ -100,27 +100,27 @@ def test_no_valid_host_is_an_error_whose_fault_says_why(database: Database, capl
 
 
 def test_a_reschedule_without_a_valid_host_reports_the_earlier_failure(database: Database) -> None:
-    stage = Stage(database, [["a"], []], ["host_failed"])
-    server = stage.server()
-    stage.build(server)
-    text = stage.fault(server).details or stage.fault(server).message
+    harness = Harness(database, [["a"], []], ["host_failed"])
+    server = harness.server()
+    harness.build(server)
+    text = harness.fault(server).details or harness.fault(server).message
     assert "No valid host was found" in text
     assert "a said host_failed" in text
 
 
 def test_a_message_that_arrives_twice_builds_once(database: Database) -> None:
-    stage = Stage(database, [["a"]], ["ok"])
-    server = stage.server()
-    stage.build(server)
-    stage.build(server)
-    assert stage.built == ["a"]
+    harness = Harness(database, [["a"]], ["ok"])
+    server = harness.server()
+    harness.build(server)
+    harness.build(server)
+    assert harness.built == ["a"]
 
 
 def test_an_old_failure_of_another_host_changes_nothing(database: Database) -> None:
-    stage = Stage(database, [["a"], ["b"]], ["host_failed", "ok"])
-    server = stage.server()
-    stage.build(server)
-    [build] = stage.builds(server)
+    harness = Harness(database, [["a"], ["b"]], ["host_failed", "ok"])
+    server = harness.server()
+    harness.build(server)
+    [build] = harness.builds(server)
     late = {
         "server_uuid": server,
         "build_id": build.id,
@@ -129,37 +129,37 @@ def test_an_old_failure_of_another_host_changes_nothing(database: Database) -> N
         "kind": "host_failed",
         "reason": "",
     }
-    stage.bus.cast(CONTEXT, "conductor", "build_failed", late, source="test")
-    assert stage.built == ["a", "b"]
-    assert stage.builds(server) == [build]
+    harness.bus.cast(CONTEXT, "conductor", "build_failed", late, source="test")
+    assert harness.built == ["a", "b"]
+    assert harness.builds(server) == [build]
 
 
 def test_a_host_without_an_agent_counts_as_failed(database: Database) -> None:
-    stage = Stage(database, [["gone"], ["b"]], ["ok"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.built == ["b"]
-    assert stage.builds(server)[0].tried_hosts == ("gone",)
+    harness = Harness(database, [["gone"], ["b"]], ["ok"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.built == ["b"]
+    assert harness.builds(server)[0].tried_hosts == ("gone",)
 
 
 def test_a_server_being_deleted_is_not_sent_to_another_host(database: Database) -> None:
-    stage = Stage(database, [["a", "b"]], ["ok"])
-    server = stage.server()
-    stage.build(server)
+    harness = Harness(database, [["a", "b"]], ["ok"])
+    server = harness.server()
+    harness.build(server)
     database.write(lambda conn: servers.set_task_state(conn, server, None, TaskState.DELETING))
     failure = {"server_uuid": server, "build_id": 1, "host": "a", "generation": 7, "kind": "host_failed", "reason": "x"}
     database.write(lambda conn: operations.return_build(conn, 1, "a"))
-    stage.bus.cast(CONTEXT, "conductor", "build_failed", failure, source="test")
-    assert stage.built == ["a"]
-    assert stage.builds(server)[0].state == "failed"
-    assert stage.get(server).vm_state is VmState.BUILDING
+    harness.bus.cast(CONTEXT, "conductor", "build_failed", failure, source="test")
+    assert harness.built == ["a"]
+    assert harness.builds(server)[0].state == "failed"
+    assert harness.get(server).vm_state is VmState.BUILDING
 
 
 def test_a_server_without_a_host_is_deleted_by_the_conductor(database: Database) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
-    stage.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
-    assert stage.deleted == []
+    harness = Harness(database, [], [])
+    server = harness.server()
+    harness.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
+    assert harness.deleted == []
     with database.read() as conn:
         assert servers.get(conn, server, deleted_too=True).vm_state is VmState.DELETED
 
@@ -168,28 +168,28 @@ def test_a_server_without_a_host_is_deleted_by_the_conductor(database: Database)
 def test_a_placed_server_is_deleted_by_its_host_if_it_has_an_agent(
     database: Database, host: str, recipients: list[str]
 ) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
+    harness = Harness(database, [], [])
+    server = harness.server()
     database.write(lambda conn: servers.place(conn, server, host, host, 1))
-    stage.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
-    assert stage.deleted == recipients
+    harness.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
+    assert harness.deleted == recipients
     with database.read() as conn:
         assert (servers.get_many(conn, [server]) == {}) == (not recipients)
 
 
 def test_a_delete_that_names_the_host_is_sent_without_a_query(database: Database) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
+    harness = Harness(database, [], [])
+    server = harness.server()
     statements: list[str] = []
     with database.statement_hook(statements.append):
         payload = {"server_uuid": server, "host": "a"}
-        stage.bus.cast(CONTEXT, "conductor", "delete_server", payload, source="test")
-    assert (stage.deleted, statements) == (["a"], [])
+        harness.bus.cast(CONTEXT, "conductor", "delete_server", payload, source="test")
+    assert (harness.deleted, statements) == (["a"], [])
 
 
 def test_requests_of_a_dead_process_are_ended_at_start(database: Database) -> None:
-    stage = Stage(database, [], [])
-    lost, scheduling, deleting, placed = (stage.server() for _ in range(4))
+    harness = Harness(database, [], [])
+    lost, scheduling, deleting, placed = (harness.server() for _ in range(4))
 
     def write(conn: Connection) -> None:
         operations.start(conn, scheduling, "dead")
@@ -201,16 +201,16 @@ def test_requests_of_a_dead_process_are_ended_at_start(database: Database) -> No
     ended = reconcile_unplaced(database, now=utcnow, service_down_time=60, dead_owners={"dead"}, starting=True)
     assert ended == 3
     for server in (lost, scheduling):
-        assert stage.get(server).vm_state is VmState.ERROR
-        assert "step scheduling" in stage.fault(server).message
-    assert stage.get(placed).vm_state is VmState.BUILDING  # the host recovers the builds that it has begun
+        assert harness.get(server).vm_state is VmState.ERROR
+        assert "step scheduling" in harness.fault(server).message
+    assert harness.get(placed).vm_state is VmState.BUILDING  # the host recovers the builds that it has begun
     with database.read() as conn:
         assert servers.get_many(conn, [deleting]) == {}
 
 
 def test_a_delete_is_finished_in_the_pass_that_ends_the_dead_build_of_its_server(database: Database) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
+    harness = Harness(database, [], [])
+    server = harness.server()
 
     def write(conn: Connection) -> None:
         operations.start(conn, server, "dead")
@@ -224,29 +224,29 @@ def test_a_delete_is_finished_in_the_pass_that_ends_the_dead_build_of_its_server
 
 
 def test_builds_that_were_queued_during_an_outage_wait_while_services_catch_up(database: Database) -> None:
-    stage = Stage(database, [], [])
-    for_conductor, for_host, scheduling = (stage.server() for _ in range(3))
+    harness = Harness(database, [], [])
+    for_conductor, for_host, scheduling = (harness.server() for _ in range(3))
     database.write(lambda conn: operations.start(conn, for_host, "dead", host="a"))
     database.write(lambda conn: operations.start(conn, scheduling, "dead"))
     later = utcnow() + timedelta(hours=1)
     assert reconcile_unplaced(database, now=lambda: later, service_down_time=60, catching_up=True) == 1
-    assert stage.get(for_conductor).vm_state is stage.get(for_host).vm_state is VmState.BUILDING
+    assert harness.get(for_conductor).vm_state is harness.get(for_host).vm_state is VmState.BUILDING
     assert reconcile_unplaced(database, now=lambda: later, service_down_time=60) == 2
 
 
 def test_work_of_a_live_process_is_left_alone(database: Database) -> None:
-    stage = Stage(database, [], [])
-    fresh, scheduling = stage.server(), stage.server()
+    harness = Harness(database, [], [])
+    fresh, scheduling = harness.server(), harness.server()
     database.write(lambda conn: operations.start(conn, scheduling, "alive"))
     assert reconcile_unplaced(database, now=utcnow, service_down_time=60) == 0
-    assert stage.get(fresh).vm_state is stage.get(scheduling).vm_state is VmState.BUILDING
+    assert harness.get(fresh).vm_state is harness.get(scheduling).vm_state is VmState.BUILDING
 
 
 @pytest.mark.parametrize("ended", [False, True], ids=["under way", "over"])
 def test_a_build_started_during_reconciliation_is_not_failed_as_lost(database: Database, ended: bool) -> None:
     """The request waited long in its queue, and a pass over many servers takes seconds."""
-    stage = Stage(database, [], [])
-    waiting = [stage.server(), stage.server()]
+    harness = Harness(database, [], [])
+    waiting = [harness.server(), harness.server()]
 
     class Begun(logging.Handler):
         """Starts the second server's build when the first one is logged as lost."""
@@ -267,25 +267,25 @@ def test_a_build_started_during_reconciliation_is_not_failed_as_lost(database: D
         assert reconcile_unplaced(database, now=utcnow, service_down_time=60, starting=True) == 1
     finally:
         logger.removeHandler(handler)
-    (begun,) = [server for server in waiting if stage.builds(server)]
-    assert stage.get(begun).vm_state is (VmState.ACTIVE if ended else VmState.BUILDING)
-    assert stage.get(begun).task_state is (None if ended else TaskState.SCHEDULING)
+    (begun,) = [server for server in waiting if harness.builds(server)]
+    assert harness.get(begun).vm_state is (VmState.ACTIVE if ended else VmState.BUILDING)
+    assert harness.get(begun).task_state is (None if ended else TaskState.SCHEDULING)
 
 
 def test_a_request_that_comes_twice_is_built_once(database: Database) -> None:
-    stage = Stage(database, [["a"]], ["ok"])
-    server = stage.server()
-    stage.build(server)
-    stage.build(server)
-    assert stage.built == ["a"]
-    assert len(stage.builds(server)) == 1
+    harness = Harness(database, [["a"]], ["ok"])
+    server = harness.server()
+    harness.build(server)
+    harness.build(server)
+    assert harness.built == ["a"]
+    assert len(harness.builds(server)) == 1
 
 
 def test_a_failure_that_comes_twice_counts_once_even_when_the_same_host_builds_again(database: Database) -> None:
-    stage = Stage(database, [["a"], ["a"]], ["claim_lost", "ok"])
-    server = stage.server()
-    stage.build(server)
-    [build] = stage.builds(server)
+    harness = Harness(database, [["a"], ["a"]], ["claim_lost", "ok"])
+    server = harness.server()
+    harness.build(server)
+    [build] = harness.builds(server)
     again = {
         "server_uuid": server,
         "build_id": build.id,
@@ -297,16 +297,16 @@ def test_a_failure_that_comes_twice_counts_once_even_when_the_same_host_builds_a
     for step in (None, "claim"):
         if step is not None:
             database.write(lambda conn: operations.set_step(conn, build.id, "claim"))
-        stage.bus.cast(CONTEXT, "conductor", "build_failed", again, source="test")
-    assert stage.built == ["a", "a"]
-    assert stage.builds(server)[0].state == "running"
+        harness.bus.cast(CONTEXT, "conductor", "build_failed", again, source="test")
+    assert harness.built == ["a", "a"]
+    assert harness.builds(server)[0].state == "running"
 
 
 def test_a_delete_that_comes_twice_is_done_once(database: Database) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
+    harness = Harness(database, [], [])
+    server = harness.server()
     for _ in range(2):
-        stage.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
+        harness.bus.cast(CONTEXT, "conductor", "delete_server", {"server_uuid": server}, source="test")
     with database.read() as conn:
         assert servers.get(conn, server, deleted_too=True).vm_state is VmState.DELETED
 
@@ -317,33 +317,33 @@ def _set_build_activity(database: Database, owner: str, at: datetime) -> None:
 
 
 def test_a_lost_build_message_is_resent_only_by_its_own_conductor(database: Database) -> None:
-    stage = Stage(database, [["a", "b"], ["b"]], ["ok", "ok"])
-    server = stage.server()
-    stage.build(server)
-    assert stage.conductor.send_again() == 0
+    harness = Harness(database, [["a", "b"], ["b"]], ["ok", "ok"])
+    server = harness.server()
+    harness.build(server)
+    assert harness.conductor.send_again() == 0
     long_ago = utcnow() - timedelta(seconds=3600)
     _set_build_activity(database, "another", long_ago)
-    assert stage.conductor.send_again() == 0
+    assert harness.conductor.send_again() == 0
     _set_build_activity(database, "me", long_ago)
-    assert stage.conductor.send_again() == 1
-    assert stage.built == ["a", "b"]
-    assert (stage.builds(server)[0].host, stage.builds(server)[0].attempts) == ("b", 0)
-    assert stage.conductor.send_again() == 0
+    assert harness.conductor.send_again() == 1
+    assert harness.built == ["a", "b"]
+    assert (harness.builds(server)[0].host, harness.builds(server)[0].attempts) == ("b", 0)
+    assert harness.conductor.send_again() == 0
 
 
 def test_an_unsent_build_is_failed_only_by_its_own_conductor(database: Database) -> None:
-    stage = Stage(database, [], [])
-    server = stage.server()
+    harness = Harness(database, [], [])
+    server = harness.server()
     long_ago = utcnow() - timedelta(seconds=3600)
     database.write(lambda conn: operations.start(conn, server, "another", now=long_ago))
-    stage.conductor.send_again()
-    assert stage.builds(server)[0].state == "running"
+    harness.conductor.send_again()
+    assert harness.builds(server)[0].state == "running"
     _set_build_activity(database, "me", utcnow())
-    stage.conductor.send_again()
-    assert stage.builds(server)[0].state == "running", "the conductor may still be scheduling it"
+    harness.conductor.send_again()
+    assert harness.builds(server)[0].state == "running", "the conductor may still be scheduling it"
     _set_build_activity(database, "me", long_ago)
-    stage.conductor.send_again()
-    assert stage.builds(server)[0].state == "failed"
+    harness.conductor.send_again()
+    assert harness.builds(server)[0].state == "failed"
     with database.read() as conn:
         assert servers.get(conn, server).vm_state is VmState.ERROR
         assert "stopped in step scheduling" in faults.latest(conn, [server])[server].message

@@ -11,7 +11,7 @@ def make_venv(folder: Path, *packages: str) -> Path:
     return folder
 
 
-def test_an_environment_is_told_by_its_packages_and_its_place(tmp_path: Path) -> None:
+def test_an_environment_is_identified_by_its_packages_and_its_path(tmp_path: Path) -> None:
     """A project was copied with its cache: in L1 ``jetbridge`` was missing, as its first line named the other folder's Python."""
     facts = environment_facts(make_venv(tmp_path / "one", "a-1", "b-1"))
     assert environment_facts(make_venv(tmp_path / "other", "a-1", "b-1")) != facts

@@ -86,7 +86,7 @@ def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() ->
         ),
     ],
 )
-def test_an_alias_with_the_wrong_device_type_is_told_the_right_one(
+def test_the_hint_for_an_alias_with_the_wrong_device_type_names_the_right_one(
     named: str, kinds: dict[str, int], words: str
 ) -> None:
     """All devices are allocated, so no host has a free pool that would reveal the type."""

@@ -113,7 +113,7 @@ def test_the_hint_names_the_most_frequent_near_miss() -> None:
     )
 
 
-def test_equal_near_misses_are_told_in_a_fixed_order() -> None:
+def test_equal_near_misses_are_listed_in_a_fixed_order() -> None:
     pools = [pool("10de:2222 type-PCI 0000:17:00.0"), pool("10de:1111 type-PCI 0000:18:00.0")]
     wanted = [request({"alias": "GPU", "want": [{"vendor_id": "10de", "product_id": "1eb8"}]})]
     answers = [fit(pools, wanted), fit(pools[::-1], wanted)]
@@ -235,7 +235,7 @@ def test_pools_with_fewer_tags_come_first() -> None:
     assert sorted(set_aside, key=pool_order) == ordered
 
 
-def test_free_devices_whose_class_is_not_known_are_not_said_to_match_an_alias_of_a_class() -> None:
+def test_free_devices_of_unknown_class_are_not_reported_as_matching_a_class_alias() -> None:
     pools = [pool("10de:1eb8 type-PCI 0000:17:00.0"), pool("10de:2235 type-PCI 0000:18:00.0")]
     by_class = {"alias": "g", "count": 3, "want": [{"resource_class": "A"}]}
     refused = fit(pools, [request(by_class)])

@@ -163,7 +163,7 @@ def test_a_held_device_that_was_freed_goes_with_the_next_pass_at_the_latest() ->
 
 
 @pytest.mark.parametrize("status", [Status.AVAILABLE, Status.UNAVAILABLE])
-def test_a_row_with_a_stray_owner_is_held_and_does_not_end_the_pass(status: Status) -> None:
+def test_a_row_with_an_unexpected_owner_is_held_and_does_not_end_the_pass(status: Status) -> None:
     stray = replace(device(CARDS[0]), status=status, instance_uuid="A")
     result = sync([stray, device(CARDS[1])], [])
     assert [one.address for one in result.removed] == [CARDS[1]]

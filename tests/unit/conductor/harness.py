@@ -26,7 +26,7 @@ CONTEXT = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-1")
 FLAVOR = Flavor(1, "f", "f", 1, 512, 1)
 
 
-class AtOnce(Executor):
+class InlineExecutor(Executor):
     """Runs a cast before it returns, so that a test sees its effect."""
 
     def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
@@ -35,7 +35,7 @@ class AtOnce(Executor):
         return done
 
 
-class Stage:
+class Harness:
     """A conductor and the scripts of its peers.
 
     ``answers`` has the scheduler's responses in order: hosts, best first, or an empty list for no valid host.
@@ -48,7 +48,7 @@ class Stage:
         self.built: list[str] = []
         self.excluded: list[list[str]] = []
         self.deleted: list[str] = []
-        self.bus = InProcessBus(AtOnce())
+        self.bus = InProcessBus(InlineExecutor())
         self.conductor = ConductorManager(database, self.bus, Settings(max_attempts=3), owner="me", now=utcnow)
         self.bus.serve("conductor", self.conductor.handlers())
         self.bus.serve("scheduler", {"select_destinations": self._select})

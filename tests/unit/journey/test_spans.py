@@ -12,7 +12,7 @@ from jetbridge.model.events import HopEvent, HopKind
 from tests.unit.journey.spans import Recorder
 
 
-def test_a_crossing_is_a_span_and_an_event() -> None:
+def test_a_hop_is_a_span_and_an_event() -> None:
     recorder = Recorder(at=1.5)
     with recorder.hops.span(
         HopKind.CALL, "conductor", "scheduler", "select", request_id="req-1", server="s1", attributes={"servers": "2"}
@@ -30,7 +30,7 @@ def test_a_crossing_is_a_span_and_an_event() -> None:
     )
 
 
-def test_nested_crossings_are_child_spans() -> None:
+def test_nested_hops_are_child_spans() -> None:
     recorder = Recorder()
     with recorder.hops.span(HopKind.REST, CLIENT, "api", "POST", request_id="req-1"):
         with recorder.hops.span(HopKind.CALL, "api", "scheduler", "select", request_id="req-1"):

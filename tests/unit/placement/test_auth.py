@@ -36,9 +36,11 @@ def ask(**environ: str) -> tuple[str, dict[str, Any] | None, dict[str, Any]]:
         return Caller("u1", "p1", frozenset({"reader"}))
 
     inner, statuses = InnerApp(), []
-    door = AuthMiddleware(inner, lambda host, origins: refusal_reason(host, origins, loopback=True), identify, TOKEN)
+    middleware = AuthMiddleware(
+        inner, lambda host, origins: refusal_reason(host, origins, loopback=True), identify, TOKEN
+    )
     asked = {"REQUEST_METHOD": "GET", "PATH_INFO": "/resource_providers", "HTTP_HOST": "localhost:8778", **environ}
-    body = b"".join(door(asked, lambda status, headers: statuses.append(status)))
+    body = b"".join(middleware(asked, lambda status, headers: statuses.append(status)))
     return statuses[0], inner.seen, json.loads(body)
 
 
