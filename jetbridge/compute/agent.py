@@ -299,7 +299,10 @@ class ComputeAgent:
         wanted: Collection[TaskState],
         operation: Callable[[Server], None],
     ) -> None:
-        """Run the operation if the server's task is among ``wanted``. Otherwise the message is a duplicate or came too late."""
+        """Run the operation if the server's task is among ``wanted``.
+
+        Otherwise the message is a duplicate or came too late.
+        """
         with self.host.locks.hold(uuid):
             server = store.server(self.host, uuid)
             if server is None or server.task_state not in wanted or server.host != self.host.name:

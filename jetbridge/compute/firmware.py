@@ -23,7 +23,10 @@ class _Definition:
 
 
 def _definition(host: AgentHost, server_uuid: str) -> _Definition | None:
-    """Return the server's domain on this host with the folder that it uses. libvirt's TPM state belongs to that folder."""
+    """Return the server's domain on this host with the folder that it uses.
+
+    libvirt's TPM state belongs to that folder.
+    """
     info, folders = host.connection.domain_by_uuid(server_uuid), host.connection.folders
     try:
         xml = host.connection.domain_xml(info.name, defined=True) if info else ""

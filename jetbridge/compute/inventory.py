@@ -152,7 +152,10 @@ def _dotted(version: int) -> str:
 
 
 def offered(capabilities: str, settings: Settings) -> HostResources:
-    """Return the resources for servers, from libvirt's capabilities. Raises ``InvalidConfiguration`` for unknown CPUs or NUMA nodes."""
+    """Return the resources for servers, from libvirt's capabilities.
+
+    Raises ``InvalidConfiguration`` for unknown CPUs or NUMA nodes.
+    """
     resources = host_resources(capabilities, settings.cpu_dedicated_set, settings.cpu_shared_set)
     topology = with_networks(
         resources.topology,
@@ -248,7 +251,10 @@ def _synchronised(
 
 
 def _unchanged(host: AgentHost, probe: Probe, specs: Sequence[DeviceSpec]) -> tuple[ComputeNode, _Changes] | None:
-    """Return the stored row and the warnings if nothing changed, else None. A needless write makes every scheduler reload the host."""
+    """Return the stored row and the warnings if nothing changed, else None.
+
+    A needless write makes every scheduler reload the host.
+    """
     with host.database.read() as conn:
         try:
             stored = compute_nodes.of_host(conn, host.name)

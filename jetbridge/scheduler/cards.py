@@ -50,7 +50,10 @@ def cards_of(
     problems: Mapping[str, Problem],
     stored: Iterable[StoredCard] = (),
 ) -> tuple[Card, ...]:
-    """Return the host's providers that are vGPU cards, and its ``stored`` cards without instances. ``problems`` are by PCI address."""
+    """Return the host's providers that are vGPU cards, and its ``stored`` cards without instances.
+
+    ``problems`` are by PCI address.
+    """
     by_name = {
         record.name.removeprefix(f"{hypervisor_hostname}_"): record
         for record in records

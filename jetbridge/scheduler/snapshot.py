@@ -29,14 +29,14 @@ FULL_RELOAD_SECONDS = 300.0
 """The interval of a full reload, which picks up rows that were edited by hand without incrementing a generation."""
 
 MOST_SHARED = 50_000
-"""The size of each intern pool. It is larger than any supported fleet."""
+"""The size of each intern pool, chosen to exceed the number of hosts."""
 
 
 class SnapshotCache:
     """Caches the host states of one database. Thread-safe.
 
     Device pools are read only with ``with_pools``. A read costs two queries, for generations and services; on a
-    database server, a summary of the generations is read first. If hosts changed, it adds one query each for hosts,
+    database server, a checksum of the generations is read first. If hosts changed, it adds one query each for hosts,
     usage, guest topologies (if any), networks, aggregates and pools.
     """
 

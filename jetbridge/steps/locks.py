@@ -10,8 +10,8 @@ from contextlib import contextmanager
 class ServerLocks:
     """One lock per server, which exists only while a thread holds it or waits for it.
 
-    A holder always runs on a worker and never waits for another message. Blocking a worker on a lock therefore cannot
-    deadlock the pool.
+    Bus workers block on these locks. A holder that calls another handler therefore needs a free worker, and that
+    handler must not wait for the same lock.
     """
 
     def __init__(self) -> None:

@@ -39,7 +39,10 @@ class FollowUp(enum.Enum):
 
 @dataclass(frozen=True)
 class HostTransaction:
-    """A database transaction that holds the host's lock. It may be retried, so side effects go into ``after_commit``."""
+    """A database transaction that holds the host's lock.
+
+    It may be retried, so side effects go into ``after_commit``.
+    """
 
     conn: Connection
     context: RequestContext | None
@@ -49,7 +52,10 @@ class HostTransaction:
 
 @dataclass(frozen=True)
 class Fit:
-    """The joint PCI and NUMA fit of a claim. ``devices`` are all of the host's; ``choice`` names the pools to take from."""
+    """The joint PCI and NUMA fit of a claim.
+
+    ``devices`` are all of the host's; ``choice`` names the pools to take from.
+    """
 
     node: ComputeNode
     topology: GuestTopology | None
@@ -145,7 +151,10 @@ class DeviceDriver:
     """The name of the step that runs ``prepare`` and ``teardown``. None if the driver has neither."""
     noun: ClassVar[str] = "devices"
     single_binding: ClassVar[bool] = False
-    """Only one claim of a server can be prepared at a time. A move tears down the source before it prepares the target."""
+    """Only one claim of a server can be prepared at a time.
+
+    A move tears down the source before it prepares the target.
+    """
     independent_devices: ClassVar[bool] = True
     """False if several devices of this kind can conflict in one guest.
 

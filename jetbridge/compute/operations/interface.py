@@ -198,7 +198,10 @@ ATTACH_STEPS: tuple[Step[NicContext], ...] = (
 def attach_interface(
     host: AgentHost, context: RequestContext, server: Server, requested: NicRequest | None
 ) -> NetworkRequest:
-    """Attach a NIC under the server's lock, or undo everything and raise. With ``requested`` None, use the only network."""
+    """Attach a NIC under the server's lock, or undo everything and raise.
+
+    With ``requested`` None, use the only network.
+    """
     (chosen,) = choose(host.ports, context, "auto" if requested is None else [requested])
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(

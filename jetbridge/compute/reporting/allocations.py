@@ -64,7 +64,10 @@ def classify_consumers(host: AgentHost, node: ComputeNode, found: Collection[str
 
 
 def reconcile_allocations(host: AgentHost) -> None:
-    """Remove orphaned allocations and restore missing ones, unless discovery failed. Raises ``PlacementUnavailable``."""
+    """Remove orphaned allocations and restore missing ones, unless discovery failed.
+
+    Raises ``PlacementUnavailable``.
+    """
     if host.placement is None:
         return
     client = host.placement.by(host.source)

@@ -20,7 +20,10 @@ Renew = Callable[[], None]
 def refresh_excludes_selection(
     host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection, renew: Renew
 ) -> bool:
-    """Report the host again. Return whether a chosen provider is now over capacity, so that it will not be chosen again."""
+    """Report the host again.
+
+    Return whether a chosen provider is now over capacity, so that it will not be chosen again.
+    """
     if host.placement is None:
         return False
     client = host.placement.by(host.source, context, server_uuid)

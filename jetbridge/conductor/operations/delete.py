@@ -48,7 +48,10 @@ class Deletes(ConductorOperations):
         return host
 
     def _delete_without_host(self, context: RequestContext, uuid: str, host: str) -> None:
-        """Delete in the database only. The guest may still run, so its devices stay assigned until the agent returns."""
+        """Delete in the database only.
+
+        The guest may still run, so its devices stay assigned until the agent returns.
+        """
 
         def write(conn: Connection) -> None:
             servers.soft_delete(conn, uuid, now=self.now())

@@ -45,7 +45,7 @@ OWN: Mapping[str, FilterFactory] = {
 NEED_POOLS = frozenset({"PciPassthroughFilter", "NUMATopologyFilter"})
 """Device pools are read when one of these is enabled, or devices are scheduled by Placement."""
 
-# Nova filters that Jetbridge does not implement. They are skipped with their own warning.
+# Nova filters that Jetbridge does not implement. ``require_filters`` decides which of them prevent a start.
 OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
 
 BUILT_IN = frozenset({ResourceFilter.name, "RetryFilter", "AllHostsFilter"})

@@ -104,7 +104,10 @@ def allocate(host: AgentHost, tx: HostTransaction, claim: Claim) -> None:
 def free(
     host: AgentHost, tx: HostTransaction, node_id: int, server_uuid: str, selects: Callable[[PciDevice], bool]
 ) -> list[PciDevice]:
-    """Free and return the selected devices of the server. Hardware changes that were deferred while they were in use apply now."""
+    """Free and return the selected devices of the server.
+
+    Hardware changes that were deferred while they were in use apply now.
+    """
     before = _by_address(pci_devices.with_relatives(tx.conn, node_id, server_uuid))
     owned = [each for each in before.values() if each.owned and each.instance_uuid == server_uuid and selects(each)]
     if not owned:
@@ -124,7 +127,10 @@ def free(
 def _record_release(
     host: AgentHost, tx: HostTransaction, node_id: int, owned: Sequence[PciDevice], after: life.Devices
 ) -> None:
-    """Record the devices for cleaning, even if they are lost or unknown. The options may have changed since the claim."""
+    """Record the devices for cleaning, even if they are lost or unknown.
+
+    The options may have changed since the claim.
+    """
     once = {device.address for device in owned if device.one_time_use or after[device.address].one_time_use}
     uses = (device_use(host, replace(each, claim_uuid=None, one_time_use=each.address in once)) for each in owned)
     released = [use for use in uses if use is not None]

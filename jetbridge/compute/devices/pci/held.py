@@ -20,7 +20,10 @@ logger = logging.getLogger(__name__)
 
 
 def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> None:
-    """Mark devices that another guest uses as ``held``, so that they are not offered. With ``starting``, log known ones again."""
+    """Mark devices that another guest uses as ``held``, so that they are not offered.
+
+    With ``starting``, log known ones again.
+    """
     with host.database.read() as conn:
         generation = compute_nodes.get(conn, node_id).generation
         devices = pci_devices.of_host(conn, node_id)

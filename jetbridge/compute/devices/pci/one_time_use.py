@@ -11,7 +11,10 @@ def after_claim(device: PciDevice) -> PciDevice:
 
 
 def after_report(device: PciDevice, reserved: int, *, one_time_use: bool, cleaner: bool) -> PciDevice:
-    """Apply the provider's ``reserved`` count. ``one_time_use`` comes from device_spec, which may be newer than the row."""
+    """Apply the provider's ``reserved`` count.
+
+    ``one_time_use`` comes from device_spec, which may be newer than the row.
+    """
     mark = device.extra_info.get(MARK)
     if reserved > 0 and (mark == USED or (one_time_use and device.owned and mark != RESERVED)):
         return marked(device, RESERVED)

@@ -30,7 +30,10 @@ Exchange = list[tuple[str | None, str | None]]
 
 
 def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) -> Exchange:
-    """Return pairs of old and new address. The next start redefines the domain. Raises ``Conflict`` and changes nothing."""
+    """Return pairs of old and new address.
+
+    The next start redefines the domain. Raises ``Conflict`` and changes nothing.
+    """
     claim, node = store.current_claim(host, server_uuid), store.node(host)
     require_discovered(node)
     _require_replaceable(host, claim)

@@ -32,7 +32,10 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Function:
-    """The PCI function behind a port. ``profile`` goes into the binding. ``mac`` is a PF's own address, which the port adopts."""
+    """The PCI function behind a port.
+
+    ``profile`` goes into the binding. ``mac`` is a PF's own address, which the port adopts.
+    """
 
     address: str
     identity: str
@@ -65,7 +68,10 @@ def function_of(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> Func
 
 
 def _function_of_arq(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Function:
-    """Describe the ARQ's device. Raises ``PortBindingFailed`` if it is on another physical network, which Cyborg does not check."""
+    """Describe the ARQ's device.
+
+    Raises ``PortBindingFailed`` if it is on another physical network, which Cyborg does not check.
+    """
     address = address_of(arq.attach_info)
     assert address is not None
     assert arq.arq_uuid is not None
@@ -207,7 +213,10 @@ def log_changed_ports(host: AgentHost) -> None:
 
 
 def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, function: Function | None) -> GuestNic:
-    """Return the guest's NIC for a bound port. Raises ``HypervisorError`` if the host lacks its network or interface."""
+    """Return the guest's NIC for a bound port.
+
+    Raises ``HypervisorError`` if the host lacks its network or interface.
+    """
     vlan = str(port.vif_details.get("vlan") or "")
     described = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
     if function is not None:

@@ -54,7 +54,10 @@ def unplug(host: AgentHost, nic: NetworkRequest) -> None:
 
 
 def wait_until_active(host: AgentHost, server_uuid: str, check_cancelled: Callable[[], None]) -> None:
-    """Wait for Neutron to report the ports ACTIVE. ``network-vif-plugged`` prompts a check. Raises ``PortBindingFailed``."""
+    """Wait for Neutron to report the ports ACTIVE.
+
+    ``network-vif-plugged`` prompts a check. Raises ``PortBindingFailed``.
+    """
     timeout = host.settings.vif_plugging_timeout
     if host.neutron is None or not timeout:
         return

@@ -37,7 +37,10 @@ ALIVE = (State.RESERVED, State.READY)
 def allocated_vgpus(
     host: AgentHost, context: RequestContext, claim: Claim, selection: Selection
 ) -> tuple[VgpuRequest, ...]:
-    """Return the claim's allocation by card and class. Raises ``ComputeResourcesUnavailable`` if its provider is not a card."""
+    """Return the claim's allocation by card and class.
+
+    Raises ``ComputeResourcesUnavailable`` if its provider is not a card.
+    """
     chosen = {uuid for uuids in selection.providers.values() for uuid in uuids}
     if not chosen or host.placement is None:
         return ()
@@ -199,7 +202,10 @@ def _follow_driver(host: AgentHost, claim: Claim, seen: HostVgpus, vgpu: Vgpu) -
 
 
 def _explain(seen: HostVgpus, vgpu: Vgpu) -> str | None:
-    """Return the cause and fix of a failed creation, if the card shows them. The driver says only "Input/output error"."""
+    """Return the cause and fix of a failed creation, if the card shows them.
+
+    The driver says only "Input/output error".
+    """
     parent = next((each for each in seen.parents if each.name == vgpu.parent), None)
     if parent is None and vgpu.parent != vgpu.card:  # the error names the missing VFs
         return None

@@ -27,7 +27,10 @@ logger = logging.getLogger(__name__)
 
 
 def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
-    """Run one pass. A failed repair is logged and retried later. Raises ``HypervisorError`` if the host cannot be read."""
+    """Run one pass.
+
+    A failed repair is logged and retried later. Raises ``HypervisorError`` if the host cannot be read.
+    """
     with host.database.read() as conn:
         recorded = vgpus.of_node(conn, node_id)
     if not recorded:
