@@ -65,7 +65,7 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
         """This host has no Placement to read the allocation from."""
 
         def plan(self, context, claim, selection):
-            return wanted, vgpus.look(self.host)
+            return wanted, vgpus.read_vgpus(self.host)
 
     claimed = tracker.claim(replace(bench.host, driver_types=[Allocated]), CONTEXT, server.uuid, bench.selection())
     return server, claimed.vgpus
