@@ -42,6 +42,7 @@ nav:
       - troubleshooting.md
       - how-to/trace-a-request.md
   - Concepts:
+      - concepts/pipeline.md
       - concepts/models.md
       - concepts/alias-passthrough.md
       - concepts/pci-in-placement.md

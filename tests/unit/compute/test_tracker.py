@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -22,6 +23,7 @@ from jetbridge.pci.request import NumaPolicy
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
 
+PIPELINE_PAGE = Path(__file__).parents[3] / "docs/concepts/pipeline.md"
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in (1, 2, 3)]
 NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 4096, "sockets": 2}
 
@@ -88,9 +90,10 @@ def test_a_misfit_after_a_concurrent_claim_is_a_lost_claim(bench: MakeBench) -> 
     first, second = host.server(request()), host.server(request())
     seen = host.selection()
     tracker.claim(host.host, CONTEXT, first.uuid, seen)
-    with pytest.raises(ClaimLost):
+    with pytest.raises(ClaimLost) as lost:
         tracker.claim(host.host, CONTEXT, second.uuid, seen)
     assert [device.instance_uuid for device in host.devices().values()] == [first.uuid]
+    assert lost.value.message.replace("h1", "gpu1") in PIPELINE_PAGE.read_text().splitlines()
 
 
 def test_a_claim_with_a_stale_generation_succeeds_if_it_still_fits(bench: MakeBench) -> None:
