@@ -18,12 +18,10 @@ from tests.system.transcript import Shell, commands_of, matches
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-FIRST = "how-to/trace-a-request.md"
-PAGES = sorted(
-    (str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("[ht]*/*.md") if commands_of(page)),
-    key=lambda page: (page != FIRST, page),
-)
-"""The tutorials and how-to guides with transcripts. Each names its service's command and state folder."""
+ALWAYS = ("concepts/pipeline.md", "how-to/trace-a-request.md")
+"""The pages that run without --long."""
+PAGES = sorted(str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("*/*.md") if commands_of(page))
+"""The pages with transcripts. Each names its service's command and state folder."""
 
 
 def start_of(page: str) -> tuple[list[str], str]:
@@ -69,7 +67,9 @@ def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
 
 
 @pytest.mark.timeout(600)
-@pytest.mark.parametrize("page", [PAGES[0], *(pytest.param(page, marks=pytest.mark.at_length) for page in PAGES[1:])])
+@pytest.mark.parametrize(
+    "page", [pytest.param(page, marks=() if page in ALWAYS else pytest.mark.at_length) for page in PAGES]
+)
 def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment: dict[str, str]) -> None:
     shell = Shell(ROOT, environment)
     try:
