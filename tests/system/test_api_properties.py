@@ -24,7 +24,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from tests.long.operations import BLIND, FLAVORS, content
+from tests.long.operations import DISCOVERY_FAULTS, FLAVORS, content
 from tests.system.cloud import Cloud
 from tests.system.invariants import Journals, check_always, check_at_rest, holdings
 
@@ -143,7 +143,7 @@ class Api(RuleBasedStateMachine):
 
     @invariant()
     def no_request_is_pending_and_the_hypervisors_match_the_database(self) -> None:
-        seen = not any(self.hardware[name] in BLIND for name in HOSTS)
+        seen = not any(self.hardware[name] in DISCOVERY_FAULTS for name in HOSTS)
         if self.cloud.service is not None and seen:
             check_at_rest(self.cloud)
 
