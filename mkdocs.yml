@@ -6,6 +6,7 @@ theme:
   highlightjs: false
 markdown_extensions:
   - toc: {permalink: true}
+hooks: [scripts/mkdocs_hooks.py]
 validation:
   omitted_files: warn
   unrecognized_links: warn
@@ -28,6 +29,7 @@ nav:
       - how-to/authentication.md
       - how-to/limits.md
       - how-to/monitoring.md
+      - how-to/snapshots.md
       - how-to/backup.md
       - how-to/recover-a-disk.md
       - how-to/full-disk.md
