@@ -88,8 +88,8 @@ def main() -> None:
         fleet = fleet.changed({place: shared(state) for place, state in changed.items()})
         select_destinations(CONTEXT, fleet, [spec], choosing, memo=memo)
         seconds.append(time.process_time() - start)
-    answers = memo.question(spec).answers(fleet).items()
-    passed = sorted(fleet[place].host for answer, places in answers if answer.filter is None for place in places)
+    results = memo.question(spec).answers(fleet).items()
+    passed = sorted(fleet[place].host for result, places in results if result.filter is None for place in places)
     figures = {
         "hosts": count,
         "passed": len(passed),

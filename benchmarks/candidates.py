@@ -35,9 +35,9 @@ def _run_query(database: Path, devices: int, way: str, limit_s: float) -> dict[s
     try:
         assert process.stdout is not None
         process.stdout.readline()  # everything is imported
-        said, _ = process.communicate(timeout=limit_s)
-        answer: dict[str, Any] = json.loads(said)
-        return answer
+        output, _ = process.communicate(timeout=limit_s)
+        response: dict[str, Any] = json.loads(output)
+        return response
     except subprocess.TimeoutExpired:
         process.kill()
         process.communicate()
@@ -74,9 +74,9 @@ def main() -> None:
         request.headers.update(
             {"X-Auth-Token": "admin", "OpenStack-API-Version": "placement 1.36", "Accept": "application/json"}
         )
-        answer = request.get_response(application)
-        assert answer.status_int == 200, answer.text
-        return answer.json
+        response = request.get_response(application)
+        assert response.status_int == 200, response.text
+        return response.json
 
     get("/resource_providers?name=none")
     print("ready", flush=True)

@@ -129,8 +129,8 @@ def main() -> None:
     if not options.no_peer:
         with peer() as nova:
             states = [for_peer(state) for state in run.states]
-            answer = nova.ask("time_filter_pass", states=states, requests=[request_for_peer(gpu_request())], repeat=1)
-            figures |= {"peer_s": answer["seconds"], "peer_version": nova.ask("ask_version")}
+            reply = nova.ask("time_filter_pass", states=states, requests=[request_for_peer(gpu_request())], repeat=1)
+            figures |= {"peer_s": reply["seconds"], "peer_version": nova.ask("ask_version")}
         figures["ratio_warm"] = ratio(figures["peer_s"], figures["warm_s"])
         figures["ratio_cold"] = ratio(figures["peer_s"], figures["cold_s"])
     if not options.no_database:

@@ -42,8 +42,8 @@ def case(guests: int, hosts: int, *, fits: bool, nova: Any = None) -> dict[str, 
     wanted, pools = guest(guests), [] if fits else nowhere()
     requests = [] if fits else [request()]
     own = cpu_seconds(lambda: fit_server(topology, wanted, pools, requests))
-    answer = fit_server(topology, wanted, pools, requests)
-    assert isinstance(answer, Refusal) != fits
+    result = fit_server(topology, wanted, pools, requests)
+    assert isinstance(result, Refusal) != fits
     found: dict[str, Any] = {"guest_cells": guests, "host_cells": hosts, "fits": fits, "fit_s": round(own, 6)}
     if nova is None:
         return found

@@ -52,8 +52,8 @@ def await_reports(log: Path, since: int, hosts: int) -> float:
     while time.monotonic() < start + TIMEOUT_S:
         with log.open() as stream:
             stream.seek(since)
-            told = re.findall(r"(\d+) of \d+ hosts have reported", stream.read())
-        if any(int(done) >= hosts for done in told):
+            counts = re.findall(r"(\d+) of \d+ hosts have reported", stream.read())
+        if any(int(done) >= hosts for done in counts):
             return time.monotonic() - start
         time.sleep(0.2)
     raise SystemExit(f"The hosts have not reported within {TIMEOUT_S:g} s: {log}")

@@ -39,7 +39,7 @@ def main() -> None:
     for_peer = options.peer_devices or options.devices
     own, half_s = cpu_seconds(lambda: pools_of(whole)), cpu_seconds(lambda: pools_of(half))
     with peer() as nova:
-        answer = nova.ask("time_pools", specs=LINES, devices=rows(for_peer))
+        reply = nova.ask("time_pools", specs=LINES, devices=rows(for_peer))
         version = nova.ask("ask_version")
     report(
         {
@@ -48,9 +48,9 @@ def main() -> None:
             "pools_s": round(own, 4),
             "growth": round(own / half_s, 2),
             "peer_devices": for_peer,
-            "peer_s": round(answer["seconds"], 3),
+            "peer_s": round(reply["seconds"], 3),
             "peer_version": version,
-            "ratio": ratio(answer["seconds"], own) if for_peer == options.devices else None,
+            "ratio": ratio(reply["seconds"], own) if for_peer == options.devices else None,
         }
     )
 

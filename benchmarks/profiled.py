@@ -43,9 +43,9 @@ def profiled(pid: int, file: Path) -> Iterator[None]:
             yield
         finally:
             sampler.send_signal(signal.SIGINT)
-            _, said = sampler.communicate(timeout=60)
+            _, output = sampler.communicate(timeout=60)
         if not stacks.exists():
-            raise SystemExit(f"py-spy has no profile: {said.strip()}")
+            raise SystemExit(f"py-spy has no profile: {output.strip()}")
         file.write_text(summary(stacks.read_text(errors="replace").split("\n")))
 
 

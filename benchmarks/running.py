@@ -122,7 +122,7 @@ class Client:
     poll_s: float = 0.2
     _local: threading.local = field(default_factory=threading.local)
 
-    def _ask(self, method: str, path: str, body: Any = None) -> tuple[int, Any]:
+    def _request(self, method: str, path: str, body: Any = None) -> tuple[int, Any]:
         """Send a request on this thread's connection, and return the status and JSON body.
 
         This uses http.client because, on two cores, a heavier client would distort the measurement.
@@ -136,9 +136,9 @@ class Client:
         self._local.used = time.monotonic()
         headers = {"OpenStack-API-Version": "compute 2.90", "Content-Type": "application/json"}
         connection.request(method, path, None if body is None else json.dumps(body), headers)
-        answer = connection.getresponse()
-        text = answer.read()
-        return answer.status, json.loads(text) if text else None
+        response = connection.getresponse()
+        text = response.read()
+        return response.status, json.loads(text) if text else None
 
     def flavor(self, count: int) -> str:
         """Return the id of a flavor with ``count`` GPUs, creating it if needed."""
@@ -154,18 +154,18 @@ class Client:
     def await_reports(self) -> float:
         """Wait until every host is in Placement, and return the seconds waited."""
         start = time.monotonic()
-        while self._ask("GET", "/jetbridge/v1/status")[1]["hosts"]["not_reported"]:
+        while self._request("GET", "/jetbridge/v1/status")[1]["hosts"]["not_reported"]:
             time.sleep(5)
         return time.monotonic() - start
 
     def image(self) -> str:
-        return str(self._ask("GET", "/image/v2/images")[1]["images"][0]["id"])
+        return str(self._request("GET", "/image/v2/images")[1]["images"][0]["id"])
 
     def _json(self, method: str, path: str, body: Any = None) -> Any:
-        status, answer = self._ask(method, f"/compute/v2.1{path}", body)
+        status, response = self._request(method, f"/compute/v2.1{path}", body)
         if status >= 400:
-            raise SystemExit(f"{method} {path}: {status} {answer}")
-        return answer
+            raise SystemExit(f"{method} {path}: {status} {response}")
+        return response
 
     def boot(self, flavor: str, image: str) -> str | None:
         """Boot a server and return its id once it is ACTIVE, or None if it failed."""
@@ -188,7 +188,7 @@ class Client:
         self._json("DELETE", f"/servers/{server}")
         for wait in self._waits():
             time.sleep(wait)
-            if self._ask("GET", f"/compute/v2.1/servers/{server}")[0] == 404:
+            if self._request("GET", f"/compute/v2.1/servers/{server}")[0] == 404:
                 break
         self.deleted += 1
 

@@ -68,9 +68,9 @@ def main() -> None:
             for size in SIZES * REPEAT:
                 path = f"/servers/detail?limit={PAGE}{query.format(marker=server_id(size // 2))}"
                 start = time.process_time()
-                answer = clouds[size].get(path, version="2.96")
+                response = clouds[size].get(path, version="2.96")
                 taken[size].append(1000 * (time.process_time() - start))
-                assert len(answer.json()["servers"]) == PAGE
+                assert len(response.json()["servers"]) == PAGE
             few, many = (median(taken[size]) for size in SIZES)
             figures[name] = {"ms": [round(few, 1), round(many, 1)], "ratio": round(many / few, 2)}
     report(figures)

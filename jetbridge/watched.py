@@ -25,13 +25,13 @@ class WatchedFile(Generic[T]):
         self._path = path
         self._parse = parse
         self._lock = threading.Lock()
-        self._seen = self._version()
+        self._loaded_version = self._version()
         self._value = parse(path)
 
     def current(self) -> T:
         with self._lock:
-            if (version := self._version()) != self._seen:
-                self._seen = version
+            if (version := self._version()) != self._loaded_version:
+                self._loaded_version = version
                 try:
                     self._value = self._parse(self._path)
                     logger.info("Reloaded %s", self._path)

@@ -100,10 +100,10 @@ class Machine:
             for request in ({"execute": "qmp_capabilities"}, {"execute": command, "arguments": arguments}):
                 stream.write(json.dumps(request) + "\n")
                 stream.flush()
-                answer = _monitor_answer(stream)
-        if "error" in answer:
-            raise LabError(f"QEMU refused {command}: {answer['error']['desc']}")
-        return answer["return"]
+                reply = _monitor_reply(stream)
+        if "error" in reply:
+            raise LabError(f"QEMU refused {command}: {reply['error']['desc']}")
+        return reply["return"]
 
     # --- lifecycle ---
 
@@ -114,14 +114,14 @@ class Machine:
     def wait_ready(self, seconds: float) -> None:
         """Wait until L1's agent responds. It starts after libvirt is ready."""
         deadline = time.monotonic() + seconds
-        answer = self._send("true", 10)
-        while not answer.done():
+        reply = self._send("true", 10)
+        while not reply.done():
             if not self.alive:
                 raise LabError(f"L1 ended while it started; its console:\n{self.console_tail()}")
             if time.monotonic() > deadline:
                 raise LabError(f"L1 wasn't up after {seconds:g} s; its console:\n{self.console_tail()}")
             try:
-                answer.result(0.5)
+                reply.result(0.5)
             except TimeoutError:
                 continue
             except LabError:  # L1 exited since the last check
@@ -164,10 +164,10 @@ class Machine:
         with contextlib.suppress(OSError):
             for line in self._channel.makefile("rb"):
                 with contextlib.suppress(ValueError):
-                    answer = json.loads(line)
-                    future = self._waiting.pop(answer["id"], None)
+                    reply = json.loads(line)
+                    future = self._waiting.pop(reply["id"], None)
                     if future is not None:
-                        future.set_result((answer["code"], answer["output"]))
+                        future.set_result((reply["code"], reply["output"]))
         for future in tuple(self._waiting.values()):
             if not future.done():
                 future.set_exception(LabError("L1 is gone"))
@@ -280,7 +280,7 @@ def wait_for_socket(path: Path, process: subprocess.Popen[bytes]) -> None:
         time.sleep(0.05)
 
 
-def _monitor_answer(stream: Any) -> dict[str, Any]:
+def _monitor_reply(stream: Any) -> dict[str, Any]:
     for line in stream:
         message: dict[str, Any] = json.loads(line)
         if "return" in message or "error" in message:

@@ -89,11 +89,11 @@ class AcceleratorClient:
     def profile(self, name: str) -> DeviceProfile:
         """Return the profile with this name. Raises ``DeviceProfileError`` unless exactly one exists."""
         try:
-            answer = self._send("GET", "/device_profiles", params={"name": name})
+            response = self._send("GET", "/device_profiles", params={"name": name})
         except _Refused as refused:
             raise DeviceProfileError(name=name, reason=refused.why) from refused
         # The service reads a comma as several names.
-        found = [each for each in answer.get("device_profiles", []) if each.get("name", name) == name]
+        found = [each for each in response.get("device_profiles", []) if each.get("name", name) == name]
         if len(found) != 1:
             got = (
                 "nothing: make it with `openstack accelerator device profile create`" if not found else str(len(found))
@@ -206,7 +206,7 @@ class AcceleratorClient:
             try:
                 # Catalogs list the endpoint with or without its version.
                 root = (self.adapter.get_endpoint() or "").rstrip("/").removesuffix("/v2")
-                answer: Response = self.adapter.request(
+                response: Response = self.adapter.request(
                     f"{root}/v2{path}",
                     method,
                     params=dict(params or {}),
@@ -222,17 +222,17 @@ class AcceleratorClient:
                     status_code_retry_delay=0.2,
                 )
             except exceptions.ClientException as error:
-                said = (str(error).splitlines() or [type(error).__name__])[0]
-                hop.fail("could not communicate", said)
-                raise _Refused(f"could not communicate with the accelerator service: {said}") from error
-            hop.attributes["status"] = str(answer.status_code)
-            if answer.status_code >= 400:
-                hop.fail(f"HTTP {answer.status_code}")
+                detail = (str(error).splitlines() or [type(error).__name__])[0]
+                hop.fail("could not communicate", detail)
+                raise _Refused(f"could not communicate with the accelerator service: {detail}") from error
+            hop.attributes["status"] = str(response.status_code)
+            if response.status_code >= 400:
+                hop.fail(f"HTTP {response.status_code}")
                 raise _Refused(
-                    f"invalid response of the accelerator service: {answer.status_code} {_error_message(answer)}",
-                    answer.status_code,
+                    f"invalid response of the accelerator service: {response.status_code} {_error_message(response)}",
+                    response.status_code,
                 )
-            content = _content(answer)
+            content = _content(response)
             if arqs := content.get("arqs"):
                 hop.attributes["state"] = ", ".join(sorted({str(arq.get("state")) for arq in arqs}))
             return content
@@ -249,24 +249,24 @@ def _patch(binding: Binding) -> list[dict[str, str]]:
     return [{"path": f"/{name}", "op": "add", "value": value} for name, value in values.items()]
 
 
-def _content(answer: Response) -> dict[str, Any]:
-    if not answer.content or answer.status_code == 204:
+def _content(response: Response) -> dict[str, Any]:
+    if not response.content or response.status_code == 204:
         return {}
     try:
-        content = answer.json()
+        content = response.json()
     except ValueError as error:
-        raise _Refused(f"invalid response of the accelerator service: not JSON: {answer.text[:100]!r}") from error
+        raise _Refused(f"invalid response of the accelerator service: not JSON: {response.text[:100]!r}") from error
     return content if isinstance(content, dict) else {}
 
 
-def _error_message(answer: Response) -> str:
+def _error_message(response: Response) -> str:
     """Extract the error message from a response of any format."""
     try:
-        error = answer.json().get("error_message", {})
+        error = response.json().get("error_message", {})
         error = json.loads(error) if isinstance(error, str) else error
-        return str(error.get("faultstring") or answer.reason)
+        return str(error.get("faultstring") or response.reason)
     except (ValueError, AttributeError):
-        return answer.text.strip()[:200] or str(answer.reason)
+        return response.text.strip()[:200] or str(response.reason)
 
 
 def _arqs(op: str, content: Iterable[Mapping[str, Any]]) -> tuple[BoundArq, ...]:

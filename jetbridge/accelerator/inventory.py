@@ -156,9 +156,9 @@ def _handles(spec: AcceleratorSpec, address: str, new_id: Callable[[], str]) -> 
     if spec.mdev_type is None:
         wired = {"physical_network": spec.physical_network} if spec.physical_network else {}
         return (AttachHandle(new_id(), AttachType.PCI, address, {**info, **wired}),)
-    asked = {**info, "asked_type": spec.mdev_type}
+    vgpu_info = {**info, "asked_type": spec.mdev_type}
     return tuple(
-        AttachHandle(new_id(), AttachType.MDEV, address, asked, position) for position in range(spec.mdev_count)
+        AttachHandle(new_id(), AttachType.MDEV, address, vgpu_info, position) for position in range(spec.mdev_count)
     )
 
 

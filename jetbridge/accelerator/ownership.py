@@ -14,15 +14,15 @@ Claims = Mapping[str, str]
 
 def check_one_owner(host: str, ways: Sequence[Claims]) -> None:
     """Raise ``InvalidConfiguration``, naming both lines, if two sections expose the same function."""
-    seen: dict[str, str] = {}
+    owners: dict[str, str] = {}
     for claims in ways:
         for address, line in sorted(claims.items()):
-            if address in seen:
+            if address in owners:
                 raise InvalidConfiguration(
-                    f"Function {address} of host {host} is exposed to guests twice: by {seen[address]}, and by {line}. Take it out of"
+                    f"Function {address} of host {host} is exposed to guests twice: by {owners[address]}, and by {line}. Take it out of"
                     " one of the two, for example by an address that is more exact"
                 )
-        seen.update(claims)
+        owners.update(claims)
 
 
 def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims:

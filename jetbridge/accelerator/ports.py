@@ -18,11 +18,11 @@ def port_groups(profile: DeviceProfile | None, port_id: str) -> tuple[tuple[Requ
     if profile is None:
         raise DeviceProfileError(name=None, reason=f"port {port_id} has none: set device_profile when it is created")
     groups, warnings = request_groups(profile.groups, port_id)
-    asked = sum(amount for group in groups for amount in group.resources.values())
-    if asked != 1:
+    requested = sum(amount for group in groups for amount in group.resources.values())
+    if requested != 1:
         raise DeviceProfileError(
             name=profile.name,
-            reason=f"it asks for {asked} devices, and port {port_id} is one: use a profile of one device",
+            reason=f"it asks for {requested} devices, and port {port_id} is one: use a profile of one device",
         )
     return groups, warnings
 

@@ -34,15 +34,15 @@ def audit(
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import print_json, print_table
 
-    answer = connect(url, state_dir, user, password).get("/jetbridge/v1/audit", host=host)
+    report = connect(url, state_dir, user, password).get("/jetbridge/v1/audit", host=host)
     if as_json:
-        print_json(answer)
+        print_json(report)
     else:
-        rows = [(each["host"], each["ledger"], each["subject"], each["text"]) for each in answer["findings"]]
-        print_table(("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=agreement(answer["hosts"], len(answer["unseen"])))
-        for name, error in answer["unseen"].items():
+        rows = [(each["host"], each["ledger"], each["subject"], each["text"]) for each in report["findings"]]
+        print_table(("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=agreement(report["hosts"], len(report["unseen"])))
+        for name, error in report["unseen"].items():
             typer.echo(f"{name}: can't be audited: {error}")
-    if any(not each.get("notice") for each in answer["findings"]) or answer["unseen"]:
+    if any(not each.get("notice") for each in report["findings"]) or report["unseen"]:
         raise typer.Exit(FAILURE)
 
 

@@ -117,7 +117,7 @@ class Client:
         import httpx
 
         try:
-            answer = self._http.request(method, path, params=dict(parameters), json=body, headers=headers)
+            response = self._http.request(method, path, params=dict(parameters), json=body, headers=headers)
         except httpx.ConnectError as error:
             if "SSL" in str(error):
                 raise CliError(
@@ -138,34 +138,34 @@ class Client:
         except httpx.TransportError as error:
             fix = " If it has TLS, use https:// in clouds.yaml or --url." if self.base.startswith("http:") else ""
             raise CliError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
-        challenge = re.fullmatch(r'Keystone uri="(.+)"', answer.headers.get("www-authenticate", ""))
-        if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in answer.headers)):
+        challenge = re.fullmatch(r'Keystone uri="(.+)"', response.headers.get("www-authenticate", ""))
+        if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in response.headers)):
             self.log_in(challenge[1] if challenge else None)
             return self.send(method, path, parameters, body, headers)
-        return self._understood(answer)
+        return self._parse_response(response)
 
-    def _understood(self, answer: Any) -> Any:
-        if not answer.content and answer.status_code < 300:
+    def _parse_response(self, response: Any) -> Any:
+        if not response.content and response.status_code < 300:
             return {}
         try:
-            body = answer.json()
+            body = response.json()
         except ValueError:
-            raise self._not_ours(answer) from None
-        if answer.status_code < 400:
+            raise self._not_jetbridge_error(response) from None
+        if response.status_code < 400:
             return body
-        if answer.status_code in (404, 405) and _message(body) is None:
-            raise self._not_ours(answer)
-        message = _message(body) or f"{self.base} answered {answer.status_code}"
-        if answer.status_code == 401:
+        if response.status_code in (404, 405) and _message(body) is None:
+            raise self._not_jetbridge_error(response)
+        message = _message(body) or f"{self.base} answered {response.status_code}"
+        if response.status_code == 401:
             hint = "set JETBRIDGE_USER and JETBRIDGE_PASSWORD" if not self.user else f"as user {self.user!r}"
             raise CliError(f"{self.base} refused the credentials, {hint}: {message}", FAILURE)
-        if answer.status_code == 404:
+        if response.status_code == 404:
             raise CliError(message + _known_by(message), NOT_FOUND)
         raise CliError(message, FAILURE)
 
-    def _not_ours(self, answer: Any) -> CliError:
+    def _not_jetbridge_error(self, response: Any) -> CliError:
         return CliError(
-            f"there is no Jetbridge at {self.base}: it answered {answer.status_code} as another service would. Give --url"
+            f"there is no Jetbridge at {self.base}: it answered {response.status_code} as another service would. Give --url"
             " http://HOST:PORT of yours, `jetbridge up` prints it as ready",
             UNREACHABLE,
         )

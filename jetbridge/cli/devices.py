@@ -161,12 +161,12 @@ def clean(
     from jetbridge.cli.output import print_json
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/clean"
-    answer = connect(url, state_dir, user, password).post(path, {"by_hand": by_hand})
+    result = connect(url, state_dir, user, password).post(path, {"by_hand": by_hand})
     if as_json:
-        print_json(answer)
-    elif answer["state"] == "running":
+        print_json(result)
+    elif result["state"] == "running":
         typer.echo("the cleaner is running: `jetbridge devices` shows its progress")
-    elif answer["state"] == "not waiting":
+    elif result["state"] == "not waiting":
         typer.echo("the device needs no cleaning, so nothing changed: `jetbridge devices` shows its condition")
     else:
         typer.echo("the device is available again")

@@ -36,25 +36,25 @@ def reload(
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import print_json
 
-    answer: dict[str, Any] = connect(url, state_dir, user, password).post("/jetbridge/v1/fleet/reload")
+    result: dict[str, Any] = connect(url, state_dir, user, password).post("/jetbridge/v1/fleet/reload")
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
-    for line in reload_lines(answer):
+    for line in reload_lines(result):
         typer.echo(line)
 
 
-def reload_lines(answer: Mapping[str, Sequence[str]]) -> list[str]:
-    kept = answer.get("kept", ())
-    shown = {**answer, "removed": [name for name in answer["removed"] if name not in kept]}
+def reload_lines(result: Mapping[str, Sequence[str]]) -> list[str]:
+    kept = result.get("kept", ())
+    shown = {**result, "removed": [name for name in result["removed"] if name not in kept]}
     lines = [f"{what}: {some(shown[what], MAX_NAMED)}" for what in ("added", "removed", "changed") if shown.get(what)]
     lines += [f"{name} left the fleet but has servers: counts as down" for name in kept]
-    if answer.get("waiting"):
-        lines.append(f"waiting: {', '.join(answer['waiting'])} (restart the service to apply these options)")
+    if result.get("waiting"):
+        lines.append(f"waiting: {', '.join(result['waiting'])} (restart the service to apply these options)")
     moved = bool(lines)
-    if answer.get("unserved"):
+    if result.get("unserved"):
         lines.append(
-            f"unserved: {', '.join(answer['unserved'])} (no running jetbridge compute selects them with --host)"
+            f"unserved: {', '.join(result['unserved'])} (no running jetbridge compute selects them with --host)"
         )
     return lines if moved else [*lines, "nothing has changed"]
 

@@ -42,14 +42,14 @@ def disable(
     from jetbridge.cli.output import print_json
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/disable"
-    answer = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    result = connect(url, state_dir, user, password).post(path, {"reason": reason})
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
     typer.echo(f"{host} {address} is disabled.")
-    if owner := answer["instance_uuid"]:
+    if owner := result["instance_uuid"]:
         typer.echo(f"Server {owner} still has it. Stop the server, then run: jetbridge devices replace {owner}")
-    for owner in answer["vgpu_servers"]:
+    for owner in result["vgpu_servers"]:
         typer.echo(f"Server {owner} still has a vGPU on it. To replace the vGPU, shelve and unshelve the server.")
 
 
@@ -75,10 +75,10 @@ def enable(
     from jetbridge.cli.output import print_json
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/enable"
-    answer = connect(url, state_dir, user, password).post(path, {"reason": reason})
-    problem = answer["health"]
+    result = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    problem = result["health"]
     if as_json:
-        print_json(answer)
+        print_json(result)
     elif problem:
         typer.echo(f"{host} {address} is still not offered: {problem['reason']} {problem['fix']}")
     else:
@@ -107,14 +107,14 @@ def replace(
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import print_json, print_table
 
-    answer = connect(url, state_dir, user, password).post(
+    result = connect(url, state_dir, user, password).post(
         f"/jetbridge/v1/servers/{segment(server)}/replace-devices", {}
     )
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
     empty = "The server has no bad device. To replace a healthy one, run `jetbridge devices disable` first."
-    print_table(("OLD", "NEW"), [(each["old"], each["new"]) for each in answer["replaced"]], empty=empty)
+    print_table(("OLD", "NEW"), [(each["old"], each["new"]) for each in result["replaced"]], empty=empty)
 
 
 def health(

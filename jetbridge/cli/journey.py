@@ -39,27 +39,27 @@ def journey(
     from jetbridge.cli.failures import NOT_FOUND, CliError
     from jetbridge.cli.output import console, print_json
 
-    answer = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/journey")
+    result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/journey")
     if request is not None:
-        answer["requests"] = [each for each in answer["requests"] if each["request_id"] == request]
-        if not answer["requests"]:
+        result["requests"] = [each for each in result["requests"] if each["request_id"] == request]
+        if not result["requests"]:
             raise CliError(f"no step of request {request} is known for server {server}", NOT_FOUND)
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
     from rich.text import Text
 
     out = console()
-    for line in lines(answer):
+    for line in lines(result):
         out.print(Text.assemble(*line))
 
 
-def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
+def lines(result: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
     """Format the traces as lines of (text, style) pairs."""
     from jetbridge.cli.output import HOP_STYLES
 
-    shown: list[list[tuple[str, str]]] = [[(f"{answer['name']} ({answer['server']})", "bold")]]
-    if not answer["requests"]:
+    shown: list[list[tuple[str, str]]] = [[(f"{result['name']} ({result['server']})", "bold")]]
+    if not result["requests"]:
         shown.append(
             [
                 (
@@ -68,7 +68,7 @@ def lines(answer: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
                 )
             ]
         )
-    for request in answer["requests"]:
+    for request in result["requests"]:
         heading = f"{request['request_id']}  {request['started_at']}  {_ms(request['seconds'])}"
         shown.append([(heading, "dim")])
         ways = [f"{'  ' * span['depth']}{span['from']} -> {span['to']}" for span in request["spans"]]

@@ -122,11 +122,11 @@ def _limit(term: str) -> tuple[str, int | None]:
     return name, _WORDS[value] if value in _WORDS else int(value)
 
 
-def _print(answer: Mapping[str, Any], as_json: bool) -> None:
+def _print(result: Mapping[str, Any], as_json: bool) -> None:
     from jetbridge.cli.output import print_json, print_table, warn
 
     if as_json:
-        print_json(answer)
+        print_json(result)
     else:
         rows = (
             (
@@ -135,10 +135,10 @@ def _print(answer: Mapping[str, Any], as_json: bool) -> None:
                 row["used"],
                 "unlimited" if row["limit"] < 0 else row["limit"],
             )
-            for row in answer["quotas"]
+            for row in result["quotas"]
         )
         print_table(("RESOURCE", "ALIASES", "USED", "LIMIT"), rows, empty="no quotas")
-    for row in answer["quotas"]:
+    for row in result["quotas"]:
         if 0 <= row["limit"] < (row["used"] or 0):
             warn(f"{row['resource']} is over its limit: existing servers are kept, and new requests are refused")
         elif row["limit"] >= 0 and not row["offered"] and not row["used"]:

@@ -91,11 +91,11 @@ def xml(
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import print_json
 
-    answer = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/xml")
+    result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/xml")
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
-    sys.stdout.write(answer["xml"].rstrip("\n") + "\n")
+    sys.stdout.write(result["xml"].rstrip("\n") + "\n")
 
 
 def explain(
@@ -138,35 +138,35 @@ def explain(
         query = {"flavor": flavor, "image": image, "count": str(count), "availability_zone": zone}
         show_dry_run(client.get("/jetbridge/v1/dry-run", **query)["dry_run"], as_json=as_json)
         return
-    answer = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")
+    result = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")
     if as_json:
-        print_json(answer)
+        print_json(result)
         return
     from jetbridge.cli.output import console
 
     out = console()
-    for line, style in explanation(answer):
+    for line, style in explanation(result):
         out.print(line, style=style or None, markup=False)
 
 
-def explanation(answer: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
+def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
     """Format the explanation as (line, style) pairs."""
-    place = f" on {answer['host']}" if answer.get("host") else ""
-    lines = [(f"{answer['name']} ({answer['server']}): {answer['vm_state']}{place}", "bold")]
-    if answer["fault"]:
-        lines.append((f"fault: {answer.get('details') or answer['fault']}", "red"))  # the details are the whole message
-    lines += [(f"warning: {text}", "yellow") for text in answer.get("warnings", ())]
+    place = f" on {result['host']}" if result.get("host") else ""
+    lines = [(f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold")]
+    if result["fault"]:
+        lines.append((f"fault: {result.get('details') or result['fault']}", "red"))  # the details are the whole message
+    lines += [(f"warning: {text}", "yellow") for text in result.get("warnings", ())]
     attempt = None
-    passing = {verdict["attempt"] for verdict in answer["verdicts"] if verdict["passed"]}
-    for verdict in answer["verdicts"]:
+    passing = {verdict["attempt"] for verdict in result["verdicts"] if verdict["passed"]}
+    for verdict in result["verdicts"]:
         if verdict["attempt"] != attempt:
             attempt = verdict["attempt"]
             lines.append((f"attempt {attempt}, {verdict['created_at']}, {verdict['request_id']}", "dim"))
         # If some hosts passed, those that only have other kinds of devices need no advice.
         lines += _verdict_lines(verdict, advised=verdict["rule"] != OTHER_DEVICES or attempt not in passing)
-    if any(verdict["hosts"] is None for verdict in answer["verdicts"]):
+    if any(verdict["hosts"] is None for verdict in result["verdicts"]):
         lines.append(("only administrators see host names", "dim"))
-    if not answer["verdicts"]:
+    if not result["verdicts"]:
         lines.append(
             (
                 "no scheduling result is stored: an earlier server of the request found no host (see the fault), it failed before scheduling, or the"
@@ -179,12 +179,12 @@ def explanation(answer: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
 
 def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[str, str]]:
     count = verdict["host_count"]
-    who = "1 host" if count == 1 else f"{count} hosts"
+    hosts = "1 host" if count == 1 else f"{count} hosts"
     if verdict["rule"] == NOT_CHECKED_IN_PLACEMENT.rule:
-        lines = [(f"  {who} {verdict['text']}", "dim")]
+        lines = [(f"  {hosts} {verdict['text']}", "dim")]
     elif verdict["passed"]:
         chosen = f" and was {verdict['text']}" if verdict["text"] else ""
-        lines = [(f"  {who} passed every filter{chosen}", "green")]
+        lines = [(f"  {hosts} passed every filter{chosen}", "green")]
     else:
         request = f" [{verdict['request']}]" if verdict["request"] else ""
         left = ""
@@ -192,7 +192,7 @@ def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[s
             candidates = "1 candidate" if verdict["before"] == 1 else f"{verdict['before']} candidates"
             left = f" ({candidates} before this rule, {verdict['after']} after)"
         lines = [
-            (f"  {who} refused by {verdict['filter']}{request}: {verdict['text']}{left}", "yellow"),
+            (f"  {hosts} refused by {verdict['filter']}{request}: {verdict['text']}{left}", "yellow"),
             (f"    rule {verdict['rule']}", "dim"),
         ]
         if verdict["hint"] and advised:

@@ -48,44 +48,46 @@ def status(
     from jetbridge.reasons import counted, some
 
     client = connect(url, state_dir, user, password)
-    answer = client.get("/jetbridge/v1/status")
+    report = client.get("/jetbridge/v1/status")
     if as_json:
-        print_json({"url": client.base, **answer})
+        print_json({"url": client.base, **report})
         return
     out = console()
-    out.print(f"{client.base}: jetbridge {answer['version']}", style="bold", markup=False)
-    out.print(f"database {answer['database']}", markup=False)
-    for service in answer["services"]:
+    out.print(f"{client.base}: jetbridge {report['version']}", style="bold", markup=False)
+    out.print(f"database {report['database']}", markup=False)
+    for service in report["services"]:
         down = service["state"] == "down"
         # A clean shutdown clears the heartbeat time.
-        silent = f"last seen {service['last_seen_up']}" if service["last_seen_up"] else "stopped"
-        seen = f", {silent}" if down else ""
-        out.print(f"{service['binary']} on {service['host']}: {service['state']}{seen}", style="red" if down else None)
-    for name, count in answer.get("versions", {}).items():
-        others = [f"{each['binary']} on {each['host']}" for each in answer["other_versions"] if each["version"] == name]
+        last_seen = f"last seen {service['last_seen_up']}" if service["last_seen_up"] else "stopped"
+        suffix = f", {last_seen}" if down else ""
+        out.print(
+            f"{service['binary']} on {service['host']}: {service['state']}{suffix}", style="red" if down else None
+        )
+    for name, count in report.get("versions", {}).items():
+        others = [f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name]
         advice = f", unlike the API: {some(others, 10)}. Install one version everywhere and restart" if others else ""
         out.print(
             f"version  {name}: {counted(count, 'service')}{advice}", style="yellow" if others else None, markup=False
         )
-    if answer["version"] != __version__:
+    if report["version"] != __version__:
         out.print(f"version  {__version__}: this command. After an upgrade, restart the services", markup=False)
-    hosts = answer["hosts"]
+    hosts = report["hosts"]
     unreported = f", {hosts['not_reported']} not reported to Placement yet" if hosts["not_reported"] else ""
     out.print(f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", style="red" if hosts["down"] else None)
-    placement = answer["placement"]
-    told = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
+    placement = report["placement"]
+    reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
     where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")
-    away = placement["answers"] is False
-    out.print(f"placement {where}; {told}", style="red" if away else None, markup=False)
-    hidden = answer["devices_of_down_hosts"]
+    unreachable = placement["answers"] is False
+    out.print(f"placement {where}; {reporting}", style="red" if unreachable else None, markup=False)
+    hidden = report["devices_of_down_hosts"]
     out.print(
-        f"devices  {cell(answer['devices'])}" + (f"; {hidden} more on hosts that are down" if hidden else ""),
+        f"devices  {cell(report['devices'])}" + (f"; {hidden} more on hosts that are down" if hidden else ""),
         markup=False,
     )
-    if conditions := {name: count for name, count in answer["conditions"].items() if name != "ok" and count}:
+    if conditions := {name: count for name, count in report["conditions"].items() if name != "ok" and count}:
         out.print(f"devices  not offered: {cell(conditions)}. See `jetbridge devices`", style="yellow", markup=False)
-    out.print(f"servers  {cell(answer['servers'])}", markup=False)
-    space = answer.get("space", {})
+    out.print(f"servers  {cell(report['servers'])}", markup=False)
+    space = report.get("space", {})
     for each in space.get("file_systems", ()):
         name = f"{each['use']} on {each['host']}" if each["host"] else each["use"]
         out.print(f"space    {name}: {each['text']}", style="red" if each["low"] else None, markup=False)
@@ -93,16 +95,16 @@ def status(
         out.print(
             f"space    low on {counted(space['low_hosts'], 'host')}: delete unused images or servers", style="red"
         )
-    for host, count in answer.get("paused_on_full_disk", {}).items():
+    for host, count in report.get("paused_on_full_disk", {}).items():
         text = f"{host}: its disk is full and has paused {counted(count, 'server')}. Free space to resume them"
         out.print(text, style="red", markup=False)
-    out.print(f"aliases  {cell(answer['aliases'])}", markup=False)
-    filters = answer.get("filters") or {}
+    out.print(f"aliases  {cell(report['aliases'])}", markup=False)
+    filters = report.get("filters") or {}
     for name in filters.get("missing", ()):
         out.print(f"filter {name} is enabled, but Jetbridge does not have it", style="yellow", markup=False)
     for key, reader in filters.get("ignored_properties", {}).items():
         out.print(f"aggregate property {key} has no effect: enable {reader}", style="yellow", markup=False)
-    for host, error in answer["probe_errors"].items():
+    for host, error in report["probe_errors"].items():
         out.print(f"{host}: discovery fails, its devices are unknown: {error}", style="red", markup=False)
-    for host, error in answer["report_errors"].items():
+    for host, error in report["report_errors"].items():
         out.print(f"{host}: its report to Placement fails: {error}", style="red", markup=False)

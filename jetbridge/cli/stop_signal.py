@@ -21,18 +21,18 @@ class StopSignal:
     """
 
     def __init__(self) -> None:
-        self._asked: SimpleQueue[int] = SimpleQueue()
+        self._signals: SimpleQueue[int] = SimpleQueue()
         self._again = False
         signal.signal(signal.SIGTERM, self._handle)
         signal.signal(signal.SIGINT, self._handle)
-        signal.signal(signal.SIGHUP, lambda number, frame: self._asked.put(number))
+        signal.signal(signal.SIGHUP, lambda number, frame: self._signals.put(number))
 
     def wait(self, on_hangup: Callable[[], None] = lambda: None) -> None:
         """Wait for a stop signal, which may have arrived already. Call ``on_hangup`` for each SIGHUP."""
         while True:
             try:
                 # Wake regularly: if another thread receives the signal, its handler runs only once this thread does.
-                if self._asked.get(timeout=POLL_SECONDS) != signal.SIGHUP:
+                if self._signals.get(timeout=POLL_SECONDS) != signal.SIGHUP:
                     return
             except Empty:
                 continue
@@ -42,7 +42,7 @@ class StopSignal:
         if self._again:
             raise KeyboardInterrupt
         self._again = True
-        self._asked.put(number)
+        self._signals.put(number)
 
 
 def leave(*, at_once: bool) -> None:

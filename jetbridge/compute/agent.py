@@ -15,7 +15,7 @@ from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices import cleaning
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.pci.replacement import replace_devices
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import interface as interfaces
 from jetbridge.compute.operations import power, recovery, resume
@@ -166,7 +166,7 @@ class ComputeAgent:
 
     def _queue_report(self, work: Callable[[], None]) -> None:
         if self.host.placement is not None and not self._retired:
-            self._reports.ask(f"host {self.host.name}", work)
+            self._reports.submit(f"host {self.host.name}", work)
 
     def _clean(self) -> None:
         """Start the cleaner for released devices."""
@@ -307,7 +307,7 @@ class ComputeAgent:
             server = store.server(self.host, uuid)
             if server is None or server.task_state not in wanted or server.host != self.host.name:
                 message = f"Server {uuid} is not on host {self.host.name} any more, or its task has changed"
-                logger.info("%s", message, extra=about(context, uuid))
+                logger.info("%s", message, extra=log_fields(context, uuid))
                 self.host.database.write(
                     lambda conn: actions.finish(conn, uuid, context.request_id, error=message, now=self.host.now())
                 )
@@ -342,7 +342,7 @@ class ComputeAgent:
                 uuid,
                 self.host.name,
                 error,
-                extra=about(context, uuid),
+                extra=log_fields(context, uuid),
             )
         self._follow_up()
         self._record_pending_stop(uuid)
@@ -514,7 +514,7 @@ class ComputeAgent:
                     uuid,
                     self.host.name,
                     info.state if info else "gone",
-                    extra=about(None, uuid),
+                    extra=log_fields(None, uuid),
                 )
 
     # --- database lookups ---

@@ -10,7 +10,7 @@ from jetbridge.compute import firmware, ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.holders import known_guests
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, request_specs, server_groups, servers, time_limits
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -140,7 +140,7 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
         server.uuid,
         host.name,
         host.connection.folders.path(server.folder),
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
 
 
@@ -173,5 +173,5 @@ def _warn_of_shared_cpus(context: RequestContext, node: ComputeNode, claim: Clai
             "Host %s has no [compute]cpu_dedicated_set, and server %s has dedicated CPUs: guests with shared CPUs run on them too",
             node.host,
             claim.server.uuid,
-            extra=about(context, claim.server.uuid),
+            extra=log_fields(context, claim.server.uuid),
         )

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from jetbridge.compute import space
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -184,6 +184,6 @@ def _same_image(host: AgentHost, context: RequestContext, base: Path) -> Path | 
     try:
         local = host.image_files.fetch(context, base.name.partition(".")[0]).path
     except JetbridgeError as error:
-        logger.info("Copying image %s from the source host instead: %s", base.name, error, extra=about(context))
+        logger.info("Copying image %s from the source host instead: %s", base.name, error, extra=log_fields(context))
         return None
     return local if local.name == base.name else None

@@ -15,7 +15,7 @@ from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, qua
 from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.holders import devices_of
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import aggregates, interfaces, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
@@ -169,7 +169,7 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         facts=_device_facts(host, context, claim, devices),
     )
     for warning in translation.warnings:
-        logger.warning("%s", warning, extra=about(context, server.uuid))
+        logger.warning("%s", warning, extra=log_fields(context, server.uuid))
     return build_domain(translation.guest)
 
 
@@ -251,7 +251,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 server.uuid,
                 host.name,
                 error.message,
-                extra=about(context, server.uuid),
+                extra=log_fields(context, server.uuid),
             )
             time.sleep(HELD_SECONDS)
         else:

@@ -21,10 +21,10 @@ class ExternalEvents:
         with self._arrived:
             return self._count.setdefault(server_uuid, 0)
 
-    def wait(self, server_uuid: str, seen: int, seconds: float) -> int:
-        """Wait until the count exceeds ``seen`` or the timeout ends, and return the count."""
+    def wait(self, server_uuid: str, event_count: int, seconds: float) -> int:
+        """Wait until the count exceeds ``event_count`` or the timeout ends, and return the count."""
         with self._arrived:
-            self._arrived.wait_for(lambda: self._count.get(server_uuid, 0) > seen, seconds)
+            self._arrived.wait_for(lambda: self._count.get(server_uuid, 0) > event_count, seconds)
             return self._count.get(server_uuid, 0)
 
     def forget(self, server_uuid: str) -> None:

@@ -6,7 +6,7 @@ import logging
 from dataclasses import dataclass
 
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
@@ -95,7 +95,10 @@ def back_up(host: AgentHost, server_uuid: str) -> None:
             _copy(host, definition)
     except HypervisorError as error:
         logger.warning(
-            "Could not copy the firmware state of server %s: %s", server_uuid, error, extra=about(None, server_uuid)
+            "Could not copy the firmware state of server %s: %s",
+            server_uuid,
+            error,
+            extra=log_fields(None, server_uuid),
         )
 
 

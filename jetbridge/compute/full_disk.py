@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import AuditFinding
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import power
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.space import MIB, size_text
@@ -60,14 +60,14 @@ def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:
             if resume and info is not None and info.io_error:
                 with host.library(None, "resume_domain", uuid, domain=info.name):
                     host.connection.resume_domain(info.name)
-                logger.info("Resumed server %s: host %s has space again", uuid, host.name, extra=about(None, uuid))
+                logger.info("Resumed server %s: host %s has space again", uuid, host.name, extra=log_fields(None, uuid))
                 info = power.info_of(host, server)
             paused = info is not None and info.io_error
             if power.record_state(host, server, info, task_ended=False) and paused:
                 logger.error(
-                    "Server %s is paused: the disk of host %s is full", uuid, host.name, extra=about(None, uuid)
+                    "Server %s is paused: the disk of host %s is full", uuid, host.name, extra=log_fields(None, uuid)
                 )
         except JetbridgeError as error:
-            logger.error("Server %s was paused by a full disk: %s", uuid, error, extra=about(None, uuid))
+            logger.error("Server %s was paused by a full disk: %s", uuid, error, extra=log_fields(None, uuid))
             return True
     return paused

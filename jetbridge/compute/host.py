@@ -161,6 +161,6 @@ class AgentHost:
         )
 
 
-def about(context: RequestContext | None, server: str | None = None) -> dict[str, str | None]:
+def log_fields(context: RequestContext | None, server: str | None = None) -> dict[str, str | None]:
     """Return the ``extra`` fields of a log record."""
     return {"request_id": context.request_id if context else None, "server": server}

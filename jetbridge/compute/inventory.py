@@ -14,7 +14,7 @@ from jetbridge.compute.devices.accelerator.inventory import check_owners
 from jetbridge.compute.devices.base import Scan
 from jetbridge.compute.devices.vgpu.cards import vgpu_claims
 from jetbridge.compute.holders import RUNNING, known_guests
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.survey import follow_renumbering, log_health, survey_host, warn_of_absent_nvlink_devices
 from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.config.settings import Settings
@@ -85,7 +85,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
             "Discovery on host %s failed: %s. Its devices are unknown: none is offered, none is freed, until a pass succeeds",
             host.name,
             probe.error,
-            extra=about(None),
+            extra=log_fields(None),
         )
     if probe.survey is not None:
         follow_renumbering(host, probe.survey.reports)
@@ -98,7 +98,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
         driver.discover(node, Scan(probe.documents, probe.reports), starting=starting)
     for warning in result.warnings:
         if warning.new or starting:
-            logger.warning("Host %s: %s", host.name, warning.text, extra=about(None, warning.server))
+            logger.warning("Host %s: %s", host.name, warning.text, extra=log_fields(None, warning.server))
     if result.created or result.removed:
         logger.info(
             "Host %s: %d devices new, %d changed, %d removed",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 
 from jetbridge.compute.holders import uses_folder
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
@@ -28,7 +28,7 @@ def leave_note(host: AgentHost, claim: Claim) -> None:
             "Could not describe server %s in its folder: %s",
             claim.server.uuid,
             error,
-            extra=about(None, claim.server.uuid),
+            extra=log_fields(None, claim.server.uuid),
         )
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound
@@ -98,7 +98,7 @@ def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending
     if not lost:
         return
     text = f"Added by hand and not kept: {_names(lost)}. No file outside the guest folder was deleted."
-    logger.warning("Server %s: %s", uuid, text, extra=about(context, uuid))
+    logger.warning("Server %s: %s", uuid, text, extra=log_fields(context, uuid))
 
     def write(conn: Connection) -> None:
         actions.start_event(conn, uuid, context.request_id, EVENT, host=host.name, now=host.now())

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import servers
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model.context import RequestContext
@@ -41,7 +41,7 @@ def reserve_name(host: AgentHost, context: RequestContext | None, server: Server
         host.name,
         server.uuid,
         name,
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
     return replace(server, instance_name=name)
 

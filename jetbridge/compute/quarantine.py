@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import device_health
 from jetbridge.errors import JetbridgeError, NotFound
 from jetbridge.model.claim import Claim
@@ -33,7 +33,7 @@ def set_enabled(host: AgentHost, context: RequestContext, address: str, reason: 
         raise NotFound(f"Host {host.name} offers no device {address}. See `jetbridge devices --host {host.name}`.")
     verb, note = "enabled" if enabled else "disabled", reason or "no reason given"
     logger.info(
-        "User %s %s device %s of host %s: %s", context.user, verb, address, host.name, note, extra=about(context)
+        "User %s %s device %s of host %s: %s", context.user, verb, address, host.name, note, extra=log_fields(context)
     )
 
 

@@ -14,7 +14,7 @@ from functools import partial
 from jetbridge.compute import claims, firmware, ownership, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import build, delete
 from jetbridge.compute.operations.power import info_of, record_state, state_changes
 from jetbridge.compute.operations.registry import RECOVERY, REPAIRS
@@ -77,12 +77,12 @@ def _recover_operations(host: AgentHost, dead_owners: Collection[str]) -> None:
     with host.database.read() as conn:
         running = operations.running(conn, host=host.name)
     timed_out = host.now() - timedelta(seconds=host.settings.service_down_time)
-    for seen in running:
-        with host.locks.try_hold(seen.instance_uuid) as free:
-            if not free or seen.kind not in RECOVERY:
+    for listed in running:
+        with host.locks.try_hold(listed.instance_uuid) as free:
+            if not free or listed.kind not in RECOVERY:
                 continue
             with host.database.read() as conn:
-                operation = operations.get(conn, seen.id)
+                operation = operations.get(conn, listed.id)
             if operation.state != "running" or operation.host != host.name or operation.step is None:
                 continue
             # A running operation of this process holds the server's lock, unless it was returned to the conductor.
@@ -106,7 +106,7 @@ def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
                     "Server %s was deleted or left host %s: removing its guest",
                     claim.server.uuid,
                     host.name,
-                    extra=about(None, claim.server.uuid),
+                    extra=log_fields(None, claim.server.uuid),
                 )
                 claims.remove_guest(host, None, claim)
                 removed.append(claim)
@@ -128,7 +128,7 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
                 info.name,
                 host.name,
                 info.uuid,
-                extra=about(None, info.uuid),
+                extra=log_fields(None, info.uuid),
             )
             ownership.destroy_domain(host, None, info.uuid)
             ownership.undefine_domain(host, None, info.uuid)
@@ -143,19 +143,19 @@ def _resume_tasks(host: AgentHost, view: HostView, starting: bool) -> bool:
     """Finish lost deletes and end other lost tasks. Return whether there were any."""
     resumed = False
     cutoff = host.now() - timedelta(seconds=host.settings.service_down_time)
-    for seen in view.servers.values():
-        last_change = seen.updated_at or seen.created_at
-        if seen.task_state is None or seen.uuid in view.busy or not (starting or last_change < cutoff):
+    for listed in view.servers.values():
+        last_change = listed.updated_at or listed.created_at
+        if listed.task_state is None or listed.uuid in view.busy or not (starting or last_change < cutoff):
             continue
-        with host.locks.try_hold(seen.uuid) as free:
-            server = store.server(host, seen.uuid) if free else None
-            if server is None or server.task_state != seen.task_state or server.compute_node_id != view.node.id:
+        with host.locks.try_hold(listed.uuid) as free:
+            server = store.server(host, listed.uuid) if free else None
+            if server is None or server.task_state != listed.task_state or server.compute_node_id != view.node.id:
                 continue
             if store.is_busy(host, server.uuid):
                 continue
             resumed = True
             if server.task_state is TaskState.DELETING:
-                logger.info("Resuming the delete of server %s", server.uuid, extra=about(None, server.uuid))
+                logger.info("Resuming the delete of server %s", server.uuid, extra=log_fields(None, server.uuid))
                 delete.resume(host, server)
             elif server.vm_state is VmState.BUILDING:
                 build.recover_unrecorded(host, server)
@@ -163,7 +163,7 @@ def _resume_tasks(host: AgentHost, view: HostView, starting: bool) -> bool:
                 _end_actions(host, server)  # before the task ends, because a new request may then start an action
                 record_state(host, server, info_of(host, server), task_ended=True)
                 logger.warning(
-                    "Task %s of server %s was lost", server.task_state, server.uuid, extra=about(None, server.uuid)
+                    "Task %s of server %s was lost", server.task_state, server.uuid, extra=log_fields(None, server.uuid)
                 )
 
     return resumed
@@ -194,7 +194,7 @@ def _end_lost_actions(host: AgentHost, view: HostView, starting: bool) -> None:
                 logger.warning(
                     "A request for server %s was interrupted; marking its action as failed",
                     uuid,
-                    extra=about(None, uuid),
+                    extra=log_fields(None, uuid),
                 )
 
 
@@ -219,14 +219,18 @@ def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:
 
 def _follow_domains(host: AgentHost, view: HostView) -> None:
     """Update each server's state from its domain. A missing domain counts as stopped."""
-    for seen in view.servers.values():
-        info = view.domains.get(seen.uuid)
-        if seen.task_state is not None or seen.uuid in view.busy or not state_changes(seen, info, task_ended=False):
+    for listed in view.servers.values():
+        info = view.domains.get(listed.uuid)
+        if (
+            listed.task_state is not None
+            or listed.uuid in view.busy
+            or not state_changes(listed, info, task_ended=False)
+        ):
             continue
-        if seen.vm_state is VmState.ERROR and seen.launched_at is None:
+        if listed.vm_state is VmState.ERROR and listed.launched_at is None:
             continue  # a failed build stays in ERROR, even if its guest could not be stopped
-        with host.locks.try_hold(seen.uuid) as free:
-            server = store.server(host, seen.uuid) if free else None
+        with host.locks.try_hold(listed.uuid) as free:
+            server = store.server(host, listed.uuid) if free else None
             if server is None or server.task_state is not None or server.compute_node_id != view.node.id:
                 continue
             info = info_of(host, server)  # the view may be older than the server
@@ -237,5 +241,5 @@ def _follow_domains(host: AgentHost, view: HostView) -> None:
                     host.name,
                     server.vm_state,
                     info.state if info else "gone",
-                    extra=about(None, server.uuid),
+                    extra=log_fields(None, server.uuid),
                 )

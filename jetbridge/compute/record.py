@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, faults, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, error_text
@@ -75,7 +75,7 @@ def operation_failed(
         server_uuid,
         host.name,
         message,
-        extra=about(context, server_uuid),
+        extra=log_fields(context, server_uuid),
         exc_info=None if isinstance(error, JetbridgeError) else error,
     )
 

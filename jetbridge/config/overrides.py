@@ -48,9 +48,9 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             if named is not None:
                 family, about = named
                 setting = replace(_named_setting(family, section, name, origin), group=section)
-                said = converted(setting, _texts(setting, value, origin), origin)
+                parsed = converted(setting, _texts(setting, value, origin), origin)
                 known = changes.get(family.field, getattr(settings, family.field))
-                changes[family.field] = family.with_option(known, about, setting.field, said)
+                changes[family.field] = family.with_option(known, about, setting.field, parsed)
                 origins[family.prefix + about, setting.name] = origin
                 continue
             setting = _setting(section, name, origin)

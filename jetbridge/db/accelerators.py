@@ -225,10 +225,10 @@ def _find(conn: Connection, *conditions: sa.ColumnElement[bool]) -> tuple[Accele
 
 
 def _run_queries(
-    conn: Connection, asked: tuple[Select[Any], Select[Any]], values: Mapping[str, object]
+    conn: Connection, queries: tuple[Select[Any], Select[Any]], values: Mapping[str, object]
 ) -> tuple[Accelerator, ...]:
     """Run the queries of ``_queries``. The handle query is skipped if there are no accelerators, as on most hosts."""
-    of_accelerators, of_handles = asked
+    of_accelerators, of_handles = queries
     rows = conn.execute(of_accelerators, values).all()
     if not rows:
         return ()

@@ -72,11 +72,11 @@ class FairLock:
 
 @dataclass
 class _Work(Generic[T]):
-    """One call of ``write``. If ``answered``, ``answer`` comes from an attempt whose commit may have succeeded."""
+    """One call of ``write``. If ``has_result``, ``result`` comes from an attempt whose commit may have succeeded."""
 
     fn: Callable[[Connection], T]
-    answered: bool = False
-    answer: T | None = None
+    has_result: bool = False
+    result: T | None = None
 
     @cached_property
     def token(self) -> str:
@@ -180,15 +180,15 @@ class Database:
         try:
             commits.insert(connection, work.token)
         except IntegrityError:
-            if not work.answered:
+            if not work.has_result:
                 raise
             connection.rollback()
-            return work.answer  # type: ignore[return-value]  # the earlier run was committed after all
-        work.answered = False
-        work.answer = work.fn(connection)
-        work.answered = True
+            return work.result  # type: ignore[return-value]  # the earlier run was committed after all
+        work.has_result = False
+        work.result = work.fn(connection)
+        work.has_result = True
         connection.commit()
-        return work.answer
+        return work.result
 
     def change_schema(self, fn: Callable[[Connection], T]) -> T:
         """Run a schema change like ``write``, in one process at a time.
@@ -200,9 +200,9 @@ class Database:
         with self.engine.connect() as connection:
             try:
                 self._wait_for_other_changes(connection)
-                answer = fn(connection)
+                result = fn(connection)
                 connection.commit()
-                return answer
+                return result
             finally:
                 connection.invalidate()  # closing the session releases MariaDB's lock, even after an error
 

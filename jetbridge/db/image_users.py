@@ -28,14 +28,14 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
     A server that is back on a host no longer counts. The conductor may then delete its image through the Image API.
     """
     undecided = [each for each in operations.unfinished(conn) if each.step != "finish"]
-    away = sa.or_(_i.host.is_(None), _i.uuid.in_([each.instance_uuid for each in undecided]))
+    off_host = sa.or_(_i.host.is_(None), _i.uuid.in_([each.instance_uuid for each in undecided]))
     users = [
         _user(row, Use.SNAPSHOT if each.kind == "snapshot" else Use.DISK, each.details.get("source"))
         for each in undecided
         if each.details.get("image_id") == image_id
         for row in conn.execute(_LIVING.where(_i.uuid == each.instance_uuid))
     ]
-    return users + [_user(row, Use.DISK) for row in conn.execute(_LIVING.where(_i.shelved_image == image_id, away))]
+    return users + [_user(row, Use.DISK) for row in conn.execute(_LIVING.where(_i.shelved_image == image_id, off_host))]
 
 
 def _readers(conn: Connection, image_id: str) -> Iterator[ImageUser]:

@@ -264,8 +264,8 @@ def dead(
     conn: Connection, *, now: datetime, service_down_time: int, dead_owners: Collection[str] = ()
 ) -> tuple[Operation, ...]:
     """Return the running operations whose heartbeat timed out or whose process is in ``dead_owners``."""
-    silent = _t.heartbeat < now - timedelta(seconds=service_down_time)
-    condition = sa.or_(silent, _t.owner.in_(sorted(dead_owners))) if dead_owners else silent
+    timed_out = _t.heartbeat < now - timedelta(seconds=service_down_time)
+    condition = sa.or_(timed_out, _t.owner.in_(sorted(dead_owners))) if dead_owners else timed_out
     query = sa.select(builds).where(_t.state == "running", condition).order_by(_t.id)
     return tuple(_operation(row) for row in conn.execute(query))
 

@@ -110,10 +110,12 @@ def up(conn: Connection, now: datetime, service_down_time: int) -> frozenset[str
     return frozenset(host for host, agent in computes(conn).items() if agent.is_alive(now, service_down_time))
 
 
-def unavailable(conn: Connection, binary: str, silent_since: datetime) -> dict[str, Service]:
+def unavailable(conn: Connection, binary: str, heartbeat_cutoff: datetime) -> dict[str, Service]:
     """Return, by host, the services that are disabled, forced down or lack a recent heartbeat: usually few."""
     query = (
-        sa.select(services).where(_t.binary == binary, _t.deleted == 0, _is_unavailable(silent_since)).order_by(_t.id)
+        sa.select(services)
+        .where(_t.binary == binary, _t.deleted == 0, _is_unavailable(heartbeat_cutoff))
+        .order_by(_t.id)
     )
     return {row.host: _service(row) for row in conn.execute(query)}
 
@@ -131,8 +133,8 @@ class ServiceCounts:
     unavailable: int
 
 
-def counts(conn: Connection, binary: str, silent_since: datetime) -> ServiceCounts:
-    count, newest, sick = conn.execute(_COUNTS, {"kind": binary, "since": silent_since}).one()
+def counts(conn: Connection, binary: str, heartbeat_cutoff: datetime) -> ServiceCounts:
+    count, newest, sick = conn.execute(_COUNTS, {"kind": binary, "since": heartbeat_cutoff}).one()
     return ServiceCounts(count, newest or 0, int(sick or 0))
 
 
@@ -142,8 +144,8 @@ def hosts_of(conn: Connection, binary: str) -> frozenset[str]:
     return frozenset(conn.execute(query).scalars())
 
 
-def _is_unavailable(silent_since: datetime | sa.BindParameter[datetime]) -> sa.ColumnElement[bool]:
-    return sa.or_(_t.disabled, _t.forced_down, _t.last_seen_up.is_(None), _t.last_seen_up < silent_since)
+def _is_unavailable(heartbeat_cutoff: datetime | sa.BindParameter[datetime]) -> sa.ColumnElement[bool]:
+    return sa.or_(_t.disabled, _t.forced_down, _t.last_seen_up.is_(None), _t.last_seen_up < heartbeat_cutoff)
 
 
 _COMPUTES = sa.select(services).where(_t.binary == COMPUTE, _t.deleted == 0).order_by(_t.id)

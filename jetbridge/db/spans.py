@@ -16,14 +16,14 @@ from jetbridge.model.span import Span
 
 _t = spans.c
 
-_KEEP = spans.insert()
+_INSERT = spans.insert()
 
 MAX_REQUESTS = 100
 
 
 def insert(conn: Connection, ended: Sequence[Span]) -> None:
     if ended:
-        conn.execute(_KEEP, [_values(span) for span in ended])
+        conn.execute(_INSERT, [_values(span) for span in ended])
 
 
 def of_requests(conn: Connection, request_ids: Collection[str]) -> tuple[Span, ...]:

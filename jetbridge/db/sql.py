@@ -196,12 +196,12 @@ def _explained(message: str, query: str) -> str:
 def _columns(word: str, query: str) -> str:
     """Suggest a similar column name, and list the columns of the tables that the query names."""
     words = set(re.findall(r"\w+", query.lower()))
-    asked = {name: table.columns.keys() for name, table in metadata.tables.items() if name in words}
-    names = {column for columns in asked.values() for column in columns}
+    named_tables = {name: table.columns.keys() for name, table in metadata.tables.items() if name in words}
+    names = {column for columns in named_tables.values() for column in columns}
     near = difflib.get_close_matches(word, sorted(names), n=1)
     text = f"; did you mean {near[0]}?" if near else ""
     return text + "".join(
-        f"; the columns of {name} are {', '.join(columns)}" for name, columns in sorted(asked.items())
+        f"; the columns of {name} are {', '.join(columns)}" for name, columns in sorted(named_tables.items())
     )
 
 

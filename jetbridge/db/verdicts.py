@@ -18,7 +18,7 @@ from jetbridge.reasons import Reason
 
 _t = verdicts.c
 
-_KEEP = verdicts.insert()
+_INSERT = verdicts.insert()
 _NEWEST = sa.select(sa.func.max(_t.attempt)).where(_t.instance_uuid == sa.bindparam("server"))
 _OF_SERVER = sa.select(verdicts).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
 
@@ -59,7 +59,7 @@ def store(
         for group in groups
     ]
     if rows:
-        conn.execute(_KEEP, rows)
+        conn.execute(_INSERT, rows)
 
 
 def of_server(conn: Connection, instance_uuid: str) -> tuple[StoredVerdict, ...]:

@@ -68,8 +68,10 @@ class PasswordEntry:
     @property
     def line(self) -> str:
         """The entry as a line of a password file."""
-        who = self.principal
-        return ":".join([who.user_name, self.bcrypt_hash.decode(), who.project_name, ",".join(sorted(who.roles))])
+        principal = self.principal
+        return ":".join(
+            [principal.user_name, self.bcrypt_hash.decode(), principal.project_name, ",".join(sorted(principal.roles))]
+        )
 
 
 def read_password_file(path: Path) -> Mapping[str, PasswordEntry]:

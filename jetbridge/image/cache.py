@@ -98,12 +98,12 @@ class ImageCache:
     def upload_folder(self) -> Path | None:
         return None
 
-    def _require_room(self, size: int) -> None:
+    def _require_space(self, size: int) -> None:
         if refusal := measure(self.folder, self.min_free_mb).refusal(size):
             raise OSError(refusal)
 
     def _download(self, context: RequestContext | None, image: Mapping[str, Any], entry: Path) -> None:
-        self._require_room(image["size"] or 0)
+        self._require_space(image["size"] or 0)
         logger.info("Downloading image %s (%s bytes) to %s", image["id"], image["size"], entry)
         algorithm, expected = _checksum(image) or ("md5", None)
         digest = hashlib.new(algorithm)
@@ -112,7 +112,7 @@ class ImageCache:
             with open(partial, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
                 for chunk in self.client.download(context, image["id"]):
                     digest.update(chunk)
-                    self._require_room(len(chunk))
+                    self._require_space(len(chunk))
                     file.write(chunk)
                 file.flush()
                 os.fsync(file.fileno())
@@ -126,7 +126,7 @@ class ImageCache:
                 )
             inspect(partial, image["disk_format"])
             if image["disk_format"] in CONVERTED_FORMATS:
-                self.convert(partial, image["disk_format"], _converted(entry), self._require_room)
+                self.convert(partial, image["disk_format"], _converted(entry), self._require_space)
                 _converted(entry).replace(partial)
             restrict(partial)
             partial.replace(entry)

@@ -243,7 +243,7 @@ class ImageDirectory:
         max_bytes = None if owners else self.max_bytes
         _check_size(expected_bytes or 0, max_bytes)
         require_space(allowance, expected_bytes or 0)
-        self._require_room(image_id, expected_bytes or 0)
+        self._require_space(image_id, expected_bytes or 0)
 
         def reserve(image: Image) -> Image:
             if image.status is not ImageStatus.QUEUED:
@@ -266,7 +266,7 @@ class ImageDirectory:
                 upload.write(chunk)
             return upload.finish()
 
-    def _require_room(self, image_id: str, size: int) -> None:
+    def _require_space(self, image_id: str, size: int) -> None:
         # The built-in image is exempt, because the service must start on a nearly full disk.
         if image_id != TINY_ID and (refusal := self.space().refusal(size)):
             raise TooLarge(f"Image {image_id} does not fit: {refusal}.")
@@ -446,7 +446,7 @@ class Upload:
         size = self._digest.size + len(chunk)
         _check_size(size, self._max_bytes)
         require_space(self._allowance, size)
-        self._directory._require_room(self.image.id, len(chunk))
+        self._directory._require_space(self.image.id, len(chunk))
         with self._disk_errors():
             self._file.write(chunk)
         self._digest.update(chunk)

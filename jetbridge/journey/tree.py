@@ -24,17 +24,17 @@ def steps(spans: Sequence[Span], server: str | None = None) -> tuple[Step, ...]:
         parent = span.parent_id if span.parent_id in known else None  # the children of a lost span become roots
         children.setdefault(parent, []).append(span)
 
-    def about(span: Span) -> bool:
+    def is_relevant(span: Span) -> bool:
         return (
             server is None
             or span.server in (None, server)
             or "servers" in span.essentials
-            or any(about(child) for child in children.get(span.span_id, ()))
+            or any(is_relevant(child) for child in children.get(span.span_id, ()))
         )
 
     def walk(parent: str | None, depth: int) -> Iterator[Step]:
         for span in children.get(parent, ()):
-            if about(span):
+            if is_relevant(span):
                 yield Step(depth, span)
                 yield from walk(span.span_id, depth + 1)
 

@@ -1,7 +1,7 @@
 """Computes vGPU capacity per card.
 
-Every VF reports room for one vGPU until the card is full, so the VF counts cannot be summed. Capacity is the lowest of
-the VFs' room, the type's limit per card and ``max_instances``. It is never below the number of existing vGPUs.
+Every VF reports one free vGPU slot until the card is full, so the VF counts cannot be summed. Capacity is the lowest of
+the VFs' free slots, the type's limit per card and ``max_instances``. It is never below the number of existing vGPUs.
 """
 
 from __future__ import annotations
@@ -108,15 +108,15 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
     missing = Counter(
         vgpu.parent for vgpu in mine if not any(instance.active and vgpu.is_(instance) for instance in here)
     )
-    room: dict[str, int] = {}
+    free_slots: dict[str, int] = {}
     limit = None
     for parent in parents:
         offer = parent.offer(kind.id)
         assert offer is not None
         # Reserve a slot for each vGPU that is recorded but does not exist yet.
-        room[parent.name] = max(0, offer.available - missing[parent.name])
+        free_slots[parent.name] = max(0, offer.available - missing[parent.name])
         limit = offer.limit  # a per-card limit, so every function reports the same value
-    creatable = sum(room.values())
+    creatable = sum(free_slots.values())
     if limit is not None:
         creatable = min(creatable, max(0, limit - len(foreign) - len(mine)))
     share = Share(
@@ -128,7 +128,7 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
         idle=0,
         foreign=len(foreign),
         creatable=creatable,
-        room=room,
+        room=free_slots,
     )
     return replace(share, idle=len(idle_of(share, mine)))
 

@@ -122,10 +122,10 @@ def _address(name: str, written: str, facts: HostFacts) -> str:
 
 def _check_classes(types: Mapping[str, VgpuType], by_address: Mapping[str, str], facts: HostFacts) -> None:
     """Reject two types with one resource class on a card. A card is one provider, so only the class separates them."""
-    seen: dict[tuple[str, str], str] = {}
+    known: dict[tuple[str, str], str] = {}
     for address, name in by_address.items():
         card, resource_class = facts.card_of(address), types[name].resource_class
-        other = seen.setdefault((card, resource_class), name)
+        other = known.setdefault((card, resource_class), name)
         if other != name:
             raise InvalidLibvirtMdevConfig(
                 reason=f"functions of card {card} are listed for the types {other} and {name}, both of resource class"

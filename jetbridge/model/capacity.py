@@ -26,7 +26,7 @@ def capacity_refusals(
     (``max_unit``). The NUMA fit checks dedicated CPUs. If the host separates shared from dedicated CPUs, the guest's
     unpinned vCPUs must also fit in the shared set.
     """
-    asked = [
+    demands = [
         ("cpu", "VCPUs", flavor.vcpus, state.vcpus, 0, state.vcpus_used, state.cpu_allocation_ratio),
         (
             "ram",
@@ -50,9 +50,9 @@ def capacity_refusals(
     if (parted := _shared_cpus(state)) is not None:
         total, used = parted
         wanted = flavor.vcpus - _pinned(topology)
-        asked.append(("cpu", "shared VCPUs", wanted, total, 0, used, state.cpu_allocation_ratio))
+        demands.append(("cpu", "shared VCPUs", wanted, total, 0, used, state.cpu_allocation_ratio))
     reasons = []
-    for rule, unit, wanted, total, reserved, used, ratio in asked:
+    for rule, unit, wanted, total, reserved, used, ratio in demands:
         free = int((total - reserved) * ratio) - used
         if wanted == 0:
             continue

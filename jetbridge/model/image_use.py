@@ -1,4 +1,4 @@
-"""The rule for images: what a server needs cannot be deleted, overwritten or changed."""
+"""The rule for images: an image that a server needs cannot be deleted, overwritten or changed."""
 
 from __future__ import annotations
 

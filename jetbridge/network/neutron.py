@@ -40,15 +40,15 @@ class NeutronPorts:
             raise NotFound(noun="Network", key=key)
         if len(found) > 1:
             raise Invalid(f"There are several networks of the name {key!r}: give the id.")
-        (seen,) = found
-        full = client.request("GET", f"networks/{seen['id']}")["network"] if context and context.token else seen
+        (visible,) = found
+        full = client.request("GET", f"networks/{visible['id']}")["network"] if context and context.token else visible
         if not full.keys() & {"provider:network_type", "segments"}:
             client.require_roles()
         if full.get("segments") and _network(full).physical_network is None:
             raise Invalid(f"No segment of network {full['id']} has a physical network: give it one.")
-        subnets = client.list("subnets", network_id=seen["id"]) if full.get("subnets") else []
+        subnets = client.list("subnets", network_id=visible["id"]) if full.get("subnets") else []
         # An RBAC rule makes a network shared for some projects only.
-        return replace(_network(full), shared=bool(seen.get("shared")), subnets=tuple(map(_subnet, subnets)))
+        return replace(_network(full), shared=bool(visible.get("shared")), subnets=tuple(map(_subnet, subnets)))
 
     @retried
     def port(self, port_id: str) -> Port:

@@ -85,8 +85,8 @@ def _fit_cells(
         return fit(pools, requests, AffinityCells(near, sockets), providers)
 
     def fit_on_nodes(near: frozenset[int]) -> ScoredChoice | None:
-        answer = served(near)
-        return (effect(pools, requests, answer, near), answer) if isinstance(answer, Choice) else None
+        result = served(near)
+        return (effect(pools, requests, result, near), result) if isinstance(result, Choice) else None
 
     cells = ordered_cells(host, guest, pools, devices.by_request(), packing, fit_on_nodes)
     plans = _plans(cells, guest, limits)
@@ -192,13 +192,13 @@ def _placement(
                 return devices.explained(anywhere)
 
     def served(placed: Sequence[int]) -> Choice | None:
-        answer = serve(placed)
-        return answer if isinstance(answer, Choice) else None
+        result = serve(placed)
+        return result if isinstance(result, Choice) else None
 
     groups = [cell.socket for cell in cells] if devices.by_socket else None
     demands = [*near, *devices.demands(cells)]
-    most = min(MAX_PLACEMENTS, MAX_TRIES // devices.orders)
-    better = find_placement(fits, devices.fingerprints(cells), served, most, groups=groups, demands=demands)
+    limit = min(MAX_PLACEMENTS, MAX_TRIES // devices.orders)
+    better = find_placement(fits, devices.fingerprints(cells), served, limit, groups=groups, demands=demands)
     if better is None:
         return Refusal((*devices.explained(first).reasons, *far_networks(networks)))
     return better

@@ -38,8 +38,8 @@ def with_networks(
     check_physnets(physnets, sections)
     cells = () if topology is None else topology.cells
     known = {cell.id for cell in cells}
-    said = [(f"neutron_physnet_{name}", sections[name].numa_nodes) for name in physnets]
-    for section, nodes in (*said, ("neutron_tunnel", tunnel_nodes)):
+    configured = [(f"neutron_physnet_{name}", sections[name].numa_nodes) for name in physnets]
+    for section, nodes in (*configured, ("neutron_tunnel", tunnel_nodes)):
         for node in nodes:
             if node not in known:
                 has = f"only has {', '.join(map(str, sorted(known)))}" if known else "reports none"

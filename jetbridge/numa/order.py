@@ -43,10 +43,10 @@ def ordered_cells(
     def rank(cell: HostCell) -> tuple[float, ...]:
         free_memory = cell.memory_mb - cell.memory_usage_mb
         free_cpus = -cell.cpu_usage if shared else len(cell.pinnable - cell.pinned)
-        room = (free_cpus, free_memory) if packing else (-free_cpus, -free_memory)
+        free = (free_cpus, free_memory) if packing else (-free_cpus, -free_memory)
         requested = free_cards(pool for pool in here[cell.id] if id(pool) in serving)
         first = effects.get(cell.id) or (inf, -has[cell.id])
-        return (*first, *requested, *free_cards(here[cell.id]), *room)
+        return (*first, *requested, *free_cards(here[cell.id]), *free)
 
     return tuple(sorted(host.cells, key=rank))
 

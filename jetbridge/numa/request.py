@@ -150,63 +150,63 @@ def _clean(value: str | None) -> str | None:
     return None if value is None else str(value).strip()
 
 
-def _one_of(asked: FlavorImageSetting, value: str, words: Iterable[str]) -> str:
+def _one_of(setting: FlavorImageSetting, value: str, words: Iterable[str]) -> str:
     """Return ``value`` if it is in ``words``. Otherwise raise an error that names the flavor or image field."""
     if value in words:
         return value
-    fault = asked if value == asked.value else FlavorImageSetting(asked.name, None, asked.image)
+    fault = setting if value == setting.value else FlavorImageSetting(setting.name, None, setting.image)
     raise fault.refusal(f"use one of {', '.join(words)}")
 
 
-def _cpu_policy(asked: FlavorImageSetting) -> CpuPolicy | None:
+def _cpu_policy(setting: FlavorImageSetting) -> CpuPolicy | None:
     """Return the flavor's policy, or else the image's. The image may not demand more pinning than the flavor."""
     words = [str(policy) for policy in CpuPolicy]
     flavor, image = (
-        None if text is None else CpuPolicy(_one_of(asked, text, words)) for text in (asked.flavor, asked.image)
+        None if text is None else CpuPolicy(_one_of(setting, text, words)) for text in (setting.flavor, setting.image)
     )
     if flavor is CpuPolicy.SHARED and image in (CpuPolicy.MIXED, CpuPolicy.DEDICATED):
-        raise asked.image_refusal("use a flavor that doesn't fix the CPU policy, or one that pins")
+        raise setting.image_refusal("use a flavor that doesn't fix the CPU policy, or one that pins")
     if flavor is CpuPolicy.MIXED and image is CpuPolicy.DEDICATED:
-        raise asked.image_refusal("use a flavor with hw:cpu_policy=dedicated")
+        raise setting.image_refusal("use a flavor with hw:cpu_policy=dedicated")
     policy = flavor or image
     if policy is CpuPolicy.MIXED and flavor is None:
         # Only a flavor can set the mask that mixed needs.
-        raise asked.refusal("mixed needs hw:cpu_dedicated_mask, which only a flavor can give: set both in the flavor")
+        raise setting.refusal("mixed needs hw:cpu_dedicated_mask, which only a flavor can give: set both in the flavor")
     return policy
 
 
-def _thread_policy(asked: FlavorImageSetting, pins: bool) -> ThreadPolicy | None:
+def _thread_policy(setting: FlavorImageSetting, pins: bool) -> ThreadPolicy | None:
     words = [str(policy) for policy in ThreadPolicy]
-    for text in (asked.flavor, asked.image):
+    for text in (setting.flavor, setting.image):
         if text is not None:
-            _one_of(asked, text, words)
-    value = asked.value
+            _one_of(setting, text, words)
+    value = setting.value
     if value is None:
         return None
     if not pins:
-        raise asked.refusal(
+        raise setting.refusal(
             "a thread policy needs pinned CPUs: set hw:cpu_policy=dedicated (or mixed), or leave it out"
         )
     # A flavor's prefer overrides the image.
-    if asked.flavor != ThreadPolicy.PREFER:
-        asked.agreed()
+    if setting.flavor != ThreadPolicy.PREFER:
+        setting.agreed()
     return ThreadPolicy(value)
 
 
-def _emulator_policy(asked: FlavorImageSetting, pins: bool) -> tuple[bool, bool]:
+def _emulator_policy(setting: FlavorImageSetting, pins: bool) -> tuple[bool, bool]:
     """Return the flags (isolate, share)."""
-    value = asked.agreed()
+    value = setting.agreed()
     if value is None:
         return False, False
-    _one_of(asked, value, ("isolate", "share"))
+    _one_of(setting, value, ("isolate", "share"))
     if value == "isolate" and not pins:
-        raise asked.refusal("isolated emulator threads need pinned CPUs: set hw:cpu_policy=dedicated (or mixed)")
+        raise setting.refusal("isolated emulator threads need pinned CPUs: set hw:cpu_policy=dedicated (or mixed)")
     return value == "isolate", value == "share"
 
 
-def _dedicated_cpus(asked: FlavorImageSetting, policy: CpuPolicy | None, vcpus: int) -> frozenset[int]:
+def _dedicated_cpus(setting: FlavorImageSetting, policy: CpuPolicy | None, vcpus: int) -> frozenset[int]:
     everything = frozenset(range(vcpus))
-    if asked.flavor is None:
+    if setting.flavor is None:
         if policy is CpuPolicy.MIXED:
             raise InvalidNumaRequest(
                 field="hw:cpu_policy",
@@ -215,45 +215,53 @@ def _dedicated_cpus(asked: FlavorImageSetting, policy: CpuPolicy | None, vcpus: 
             )
         return everything if policy is CpuPolicy.DEDICATED else frozenset()
     if policy is not CpuPolicy.MIXED:
-        raise asked.refusal("a mask needs hw:cpu_policy=mixed: set it, or remove the mask")
+        raise setting.refusal("a mask needs hw:cpu_policy=mixed: set it, or remove the mask")
     # A mask of exclusions alone (^0-1) means all CPUs but these.
-    text = f"0-{vcpus - 1},{asked.flavor}" if asked.flavor.startswith("^") else asked.flavor
-    mask = _cpu_list(asked, text)
+    text = f"0-{vcpus - 1},{setting.flavor}" if setting.flavor.startswith("^") else setting.flavor
+    mask = _cpu_list(setting, text)
     if mask - everything:
-        raise asked.refusal(f"the flavor has guest CPUs 0 to {vcpus - 1}")
+        raise setting.refusal(f"the flavor has guest CPUs 0 to {vcpus - 1}")
     if not mask or mask == everything:
-        raise asked.refusal("a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none")
+        raise setting.refusal(
+            "a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none"
+        )
     return mask
 
 
-def _page_request(asked: FlavorImageSetting) -> str | None:
+def _page_request(setting: FlavorImageSetting) -> str | None:
     """Return one of ``PAGE_WORDS`` or a size in KiB. An image may choose only if the flavor has large or any."""
-    flavor = None if asked.flavor is None else _page_size(asked, asked.flavor)
-    image = None if asked.image is None else _page_size(FlavorImageSetting(asked.name, None, asked.image), asked.image)
+    flavor = None if setting.flavor is None else _page_size(setting, setting.flavor)
+    image = (
+        None
+        if setting.image is None
+        else _page_size(FlavorImageSetting(setting.name, None, setting.image), setting.image)
+    )
     if image is None or image == flavor:
         return flavor
     if flavor in ("large", "any"):
         return image
-    raise asked.image_refusal("an image may choose a page size only when the flavor has hw:mem_page_size=large or any")
+    raise setting.image_refusal(
+        "an image may choose a page size only when the flavor has hw:mem_page_size=large or any"
+    )
 
 
-def _page_size(asked: FlavorImageSetting, text: str) -> str:
+def _page_size(setting: FlavorImageSetting, text: str) -> str:
     if text in PAGE_WORDS:
         return text
     match = _PAGE_SIZE.fullmatch(text)
     if match is None or int(match["number"]) == 0:
-        raise asked.refusal("use small, large, any, or a size such as 2048 (KiB), 2MB or 1GB")
+        raise setting.refusal("use small, large, any, or a size such as 2048 (KiB), 2MB or 1GB")
     return str(int(match["number"]) * _UNITS_KIB[(match["unit"] or "").upper()])
 
 
-def _node_count(asked: FlavorImageSetting, vcpus: int) -> int | None:
-    value = asked.agreed()
+def _node_count(setting: FlavorImageSetting, vcpus: int) -> int | None:
+    value = setting.agreed()
     if value is None:
         return None
     if not _NUMBER.fullmatch(value) or int(value) < 1:
-        raise asked.refusal("use a whole number from 1 on")
+        raise setting.refusal("use a whole number from 1 on")
     if int(value) > vcpus:
-        raise asked.refusal(f"the flavor has {vcpus} VCPUs and every node needs at least one")
+        raise setting.refusal(f"the flavor has {vcpus} VCPUs and every node needs at least one")
     return int(value)
 
 
@@ -270,8 +278,8 @@ def _check_cell_numbers(settings: _Settings, nodes: int | None) -> None:
 
 def _check_both_or_neither(settings: _Settings, nodes: int) -> None:
     both = (settings["numa_cpus.0"], settings["numa_mem.0"])
-    present = [asked for asked in both if asked.value is not None]
-    missing = [asked for asked in both if asked.value is None]
+    present = [setting for setting in both if setting.value is not None]
+    missing = [setting for setting in both if setting.value is None]
     if nodes > 1 and present and missing:
         raise present[0].refusal(
             f"give {missing[0].flavor_field.removesuffix('0')}N for every node too, or neither of the two"
@@ -279,7 +287,7 @@ def _check_both_or_neither(settings: _Settings, nodes: int) -> None:
 
 
 def _cpus_per_cell(settings: _Settings, nodes: int, vcpus: int) -> Sequence[frozenset[int]]:
-    given = _given_per_cell(settings, "numa_cpus", nodes)
+    given = _settings_per_cell(settings, "numa_cpus", nodes)
     if given is None:
         if vcpus % nodes:
             raise settings["numa_nodes"].refusal(
@@ -288,25 +296,25 @@ def _cpus_per_cell(settings: _Settings, nodes: int, vcpus: int) -> Sequence[froz
         each = vcpus // nodes
         return [frozenset(range(number * each, (number + 1) * each)) for number in range(nodes)]
     cells: list[frozenset[int]] = []
-    seen: frozenset[int] = frozenset()
-    for asked, text in given:
-        cpus = _cpu_list(asked, text)
+    assigned: frozenset[int] = frozenset()
+    for setting, text in given:
+        cpus = _cpu_list(setting, text)
         if not cpus:
-            raise asked.refusal("a node needs at least one CPU")
+            raise setting.refusal("a node needs at least one CPU")
         if cpus - frozenset(range(vcpus)):
-            raise asked.refusal(f"the flavor has guest CPUs 0 to {vcpus - 1}")
-        if cpus & seen:
-            raise asked.refusal(f"CPU {min(cpus & seen)} is in another node already")
-        seen |= cpus
+            raise setting.refusal(f"the flavor has guest CPUs 0 to {vcpus - 1}")
+        if cpus & assigned:
+            raise setting.refusal(f"CPU {min(cpus & assigned)} is in another node already")
+        assigned |= cpus
         cells.append(cpus)
-    if len(seen) < vcpus:
-        left = min(frozenset(range(vcpus)) - seen)
+    if len(assigned) < vcpus:
+        left = min(frozenset(range(vcpus)) - assigned)
         raise given[-1][0].refusal(f"CPU {left} is in no node: every one of the flavor's {vcpus} VCPUs needs one")
     return cells
 
 
 def _memory_per_cell(settings: _Settings, nodes: int, memory_mb: int) -> Sequence[int]:
-    given = _given_per_cell(settings, "numa_mem", nodes)
+    given = _settings_per_cell(settings, "numa_mem", nodes)
     if given is None:
         if memory_mb % nodes:
             raise settings["numa_nodes"].refusal(
@@ -314,29 +322,29 @@ def _memory_per_cell(settings: _Settings, nodes: int, memory_mb: int) -> Sequenc
             )
         return [memory_mb // nodes] * nodes
     cells = []
-    for asked, text in given:
+    for setting, text in given:
         if not _NUMBER.fullmatch(text) or int(text) < 1:
-            raise asked.refusal("use a whole number of MiB, 1 or more")
+            raise setting.refusal("use a whole number of MiB, 1 or more")
         cells.append(int(text))
     if sum(cells) != memory_mb:
         raise given[-1][0].refusal(f"the nodes have {sum(cells)} MiB together, the flavor has {memory_mb}")
     return cells
 
 
-def _given_per_cell(settings: _Settings, name: str, nodes: int) -> Sequence[tuple[FlavorImageSetting, str]] | None:
+def _settings_per_cell(settings: _Settings, name: str, nodes: int) -> Sequence[tuple[FlavorImageSetting, str]] | None:
     """Return the setting and its value for every node, or None if no node sets it."""
     asked_for = [settings[f"{name}.{number}"] for number in range(nodes)]
-    given = [(asked, text) for asked in asked_for if (text := asked.agreed()) is not None]
+    given = [(setting, text) for setting in asked_for if (text := setting.agreed()) is not None]
     if not given:
         return None
-    for asked in asked_for:
-        if asked.value is None:
-            raise given[0][0].refusal(f"{asked.flavor_field} is missing: give it for every node")
+    for setting in asked_for:
+        if setting.value is None:
+            raise given[0][0].refusal(f"{setting.flavor_field} is missing: give it for every node")
     return given
 
 
-def _cpu_list(asked: FlavorImageSetting, text: str) -> frozenset[int]:
+def _cpu_list(setting: FlavorImageSetting, text: str) -> frozenset[int]:
     try:
         return parse_cpu_list(text)
     except ValueError as error:
-        raise asked.refusal(str(error)) from None
+        raise setting.refusal(str(error)) from None

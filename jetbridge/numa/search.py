@@ -57,7 +57,7 @@ class Demand:
 
 
 class SearchBound(JetbridgeError):
-    """The search reached its bound without an answer."""
+    """The search reached its bound without a result."""
 
     template = "the search for a placement reached its bound"
 
@@ -81,23 +81,23 @@ def find_placement(
     """
     guests, hosts = len(fits), len(classes)
     groups = groups or [None] * hosts
-    seen = [
+    signatures = [
         (tuple(row[host] for row in fits), *((one.has[host], one.shared and one.shared[host]) for one in demands))
         for host in range(hosts)
     ]
-    alike = _Symmetry(groups, list(zip(classes, seen, strict=True)))
+    alike = _Symmetry(groups, list(zip(classes, signatures, strict=True)))
     dead: set[Hashable] = set()
     # Coarser classes for pruning, based only on ``fits`` and the demands.
-    plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, seen)
+    plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, signatures)
     ways: dict[Hashable, bool] = {}
-    most_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
-    looked_at = 0
+    max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
+    examined = 0
 
     def open_to(placed: tuple[int, ...]) -> bool:
         """Return whether the partial placement can be completed so that it meets all demands."""
         state = plain.state(placed)
         if state not in ways:
-            if len(ways) == most_ways:
+            if len(ways) == max_ways:
                 raise SearchBound
             rest = fits[len(placed) :]
             ways[state] = (
@@ -116,17 +116,17 @@ def find_placement(
                 yield (*placed, host)
 
     def descend(placed: tuple[int, ...]) -> tuple[tuple[int, ...], Result] | None:
-        nonlocal looked_at
+        nonlocal examined
         state = alike.state(placed)
         if state in dead or not open_to(placed):
             return None
         if len(placed) == guests:
-            looked_at += 1
-            if looked_at > max_placements:
+            examined += 1
+            if examined > max_placements:
                 raise SearchBound
-            answer = accept(placed)
-            if answer is not None:
-                return placed, answer
+            result = accept(placed)
+            if result is not None:
+                return placed, result
         else:
             for deeper in further(placed, alike.classes):
                 found = descend(deeper)
@@ -170,11 +170,11 @@ def matchable(fits: Sequence[Sequence[bool]], closed: frozenset[int]) -> bool:
     """Return whether every row can have its own column outside ``closed``, using Kuhn's augmenting paths."""
     owner: dict[int, int] = {}
 
-    def augment(guest: int, seen: set[int]) -> bool:
+    def augment(guest: int, visited: set[int]) -> bool:
         for host, works in enumerate(fits[guest]):
-            if works and host not in closed and host not in seen:
-                seen.add(host)
-                if host not in owner or augment(owner[host], seen):
+            if works and host not in closed and host not in visited:
+                visited.add(host)
+                if host not in owner or augment(owner[host], visited):
                     owner[host] = guest
                     return True
         return False

@@ -105,8 +105,8 @@ def described(taken: Sequence[tuple[Pool, int]]) -> str:
     if not common:
         return devices if count == 1 else f"{devices} (no group holds {count})"
     # Name the fabric, which is the closest link whatever its size, and then the narrowest group.
-    told = dict.fromkeys([*(group for group in common if group.level is Level.FABRIC), common[-1]])
-    groups = ", ".join(f"{count} of {group.size} on {_WORDS[group.level]} {group.name}" for group in told)
+    named_groups = dict.fromkeys([*(group for group in common if group.level is Level.FABRIC), common[-1]])
+    groups = ", ".join(f"{count} of {group.size} on {_WORDS[group.level]} {group.name}" for group in named_groups)
     return f"{devices} ({groups})"
 
 

@@ -16,10 +16,10 @@ Cost = Callable[[Choice], tuple[int, ...]]
 
 def constrained(pools: Sequence[Pool], fit: Fitter, cost: Cost) -> Choice | Refusal:
     """Fit the requests. If they take partitioned GPUs, return the cheapest choice that is exactly one partition."""
-    answer = _with_whole_cards(pools, fit)
-    count = 0 if isinstance(answer, Refusal) else len(_partitioned_gpus(answer))
+    result = _with_whole_cards(pools, fit)
+    count = 0 if isinstance(result, Refusal) else len(_partitioned_gpus(result))
     if not count:
-        return answer
+        return result
     free = _by_address(pools)
     known = list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
     whole = [each for each in known if free.keys() >= {*each.gpus, *each.switches}]
@@ -40,18 +40,18 @@ def constrained(pools: Sequence[Pool], fit: Fitter, cost: Cost) -> Choice | Refu
 def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:
     """Fit again without each chosen device that lacks a function it depends on."""
     reasons: list[Reason] = []
-    while isinstance(answer := fit(pools), Choice):
+    while isinstance(result := fit(pools), Choice):
         free = _by_address(pools)
-        for request_id, takes in answer.takes.items():
+        for request_id, takes in result.takes.items():
             companions = [each for take in takes if take.pool.wiring for each in take.pool.wiring.companions]
-            answer = _with_extras(answer, request_id, companions, free)
-        taken = _by_address([take.pool for take in answer.taken])
+            result = _with_extras(result, request_id, companions, free)
+        taken = _by_address([take.pool for take in result.taken])
         unusable = {address: reason for address, pool in taken.items() if (reason := _lacks(pool, taken))}
         if not unusable:
-            return answer
+            return result
         reasons += unusable.values()
         pools = [pool for pool in pools if pool.dev_type in VIRTUAL or pool.address not in unusable]
-    return Refusal((reasons[0],)) if reasons else answer
+    return Refusal((reasons[0],)) if reasons else result
 
 
 def _lacks(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:

@@ -49,7 +49,7 @@ class Status(enum.StrEnum):
 
 
 class Condition(enum.StrEnum):
-    """What Jetbridge knows beyond the status. Only devices in condition OK are offered."""
+    """A device's usability, recorded in addition to its status. Only devices in condition OK are offered."""
 
     OK = "ok"
     CLEANING = "cleaning"

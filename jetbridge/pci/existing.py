@@ -52,11 +52,11 @@ def in_all(
     requests are skipped, because they name no ids. ``existing`` is called only if a request has an alias. ``classes``
     maps request ids to their Placement resource class; devices of other classes do not count.
     """
-    told: dict[str, str | None] = {}
-    for request, of_it, given in _by_request(requests, existing, classes or {}):
+    texts: dict[str, str | None] = {}
+    for request, of_it, exposed in _by_request(requests, existing, classes or {}):
         alias, named = str(request.alias_name), " or ".join(sorted(_types(request)))
-        told[alias] = _counted(alias, given) if given else _withheld(alias, of_it, named) if of_it else None
-    return told
+        texts[alias] = _counted(alias, exposed) if exposed else _withheld(alias, of_it, named) if of_it else None
+    return texts
 
 
 def with_devices(
@@ -66,7 +66,7 @@ def with_devices(
 ) -> frozenset[str]:
     """Return the aliases that select existing devices, free or not. The arguments are those of ``in_all``."""
     found = _by_request(requests, existing, classes or {})
-    return frozenset(str(request.alias_name) for request, _, given in found if given)
+    return frozenset(str(request.alias_name) for request, _, exposed in found if exposed)
 
 
 def _by_request(

@@ -205,7 +205,7 @@ def dependency(situation: FitContext, before: Candidates, after: Candidates) -> 
 
 def numa(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     request, cells = situation.request, situation.cells
-    assert cells is not None  # without cells this step takes nothing away
+    assert cells is not None  # without cells this step removes no device
     guest = _nodes(cells.chosen)
     if request.policy is NumaPolicy.SOCKET and None in cells.sockets.values():
         rule = f"policy socket needs every host node's socket, and the host doesn't report it (guest on {guest})"

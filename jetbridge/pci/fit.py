@@ -62,11 +62,11 @@ def fit(
     cost = partial(_cost, cells=cells)
 
     def in_pairs(among: Sequence[Pool]) -> Choice | Refusal:
-        answer = jointly(among)
-        if len(requests) < 2 or isinstance(answer, Refusal) or not unpaired(answer):
-            return answer
+        result = jointly(among)
+        if len(requests) < 2 or isinstance(result, Refusal) or not unpaired(result):
+            return result
         wanted = PoolMatcher(requests, providers)
-        return paired(answer, [pool for pool in among if wanted.users(pool)], jointly, cost)
+        return paired(result, [pool for pool in among if wanted.users(pool)], jointly, cost)
 
     return constrained(pools, in_pairs, cost) if any(pool.wiring for pool in pools) else in_pairs(pools)
 
@@ -88,11 +88,11 @@ def _jointly(
     teams = _identical_groups(requests, providers)
     if len(teams) == len(requests):
         return _in_some_order(pools, requests, cells, providers)
-    answer = _in_some_order(
+    result = _in_some_order(
         pools, [replace(team[0], count=sum(each.count for each in team)) for team in teams], cells, providers
     )
-    if isinstance(answer, Choice):
-        return _shared_out(answer, teams)
+    if isinstance(result, Choice):
+        return _shared_out(result, teams)
     first = _attempt(pools, requests, cells, providers)  # names the one request that got too few
     return first if isinstance(first, Choice) else first.refusal
 
@@ -152,21 +152,23 @@ def _in_some_order(
     if supply.is_short_of(order):
         return first.refusal
     orders = islice(permutations(order), MAX_ORDERS)
-    asked = [_request_key(request, providers) for request in requests]
-    tried = {tuple(asked)}
+    request_keys = [_request_key(request, providers) for request in requests]
+    tried = {tuple(request_keys)}
     while last.served and len(tried) < MAX_ORDERS:
         if supply.is_short_of(order[: last.served + 1]):
             break
         moved = (order[last.served], *order[: last.served], *order[last.served + 1 :])
-        following = next((one for one in chain([moved], orders) if tuple(asked[at] for at in one) not in tried), None)
+        following = next(
+            (one for one in chain([moved], orders) if tuple(request_keys[at] for at in one) not in tried), None
+        )
         if following is None:
             break
         order = following
-        tried.add(tuple(asked[at] for at in order))
-        answer = _attempt(pools, [requests[at] for at in order], cells, providers)
-        if isinstance(answer, Choice):
-            return Choice({request.request_id: answer.takes[request.request_id] for request in requests})
-        last = answer
+        tried.add(tuple(request_keys[at] for at in order))
+        result = _attempt(pools, [requests[at] for at in order], cells, providers)
+        if isinstance(result, Choice):
+            return Choice({request.request_id: result.takes[request.request_id] for request in requests})
+        last = result
     return first.refusal
 
 
@@ -174,12 +176,12 @@ def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | 
     """Return why ``fit`` would refuse the requests, or None. For a single request, skip device selection if possible."""
     if len(requests) == 1 and _clearly_fits(pools, requests[0]):
         return None
-    answer: Choice | Candidates | Refusal
+    result: Choice | Candidates | Refusal
     if any(pool.wiring for pool in pools):
-        answer = fit(pools, requests)
+        result = fit(pools, requests)
     else:
-        answer = _alone(pools, requests[0]) if len(requests) == 1 else _jointly(pools, requests)
-    return answer if isinstance(answer, Refusal) else None
+        result = _alone(pools, requests[0]) if len(requests) == 1 else _jointly(pools, requests)
+    return result if isinstance(result, Refusal) else None
 
 
 def _clearly_fits(pools: Sequence[Pool], request: PciRequest) -> bool:

@@ -27,7 +27,7 @@ _DEVICE_FAULTS = (
 
 
 class DeviceState(NamedTuple):
-    """What sysfs shows of a function beyond its node device."""
+    """A function's sysfs attributes that its node device lacks."""
 
     responds: bool = True
     fatal_errors: int = 0

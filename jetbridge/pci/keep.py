@@ -31,7 +31,7 @@ def owned_by(devices: Iterable[PciDevice], claim_uuid: str) -> Owned:
 def fit_keeping(pools: Sequence[Pool], owned: Owned, fit: Callable[[Sequence[Pool]], F | Refusal]) -> F | Refusal:
     """Return the fit with the most ``owned`` devices, which ``pools`` count as free. It refuses only if ``fit`` does.
 
-    ``fit`` knows no owners, so it is offered fewer and fewer of the other devices.
+    ``fit`` ignores ownership, so it is called repeatedly, each time with fewer of the devices that the server does not own.
     """
     if not owned:
         return fit(pools)
@@ -41,28 +41,28 @@ def fit_keeping(pools: Sequence[Pool], owned: Owned, fit: Callable[[Sequence[Poo
         counts = ((pool, min(pool.count, (own + others)[pool_key(pool)])) for pool in pools)
         return fit([replace(pool, count=count) for pool, count in counts if count])
 
-    def fewest_others(answer: F) -> F:
-        others = _taken(answer) - own
+    def fewest_others(result: F) -> F:
+        others = _taken(result) - own
         smaller = (fit_with(others - Counter([key])) for key in others)
         better = next((each for each in smaller if not isinstance(each, Refusal)), None)
-        return answer if better is None else fewest_others(better)
+        return result if better is None else fewest_others(better)
 
-    def rank(answer: F) -> tuple[int, int]:
-        return -(_taken(answer) & own).total(), distance([take.pool for take in answer.choice.taken])
+    def rank(result: F) -> tuple[int, int]:
+        return -(_taken(result) & own).total(), distance([take.pool for take in result.choice.taken])
 
-    if not isinstance(answer := fit_with(Counter()), Refusal):
-        return answer
+    if not isinstance(result := fit_with(Counter()), Refusal):
+        return result
     # The first fit may use an NVLink partition or NUMA node that holds none of the server's devices, so try the others
     # too.
     offered, options = Counter({pool_key(pool): pool.count for pool in pools}) - own, []
-    while not isinstance(answer := fit_with(offered), Refusal):
-        options.append(fewest_others(answer))
-        for key in _taken(answer) - own:
+    while not isinstance(result := fit_with(offered), Refusal):
+        options.append(fewest_others(result))
+        for key in _taken(result) - own:
             del offered[key]
-        if not offered or not _taken(answer) - own:
+        if not offered or not _taken(result) - own:
             break
-    return min(options, key=rank) if options else answer
+    return min(options, key=rank) if options else result
 
 
-def _taken(answer: HasChoice) -> Counter[Hashable]:
-    return Counter(pool_key(take.pool) for take in answer.choice.taken for _ in range(take.count))
+def _taken(result: HasChoice) -> Counter[Hashable]:
+    return Counter(pool_key(take.pool) for take in result.choice.taken for _ in range(take.count))

@@ -64,14 +64,14 @@ def _limited(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], 
             offered[key] += count
         if count:
             kept.append(replace(pool, count=count))
-    answer = fit(kept)
-    if not isinstance(answer, Choice):
+    result = fit(kept)
+    if not isinstance(result, Choice):
         return None
     originals = {pool_key(pool): pool for pool in pools}
     return Choice(
         {
             request_id: tuple(PoolPick(originals[pool_key(take.pool)], take.count) for take in takes)
-            for request_id, takes in answer.takes.items()
+            for request_id, takes in result.takes.items()
         }
     )
 

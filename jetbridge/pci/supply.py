@@ -52,8 +52,8 @@ class Supply:
         """Sum the weighted supply, counting each card either whole or as VFs, whichever is more."""
         whole, parts = Counter[str](), Counter[str]()
         for pool, users in self._shares:
-            asking = users.intersection(chosen)
-            if asking:
+            requesters = users.intersection(chosen)
+            if requesters:
                 counts = parts if pool.dev_type in VIRTUAL else whole
-                counts[pool.address] += pool.count * (1 if asking.isdisjoint(self._whole) else weight)
+                counts[pool.address] += pool.count * (1 if requesters.isdisjoint(self._whole) else weight)
         return sum((whole | parts).values())  # the maximum per card

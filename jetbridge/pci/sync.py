@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from jetbridge.errors import PciConfigInvalidSpec
-from jetbridge.pci import device as life
+from jetbridge.pci import device as device_states
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.device_spec import DeviceSpec, first_match
@@ -77,7 +77,7 @@ def synchronise(
     that is gone, or that no line matches any more, is removed when free and held (condition lost) while in use.
     Raises ``PciDeviceWrongAddressFormat`` when the report holds text that is not a PCI address.
     """
-    before = {device.address: device for device in existing if device.status not in life.GONE}
+    before = {device.address: device for device in existing if device.status not in device_states.GONE}
     reported, matched, skipped = _matched(reports, specs)
     after: dict[str, PciDevice] = {}
     warnings: list[SyncWarning] = []
@@ -89,13 +89,13 @@ def synchronise(
             after[address] = replace(device, condition=Condition.LOST)
             warning = _lost_warning(device, reported.get(address))
         else:
-            after[address] = life.remove(before, address)[address]
+            after[address] = device_states.remove(before, address)[address]
             warning = None
         if warning:
             warnings.append(warning)
     for address in sorted(matched.keys() - before.keys()):
         after[address] = create_device(*matched[address], compute_node_id, new_uuid)
-    after.update(life.settled(after))
+    after.update(device_states.settled(after))
     return SyncResult(
         created=tuple(device for address, device in after.items() if address not in before),
         updated=tuple(
@@ -122,19 +122,19 @@ def after_free(
     changed: dict[str, PciDevice] = {}
     for address in addresses:
         device = current[address]
-        if device.owned or device.status in life.GONE:
+        if device.owned or device.status in device_states.GONE:
             continue
         stale = device.stale_update
         if device.condition is Condition.LOST:
-            changed.update(life.remove(current, address))
+            changed.update(device_states.remove(current, address))
         elif stale is not None:
             spec = first_match(specs, stale)
             if spec is None:
-                changed.update(life.remove(current, address))
+                changed.update(device_states.remove(current, address))
             else:
                 changed[address] = replace(update_device(device, stale, spec), stale_update=None)
         current.update(changed)
-    settled = life.settled(current)
+    settled = device_states.settled(current)
     return {**changed, **settled}
 
 

@@ -21,7 +21,7 @@ USED, RESERVED, CLEANED = "used", "reserved", "cleaned"
 
 
 class Clearance(enum.StrEnum):
-    """What may declare the function clean, besides ``jetbridge devices clean``."""
+    """The means that may declare the function clean, besides ``jetbridge devices clean``."""
 
     CLEANER = "cleaner"
     PLACEMENT = "placement"  # an operator lowers the provider's reservation

@@ -82,20 +82,20 @@ class PlacementClient:
         Raises ``PlacementRefused`` if another provider has the UUID or the name.
         """
         body = {"uuid": uuid, "name": name, **({} if parent_uuid is None else {"parent_provider_uuid": parent_uuid})}
-        answer = self._send("POST", "/resource_providers", body=body)
-        if answer.status_code == 409:
+        response = self._send("POST", "/resource_providers", body=body)
+        if response.status_code == 409:
             known = self.provider_named(name)
             if known is not None and known.uuid == uuid:
                 return known
-        return _checked(answer).read(_provider)
+        return _checked(response).read(_provider)
 
     def delete_provider(self, uuid: str) -> None:
         """Delete a provider if it exists. Raises ``PlacementInventoryInUse`` if it has allocations."""
-        answer = self._send("DELETE", f"/resource_providers/{quoted(uuid)}")
-        if answer.status_code == 409:
-            raise PlacementInventoryInUse(reason=detail_of(answer))
-        if answer.status_code != 404:
-            _checked(answer)
+        response = self._send("DELETE", f"/resource_providers/{quoted(uuid)}")
+        if response.status_code == 409:
+            raise PlacementInventoryInUse(reason=detail_of(response))
+        if response.status_code != 404:
+            _checked(response)
 
     def _providers(self, query: Mapping[str, str]) -> tuple[ProviderRecord, ...]:
         return _checked(self._send("GET", "/resource_providers", query=query)).read(_providers)
@@ -104,8 +104,8 @@ class PlacementClient:
 
     def inventories(self, uuid: str) -> tuple[int, Mapping[str, Mapping[str, Any]]]:
         """Return the provider's generation, and its inventories by class."""
-        answer = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/inventories"))
-        return answer.read(lambda content: (content["resource_provider_generation"], content["inventories"]))
+        response = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/inventories"))
+        return response.read(lambda content: (content["resource_provider_generation"], content["inventories"]))
 
     def set_inventories(self, uuid: str, generation: int, inventories: Mapping[str, Mapping[str, Any]]) -> int:
         """Replace all inventories, and return the new generation.
@@ -117,13 +117,13 @@ class PlacementClient:
 
     def usages(self, uuid: str) -> Resources:
         """Return the allocated amount of each class."""
-        answer = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/usages"))
-        usages: Resources = answer.read(lambda content: content["usages"])
+        response = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/usages"))
+        usages: Resources = response.read(lambda content: content["usages"])
         return usages
 
     def traits(self, uuid: str) -> tuple[int, frozenset[str]]:
-        answer = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/traits"))
-        return answer.read(lambda content: (content["resource_provider_generation"], frozenset(content["traits"])))
+        response = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/traits"))
+        return response.read(lambda content: (content["resource_provider_generation"], frozenset(content["traits"])))
 
     def set_traits(self, uuid: str, generation: int, traits: frozenset[str]) -> int:
         """Replace all traits, and return the new generation.
@@ -137,8 +137,8 @@ class PlacementClient:
         """Return the names that Placement lacks. Its standard traits are those of its own os-traits release."""
         if not names:
             return names
-        answer = _checked(self._send("GET", "/traits", query={"name": f"in:{','.join(sorted(names))}"}))
-        return names - answer.read(lambda content: frozenset(content["traits"]))
+        response = _checked(self._send("GET", "/traits", query={"name": f"in:{','.join(sorted(names))}"}))
+        return names - response.read(lambda content: frozenset(content["traits"]))
 
     def ensure_class(self, name: str) -> None:
         """Create a custom resource class unless it exists."""
@@ -150,30 +150,30 @@ class PlacementClient:
 
     def aggregates(self, uuid: str) -> frozenset[str]:
         """Return the UUIDs of the provider's own aggregates, not those of its root."""
-        answer = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/aggregates"))
-        return answer.read(lambda content: frozenset(content["aggregates"]))
+        response = _checked(self._send("GET", f"/resource_providers/{quoted(uuid)}/aggregates"))
+        return response.read(lambda content: frozenset(content["aggregates"]))
 
     def set_membership(self, uuid: str, aggregate: str, *, member: bool) -> None:
         """Add a provider to one aggregate or remove it, keeping its other aggregates. A missing provider is skipped."""
         path = f"/resource_providers/{quoted(uuid)}/aggregates"
         for _ in range(CONFLICT_TRIES):
-            answer = self._send("GET", path)
-            if answer.status_code == 404:
+            response = self._send("GET", path)
+            if response.status_code == 404:
                 return
-            body = _checked(answer).read(lambda content: {**content, "aggregates": list(content["aggregates"])})
+            body = _checked(response).read(lambda content: {**content, "aggregates": list(content["aggregates"])})
             body["aggregates"] = [other for other in body["aggregates"] if other != aggregate] + [aggregate] * member
-            answer = self._send("PUT", path, body=body)
-            if answer.status_code != 409:
+            response = self._send("PUT", path, body=body)
+            if response.status_code != 409:
                 break
-        _checked(answer)
+        _checked(response)
 
-    def _changed(self, uuid: str, answer: PlacementResponse) -> int:
-        if answer.status_code == 409:
-            code, detail = error_of(answer)
+    def _changed(self, uuid: str, response: PlacementResponse) -> int:
+        if response.status_code == 409:
+            code, detail = error_of(response)
             if code == IN_USE or "in use" in detail:
                 raise PlacementInventoryInUse(reason=detail)
             raise PlacementGenerationConflict(provider=uuid, reason=detail)
-        new: int = _checked(answer).read(lambda content: content["resource_provider_generation"])
+        new: int = _checked(response).read(lambda content: content["resource_provider_generation"])
         return new
 
     # --- candidates and allocations ---
@@ -198,26 +198,26 @@ class PlacementClient:
             aggregates.append(f"!in:{','.join(sorted(group.outside_of))}")
         if aggregates:
             query["member_of"] = aggregates
-        answer = self._send("GET", "/resource_providers", query=query)
-        if answer.status_code == 400:
-            unknown = _unknown_names(detail_of(answer), group)
+        response = self._send("GET", "/resource_providers", query=query)
+        if response.status_code == 400:
+            unknown = _unknown_names(detail_of(response), group)
             if unknown and unknown <= group.forbidden:  # no provider has an unknown trait, so it need not be forbidden
                 return self.eligible_providers(replace(group, forbidden=group.forbidden - unknown), root_uuid)
             if unknown:
                 raise PlacementUnknownName(names=", ".join(sorted(unknown)))
-        return _checked(answer).read(_providers)
+        return _checked(response).read(_providers)
 
     def summaries(self) -> tuple[ProviderSummary, ...]:
         """Return all providers of the hosts that have free memory. Since 1.29 a summary covers a candidate's whole tree."""
-        answer = self._send("GET", "/allocation_candidates", query={"resources": "MEMORY_MB:1"})
-        return _checked(answer).read(_summaries)
+        response = self._send("GET", "/allocation_candidates", query={"resources": "MEMORY_MB:1"})
+        return _checked(response).read(_summaries)
 
     def provider_allocations(self, uuid: str) -> Mapping[str, Resources]:
         """Return the provider's allocations by consumer, or nothing if the provider does not exist."""
-        answer = self._send("GET", f"/resource_providers/{quoted(uuid)}/allocations")
-        if answer.status_code == 404:
+        response = self._send("GET", f"/resource_providers/{quoted(uuid)}/allocations")
+        if response.status_code == 404:
             return {}
-        return _checked(answer).read(_resources)
+        return _checked(response).read(_resources)
 
     def allocations(self, consumer: str) -> ConsumerAllocations:
         return _checked(self._send("GET", f"/allocations/{quoted(consumer)}")).read(_consumer)
@@ -239,12 +239,12 @@ class PlacementClient:
         body = _written(ConsumerAllocations(generation, project, user, by_provider))
         settled = False
         for _ in range(CONFLICT_TRIES):
-            answer = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
-            if answer.status_code == 204:
+            response = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
+            if response.status_code == 204:
                 return
-            code, detail = error_of(answer)
-            if answer.status_code not in (400, 409):
-                _checked(answer)
+            code, detail = error_of(response)
+            if response.status_code not in (400, 409):
+                _checked(response)
             if code != CONCURRENT:
                 raise PlacementConflict(reason=detail)
             if CONSUMER_CONFLICT in detail:
@@ -289,11 +289,11 @@ class PlacementClient:
                 consumer: _written(self._taken_over(consumer, change) if attempt else change)
                 for consumer, change in changes.items()
             }
-            answer = self._send("POST", "/allocations", body=body)
-            if answer.status_code not in (400, 409):
-                _checked(answer)
+            response = self._send("POST", "/allocations", body=body)
+            if response.status_code not in (400, 409):
+                _checked(response)
                 return
-            code, detail = error_of(answer)
+            code, detail = error_of(response)
             if code != CONCURRENT:
                 break
             self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
@@ -302,12 +302,12 @@ class PlacementClient:
     def delete_allocations(self, consumer: str) -> None:
         """Delete a consumer's allocations, if it has any."""
         for _ in range(CONFLICT_TRIES):
-            answer = self._send("DELETE", f"/allocations/{quoted(consumer)}")
-            if answer.status_code != 409:
+            response = self._send("DELETE", f"/allocations/{quoted(consumer)}")
+            if response.status_code != 409:
                 break
             self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
-        if answer.status_code != 404:
-            _checked(answer)
+        if response.status_code != 404:
+            _checked(response)
 
     def reshape(
         self,
@@ -318,20 +318,22 @@ class PlacementClient:
 
         Raises ``PlacementGenerationConflict``, ``PlacementInventoryInUse``, ``PlacementConflict``.
         """
-        answer = self._reshape(inventories, allocations)
+        response = self._reshape(inventories, allocations)
         new = any(of.generation is None for of in allocations.values())
-        if answer.status_code == 409 and new and CONSUMER_CONFLICT in detail_of(answer):
+        if response.status_code == 409 and new and CONSUMER_CONFLICT in detail_of(response):
             self.transport.pause(SETTLE_SECONDS)
-            answer = self._reshape(inventories, {name: self._taken_over(name, of) for name, of in allocations.items()})
-        if answer.status_code == 409:
-            code, detail = error_of(answer)
+            response = self._reshape(
+                inventories, {name: self._taken_over(name, of) for name, of in allocations.items()}
+            )
+        if response.status_code == 409:
+            code, detail = error_of(response)
             if code == IN_USE:
                 raise PlacementInventoryInUse(reason=detail)
             if code == CONCURRENT:
                 raise PlacementGenerationConflict(provider=", ".join(inventories), reason=detail)
             raise PlacementConflict(reason=detail)
-        if answer.status_code != 204:
-            _checked(answer)
+        if response.status_code != 204:
+            _checked(response)
 
     def _reshape(
         self,
@@ -356,8 +358,8 @@ class PlacementClient:
         if wanted.generation is not None or self.allocations(consumer).by_provider:
             return wanted
         body = _written(replace(wanted, generation=IMPOSSIBLE_GENERATION))
-        answer = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
-        return replace(wanted, generation=_expected_generation(detail_of(answer)))
+        response = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
+        return replace(wanted, generation=_expected_generation(detail_of(response)))
 
     def _send(
         self, method: str, path: str, *, query: Mapping[str, str | Sequence[str]] | None = None, body: object = None
@@ -365,11 +367,11 @@ class PlacementClient:
         return self.transport.request(self.caller, method, path, query=query, body=body)
 
 
-def _checked(answer: PlacementResponse) -> PlacementResponse:
+def _checked(response: PlacementResponse) -> PlacementResponse:
     """Return the response. Raises ``PlacementRefused`` for an error status."""
-    if answer.status_code >= 400:
-        raise PlacementRefused(request=answer.request, reason=detail_of(answer))
-    return answer
+    if response.status_code >= 400:
+        raise PlacementRefused(request=response.request, reason=detail_of(response))
+    return response
 
 
 def _provider(entry: Mapping[str, Any]) -> ProviderRecord:

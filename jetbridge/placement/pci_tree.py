@@ -73,16 +73,16 @@ def pci_tree(
     node: str,
     devices: Iterable[PciDevice],
     specs: Sequence[DeviceSpec],
-    seen: Mapping[str, ObservedProvider] | None = None,
+    observed: Mapping[str, ObservedProvider] | None = None,
 ) -> PciTree:
-    """Build the providers of a host's devices. ``seen`` holds its current providers in Placement, by name.
+    """Build the providers of a host's devices. ``observed`` holds its current providers in Placement, by name.
 
     Devices with a ``physical_network`` are omitted. A provider's total is its matched and held devices, or its usage in
     Placement if that is higher. A provider with allocations is kept even if its device is gone. Raises
     ``PlacementPciException`` or a subclass.
     """
     check_specs(specs)
-    seen = seen or {}
+    observed = observed or {}
     drafts: dict[str, _Draft] = {}
     warnings: list[str] = []
     for device in sorted(devices, key=lambda device: device.address):
@@ -107,18 +107,18 @@ def pci_tree(
         else:
             _add(draft, device, spec)
     warnings += [words for draft in drafts.values() if (words := _of_several_kinds(draft))]
-    for name, provider in seen.items():
+    for name, provider in observed.items():
         if provider.usage and all(draft.name != name for draft in drafts.values()):
             warnings.append(f"provider {name} stays although its device is gone: {_users(provider)} still uses it")
             drafts[name] = _Draft(name)
-    providers = tuple(_provider(draft, seen.get(draft.name, ObservedProvider())) for draft in drafts.values())
+    providers = tuple(_provider(draft, observed.get(draft.name, ObservedProvider())) for draft in drafts.values())
     return PciTree(
         providers=providers,
         devices={device.address: draft.name for draft in drafts.values() for device in (*draft.devices, *draft.held)},
         heal=tuple(
             missing
             for draft, provider in zip(drafts.values(), providers, strict=True)
-            for missing in _missing(draft, provider, seen.get(draft.name, ObservedProvider()))
+            for missing in _missing(draft, provider, observed.get(draft.name, ObservedProvider()))
         ),
         warnings=tuple(warnings),
     )
@@ -223,16 +223,16 @@ def _reserved(device: PciDevice) -> int | None:
     return 0 if mark == CLEANED else None
 
 
-def _provider(draft: _Draft, seen: ObservedProvider) -> Provider:
-    usage = seen.usage
+def _provider(draft: _Draft, observed: ObservedProvider) -> Provider:
+    usage = observed.usage
     _check_held(draft)
     if draft.resource_class is None:
-        draft.resource_class, draft.traits = _kept_facts(draft, seen)
+        draft.resource_class, draft.traits = _kept_facts(draft, observed)
     elif usage.keys() - {draft.resource_class}:
         others = ", ".join(sorted(usage.keys() - {draft.resource_class}))
         raise PlacementPciException(
             error=f"provider {draft.name} is to offer {draft.resource_class} for {','.join(each.address for each in draft.devices)}, but"
-            f" {_users(seen)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or delete the server first"
+            f" {_users(observed)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or delete the server first"
         )
     total = max(len(draft.devices) + len(draft.held), usage.get(draft.resource_class, 0))
     return Provider(
@@ -242,13 +242,13 @@ def _provider(draft: _Draft, seen: ObservedProvider) -> Provider:
     )
 
 
-def _kept_facts(draft: _Draft, seen: ObservedProvider) -> tuple[str, frozenset[str]]:
+def _kept_facts(draft: _Draft, observed: ObservedProvider) -> tuple[str, frozenset[str]]:
     """Return the class and traits of a provider without a line: from Placement if it is used, else from its device."""
     record = draft.held[0] if draft.held else None
     if record is not None and record.one_time_use:
         draft.reserved = _reserved(record)
-    if seen.usage:
-        return min(seen.usage), seen.traits
+    if observed.usage:
+        return min(observed.usage), observed.traits
     assert record is not None
     traits = trait_names(record.traits) | {MANAGED}
     if record.pool_tags.get("live_migratable") == "true":
@@ -258,7 +258,7 @@ def _kept_facts(draft: _Draft, seen: ObservedProvider) -> tuple[str, frozenset[s
     return resource_class_name(record.resource_class, record.vendor_id, record.product_id), traits
 
 
-def _missing(draft: _Draft, provider: Provider, seen: ObservedProvider) -> list[tuple[str, str, str, int]]:
+def _missing(draft: _Draft, provider: Provider, observed: ObservedProvider) -> list[tuple[str, str, str, int]]:
     (name,) = provider.inventories
     owners: dict[str, int] = {}
     for device in (*draft.devices, *draft.held):
@@ -267,10 +267,10 @@ def _missing(draft: _Draft, provider: Provider, seen: ObservedProvider) -> list[
     return [
         (owner, draft.name, name, count)
         for owner, count in owners.items()
-        if seen.allocations.get(owner, {}).get(name, 0) != count
+        if observed.allocations.get(owner, {}).get(name, 0) != count
     ]
 
 
-def _users(seen: ObservedProvider) -> str:
-    users = sorted(consumer for consumer, amounts in seen.allocations.items() if any(amounts.values()))
+def _users(observed: ObservedProvider) -> str:
+    users = sorted(consumer for consumer, amounts in observed.allocations.items() if any(amounts.values()))
     return f"server {users[0]}" if len(users) == 1 else f"servers {', '.join(users)}"

@@ -133,9 +133,9 @@ class Transport:
                 hop.attributes.update(
                     {name: value if isinstance(value, str) else " ".join(value) for name, value in query.items()}
                 )
-            answer = self._send_with_retries(caller, method, target, body)
-            hop.attributes["status"] = str(answer.status_code)
-            return answer
+            response = self._send_with_retries(caller, method, target, body)
+            hop.attributes["status"] = str(response.status_code)
+            return response
 
     def _send_with_retries(self, caller: Caller, method: str, target: str, body: object) -> PlacementResponse:
         limit = self.monotonic() + self.retry_seconds
@@ -160,26 +160,26 @@ class Transport:
                 # keystoneauth does not wrap some errors of bad options, such as a missing cafile or an invalid host
                 # name.
                 raise PlacementUnavailable(url=self.url, reason=_reason(error)) from error
-            answer = PlacementResponse.of(response, self.url)
-            if answer.status_code >= 500 or answer.status_code in (401, 403):
-                hint = "; its user needs the roles admin and service" if answer.status_code == 403 else ""
-                raise PlacementUnavailable(url=self.url, reason=f"{answer.status_code} {detail_of(answer)}{hint}")
-            if answer.status_code == 200:
-                answer.require_object()
-            return answer
+            reply = PlacementResponse.of(response, self.url)
+            if reply.status_code >= 500 or reply.status_code in (401, 403):
+                hint = "; its user needs the roles admin and service" if reply.status_code == 403 else ""
+                raise PlacementUnavailable(url=self.url, reason=f"{reply.status_code} {detail_of(reply)}{hint}")
+            if reply.status_code == 200:
+                reply.require_object()
+            return reply
 
 
-def error_of(answer: PlacementResponse) -> tuple[str, str]:
+def error_of(response: PlacementResponse) -> tuple[str, str]:
     """Return an error response's code and detail, or "" and its text if it is not in Placement's format."""
     try:
-        error: Mapping[str, Any] = answer.body["errors"][0]
+        error: Mapping[str, Any] = response.body["errors"][0]
         return str(error.get("code", "")), " ".join(str(error.get("detail", "")).split())
     except (LookupError, TypeError, AttributeError):
-        return "", answer.text.strip()[:300]
+        return "", response.text.strip()[:300]
 
 
-def detail_of(answer: PlacementResponse) -> str:
-    return error_of(answer)[1]
+def detail_of(response: PlacementResponse) -> str:
+    return error_of(response)[1]
 
 
 def quoted(text: str) -> str:
@@ -190,13 +190,13 @@ def quoted(text: str) -> str:
 def _reason(error: Exception) -> str:
     """Return the innermost OS error. The libraries' own messages include the URL, which may hold a password."""
     cause: BaseException | None = error
-    said = None
+    detail = None
     while cause is not None:
         if isinstance(cause, OSError) and cause.errno is not None and cause.strerror:
-            said = cause.strerror
+            detail = cause.strerror
         elif isinstance(cause, TimeoutError):
-            said = "timed out"
+            detail = "timed out"
         cause = cause.__cause__ or cause.__context__
-    if said is not None:
-        return said[:1].lower() + said[1:] if said[1:2].islower() else said
+    if detail is not None:
+        return detail[:1].lower() + detail[1:] if detail[1:2].islower() else detail
     return without_passwords((str(error).splitlines() or [type(error).__name__])[0])

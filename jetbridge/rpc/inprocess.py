@@ -18,7 +18,7 @@ from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
 from jetbridge.rpc.bus import Handler, Payload
-from jetbridge.rpc.messages import about, plain_message, sent, target_name
+from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
 
 logger = logging.getLogger(__name__)
 
@@ -108,15 +108,15 @@ class InProcessBus:
         started = time.monotonic()
         try:
             with sent(self._hops, HopKind.CALL, context, target, method, message, source):
-                answer = self._run_inside(handler, context, message)
+                reply = self._run_inside(handler, context, message)
         except JetbridgeError:
             raise
         except Exception as error:
-            logger.exception("%s of %s failed", method, target, extra=about(context, message))
+            logger.exception("%s of %s failed", method, target, extra=log_fields(context, message))
             raise JetbridgeError(f"{target} failed in {method}: {type(error).__name__}: {error}") from error
         if time.monotonic() - started > timeout:
             raise MessageTimeout(topic=target, method=method, seconds=f"{timeout:g}")
-        return plain_message(answer or {}, f"answer of {topic}.{method}")
+        return plain_message(reply or {}, f"answer of {topic}.{method}")
 
     def stop(self) -> None:
         """Refuse new messages, and wait for the accepted ones and those that their handlers send.
@@ -160,12 +160,14 @@ class InProcessBus:
     ) -> None:
         try:
             if self._dropping:
-                logger.warning("Dropped %s to %s", method, target_name(topic, server), extra=about(context, message))
+                logger.warning(
+                    "Dropped %s to %s", method, target_name(topic, server), extra=log_fields(context, message)
+                )
                 return
             with self._hops.continued(traceparent):
                 self._run_inside(handler, context, message)
         except Exception:
-            logger.exception("%s of %s failed", method, target_name(topic, server), extra=about(context, message))
+            logger.exception("%s of %s failed", method, target_name(topic, server), extra=log_fields(context, message))
         finally:
             self._ended()
 

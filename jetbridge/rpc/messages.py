@@ -30,7 +30,7 @@ def target_name(topic: str, server: str | None) -> str:
     return topic if server is None else f"{topic}:{server}"
 
 
-def about(context: RequestContext, message: Mapping[str, Any]) -> dict[str, Any]:
+def log_fields(context: RequestContext, message: Mapping[str, Any]) -> dict[str, Any]:
     """Return the ``extra`` that adds the request id and server to a log line."""
     return {"request_id": context.request_id, "server": _servers(message)[0]}
 

@@ -19,7 +19,7 @@ from jetbridge.model.events import HopKind
 from jetbridge.rpc import wire
 from jetbridge.rpc.broker import Broker
 from jetbridge.rpc.bus import Handler, Payload
-from jetbridge.rpc.messages import about, plain_message, sent, target_name
+from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
 from jetbridge.rpc.queues import QueueOptions
 from jetbridge.rpc.rabbit import Delivery, Receiver, Sender
 from jetbridge.rpc.tls import Tls
@@ -204,26 +204,28 @@ class RabbitBus:
             except (KeyError, TypeError, AssertionError):
                 logger.exception("A message in queue %s is not a Jetbridge message: dropped", delivery.queue)
             else:
-                self._answer(delivery, envelope, target_name(topic, server), methods)
+                self._handle_delivery(delivery, envelope, target_name(topic, server), methods)
             delivery.finish()
         finally:
             with self._state:
                 self._running -= 1
                 self._state.notify_all()
 
-    def _answer(self, delivery: Delivery, envelope: Envelope, target: str, methods: Mapping[str, Handler]) -> None:
-        extra = about(envelope.context, envelope.payload)
+    def _handle_delivery(
+        self, delivery: Delivery, envelope: Envelope, target: str, methods: Mapping[str, Handler]
+    ) -> None:
+        extra = log_fields(envelope.context, envelope.payload)
         if envelope.deadline is not None and self._clock() > envelope.deadline:
             late = self._clock() - envelope.deadline
             logger.warning(
                 "Dropped %s to %s: it came %.1f s after its deadline", envelope.method, target, late, extra=extra
             )
             return
-        answer = self._outcome(envelope, target, methods, extra)
+        reply = self._outcome(envelope, target, methods, extra)
         if not delivery.wants_reply:
             return
         try:
-            delivery.reply(answer)
+            delivery.reply(reply)
         except Exception:
             logger.exception("The answer of %s to %s was lost", envelope.method, target, extra=extra)
 
@@ -241,8 +243,8 @@ class RabbitBus:
         self._inside.depth, self._inside.deadline = before[0] + 1, envelope.deadline
         try:
             with self._hops.continued(envelope.trace):
-                answer = handler(envelope.context, envelope.payload)
-            return wire.encode_reply(plain_message(answer or {}, f"answer of {target}.{envelope.method}"))
+                reply = handler(envelope.context, envelope.payload)
+            return wire.encode_reply(plain_message(reply or {}, f"answer of {target}.{envelope.method}"))
         except JetbridgeError as error:
             if not called:
                 logger.exception("%s of %s failed", envelope.method, target, extra=extra)

@@ -52,13 +52,13 @@ def encode_error(error: JetbridgeError) -> dict[str, Any]:
     return {"error": {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}}
 
 
-def decode_reply(answer: Any) -> dict[str, Any]:
+def decode_reply(reply: Any) -> dict[str, Any]:
     """Return a reply's payload, or raise the handler's error with its original class."""
-    if not isinstance(answer, Mapping) or ("answer" not in answer and "error" not in answer):
-        raise JetbridgeError(f"Not an answer of Jetbridge: {answer!r}")
-    if "error" in answer:
-        raise _error(answer["error"])
-    return dict(answer["answer"])
+    if not isinstance(reply, Mapping) or ("answer" not in reply and "error" not in reply):
+        raise JetbridgeError(f"Not an answer of Jetbridge: {reply!r}")
+    if "error" in reply:
+        raise _error(reply["error"])
+    return dict(reply["answer"])
 
 
 def _error(encoded: Mapping[str, Any]) -> JetbridgeError:

@@ -135,7 +135,7 @@ class AgentResources:
         def retire() -> None:
             retire_hosts(self.database, self.placement.by("jetbridge"))
 
-        self.reports.ask("hosts that are gone", retire)
+        self.reports.submit("hosts that are gone", retire)
 
     def later(self, name: str, seconds: float, work: Callable[[], None]) -> None:
         self.ticker.once(name, seconds, partial(_safely, work))

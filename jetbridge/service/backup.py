@@ -72,7 +72,7 @@ def write_backup(
                     tar.add(Path(folder) / MANIFEST, MANIFEST)
                     for entry, source in zip(manifest.files, sources, strict=True):
                         if shares_disk and entry.purpose == IMAGE:
-                            _require_room(target, source, min_free_mb)
+                            _require_space(target, source, min_free_mb)
                         progress(f"writing {entry.purpose} {entry.path}")
                         tar.add(source, str(entry.path))
                 file.flush()
@@ -83,7 +83,7 @@ def write_backup(
     return manifest
 
 
-def _require_room(target: Path, image: Path, min_free_mb: int | None) -> None:
+def _require_space(target: Path, image: Path, min_free_mb: int | None) -> None:
     """Check each image on its own, because the compressed size of all of them is not known beforehand."""
     if refusal := measure(target.parent, min_free_mb).refusal(image.stat().st_size):
         raise Conflict(

@@ -19,7 +19,7 @@ _REFILL = 8 * BYTES
 
 
 def adjust(folder: Path) -> None:
-    """Delete the file if the disk is full. Create it once there is plenty of room."""
+    """Delete the file if the disk is full. Create it once there is plenty of free space."""
     path = folder / FILE
     try:
         free = measure(folder, 0).free

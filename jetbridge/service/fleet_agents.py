@@ -129,7 +129,7 @@ class FleetAgents:
             self._check(wanted[name], settings[name])
         left_out = [host.name for host in whole.hosts if host.name not in wanted]
         waiting = self._waiting(fleet)
-        answer: replies.FleetChanges = {
+        reply: replies.FleetChanges = {
             "added": added,
             "removed": removed,
             "changed": changed,
@@ -138,7 +138,7 @@ class FleetAgents:
             "waiting": waiting,
         }
         if check_only:
-            return answer
+            return reply
         if waiting:
             logger.warning("%s: changes to %s take effect after a restart", fleet.path, ", ".join(waiting))
         with ExitStack() as undo:
@@ -147,7 +147,7 @@ class FleetAgents:
                 undo.callback(self._change, before, self._settings(before))
                 self._change(wanted[name], settings[name])
             undo.pop_all()
-        answer["kept"] = [name for name in removed if not self._remove(name)]
+        reply["kept"] = [name for name in removed if not self._remove(name)]
         self._agents.start([self._open(wanted[name]) for name in added])
         self._fleet = fleet
         logger.info(
@@ -157,7 +157,7 @@ class FleetAgents:
             len(removed),
             len(changed),
         )
-        return answer
+        return reply
 
     def _waiting(self, fleet: Fleet) -> list[str]:
         before, now = self._started_with, fleet_settings(self._base, fleet)
@@ -182,9 +182,9 @@ class FleetAgents:
         return self._agent(host, settings)
 
     def _agent(self, host: FleetHost, settings: Settings) -> ComputeAgent:
-        machine, answers = self._machines[host.name], {"reload_fleet": self.reload}
+        machine, handlers = self._machines[host.name], {"reload_fleet": self.reload}
         return self._resources.agent(
-            host.name, machine.connection, machine.files, settings, host.disk_gb, machine.locks, answers
+            host.name, machine.connection, machine.files, settings, host.disk_gb, machine.locks, handlers
         )
 
     def _check(self, host: FleetHost, settings: Settings) -> None:

@@ -77,15 +77,15 @@ def refuse_served(
     first = others()
     if not first:
         return
-    told = some([f"{row.binary} on {row.host}" for row in first.values()], MAX_NAMED)
-    logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a heartbeat", told, seconds)
+    names = some([f"{row.binary} on {row.host}" for row in first.values()], MAX_NAMED)
+    logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a heartbeat", names, seconds)
     for _ in range(int(seconds / POLL_SECONDS) + 1):
         pause(POLL_SECONDS)
         now = others()
         living = [row for key, row in now.items() if key in first and row.last_seen_up != first[key].last_seen_up]
         if living:
             machine, process, _ = str(living[0].owner).rsplit(":", 2)
-            raise ServedByAnother(services=told, process=f"number {process} on {machine}")
+            raise ServedByAnother(services=names, process=f"number {process} on {machine}")
         if not now.keys() & first.keys():
             return
 

@@ -111,7 +111,7 @@ class EmbeddedPlacement:
     def settle(self) -> None:
         """Wait until the child serves. If it exits, stop and raise ``JetbridgeError`` with its last log line."""
         end = time.monotonic() + START_SECONDS
-        while not self._answers() and time.monotonic() < end:
+        while not self._is_responding() and time.monotonic() < end:
             if self._failed.is_set():
                 self.stop()
                 raise JetbridgeError(
@@ -119,7 +119,7 @@ class EmbeddedPlacement:
                 )
         self._settled.set()
 
-    def _answers(self) -> bool:
+    def _is_responding(self) -> bool:
         try:
             with socket.create_connection(self._socket.getsockname()[:2], POLL_SECONDS) as connection:
                 connection.sendall(b"GET / HTTP/1.0\r\nHost: localhost\r\n\r\n")

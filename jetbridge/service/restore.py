@@ -90,7 +90,7 @@ def _extract(
                 _verify(entry, hashlib.file_digest(data, "sha256").hexdigest())  # type: ignore[arg-type]
                 continue
             if entry.purpose == IMAGE:
-                _require_room(entry, member.size, state)
+                _require_space(entry, member.size, state)
             with path.open("wb") as file:
                 shutil.copyfileobj(data, file)
             _verify(entry, checksum(path))
@@ -106,8 +106,8 @@ def _verify(entry: Entry, sha256: str) -> None:
         raise ValueError(f"{entry.path} does not match its checksum")
 
 
-def _require_room(image: Entry, size: int, state: Path) -> None:
-    """Only images must leave the reserve: it exists to keep room for the databases."""
+def _require_space(image: Entry, size: int, state: Path) -> None:
+    """Only images must leave the reserve: it exists to keep space for the databases."""
     min_free_mb = settings_in(recorded(state)).min_free_disk_mb
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):

@@ -103,7 +103,7 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
 
 @lru_cache(maxsize=16)
 def max_vcpus(domain_capabilities: str | None) -> int | None:
-    """Return the largest guest size that libvirt's domain capabilities allow, if they say."""
+    """Return the largest guest size that libvirt's domain capabilities allow, if they state one."""
     limit = parse_xml(domain_capabilities).find("vcpu[@max]") if domain_capabilities else None
     return None if limit is None else _number(limit, "max")
 

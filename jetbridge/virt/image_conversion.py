@@ -13,10 +13,10 @@ from jetbridge.errors import Invalid
 _LIMITED = ("prlimit", f"--as={2 * 1024**3}", "--cpu=30")
 
 
-def convert_to_qcow2(source: Path, disk_format: str, target: Path, require_room: Callable[[int], None]) -> None:
+def convert_to_qcow2(source: Path, disk_format: str, target: Path, require_space: Callable[[int], None]) -> None:
     """Convert a file whose format was inspected. Raises ``Invalid`` for a bad image and ``OSError`` for the host's faults.
 
-    ``require_room`` gets the size of the result before it is written.
+    ``require_space`` gets the size of the result before it is written.
     """
     driver = ("-f", "vpc" if disk_format == "vhd" else disk_format)
     info = json.loads(_run(disk_format, *_LIMITED, "qemu-img", "info", "--output=json", *driver, source))
@@ -24,7 +24,7 @@ def convert_to_qcow2(source: Path, disk_format: str, target: Path, require_room:
     if info.get("backing-filename") or any(extent["filename"] != str(source) for extent in extents):
         raise Invalid(reason=f"the {disk_format} image refers to another file. Convert it to qcow2 and upload it again")
     measured = _run(disk_format, "qemu-img", "measure", "--output=json", *driver, "-O", "qcow2", source)
-    require_room(json.loads(measured)["required"])
+    require_space(json.loads(measured)["required"])
     _run(disk_format, "qemu-img", "convert", "-t", "writeback", *driver, "-O", "qcow2", source, target)
 
 

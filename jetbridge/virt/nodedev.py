@@ -353,10 +353,10 @@ class _Report:
     def _pcie_path(self, device: NodeDevice) -> list[str]:
         """Return the bridges above the device, from the root down."""
         bridges: list[str] = []
-        seen = {device.name}
+        visited = {device.name}
         above = self._by_name.get(device.parent or "")
-        while above and above.pci and above.name not in seen:
-            seen.add(above.name)
+        while above and above.pci and above.name not in visited:
+            visited.add(above.name)
             bridges.append(above.pci.address)
             above = self._by_name.get(above.parent or "")
         return bridges[::-1]

@@ -29,7 +29,7 @@ _INFINIBAND = ("0x0207", "0x0c06")
 
 
 def read_facts(addresses: Collection[str], reports: Reports, files: HostFiles) -> Facts:
-    """Read what the assessment of these functions needs."""
+    """Read the host's usage of these functions, for their assessment."""
     states = {address: device_state(reports[address], files) for address in addresses}
     return Facts(reports, states, read_usage(related(addresses, reports), files))
 

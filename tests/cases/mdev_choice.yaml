@@ -1,5 +1,5 @@
 # Which vGPUs a server gets: the host as in mdev_capacity.yaml; `want`: "CARD CLASS AMOUNT". `gets`: "UUID PARENT TYPE", new ones with the UUIDs new-1, new-2, ...
-# `says`: words of the refusal.
+# `expected_text`: words of the refusal.
 
 - name: the first server of a card gets a new mdev
   enabled: [t]
@@ -33,7 +33,7 @@
   parents: ["pci_0000_3b_00_0 t=1"]
   ours: ["u1 pci_0000_3b_00_0 t s1 reserved absent"]
   want: pci_0000_3b_00_0 VGPU 1
-  says: ["pci_0000_3b_00_0 has 0 of 1 vGPUs of type t (VGPU) left, 1 wanted"]
+  expected_text: ["pci_0000_3b_00_0 has 0 of 1 vGPUs of type t (VGPU) left, 1 wanted"]
 
 - name: several of one card
   enabled: [t]
@@ -53,21 +53,21 @@
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready", "u2 pci_0000_65_00_2@pci_0000_65_00_0 t s2 ready",
          "u3 pci_0000_65_00_3@pci_0000_65_00_0 t s3 ready", "u4 pci_0000_65_00_4@pci_0000_65_00_0 t s4 ready"]
   want: pci_0000_65_00_0 VGPU 1
-  says: ["pci_0000_65_00_0 has 0 of 4 vGPUs of type t"]
+  expected_text: ["pci_0000_65_00_0 has 0 of 4 vGPUs of type t"]
 
 - name: all or nothing
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=0"]
   ours: ["u1 pci_0000_3b_00_0 t ready"]
   want: pci_0000_3b_00_0 VGPU 2
-  says: ["has 1 of 1 vGPUs", "2 wanted."]
+  expected_text: ["has 1 of 1 vGPUs", "2 wanted."]
 
 - name: a refusal names what others made
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=0"]
   foreign: ["pci_0000_3b_00_0 t"]
   want: pci_0000_3b_00_0 VGPU 1
-  says: ["has 0 of 0 vGPUs", "1 created outside Jetbridge"]
+  expected_text: ["has 0 of 0 vGPUs", "1 created outside Jetbridge"]
 
 - name: an mdev of somebody else is never given
   enabled: [t]
@@ -81,7 +81,7 @@
   sections: {t: {max_instances: 1}}
   parents: ["pci_0000_3b_00_0 t=4"]
   want: pci_0000_3b_00_0 VGPU 2
-  says: ["has 1 of 1 vGPUs"]
+  expected_text: ["has 1 of 1 vGPUs"]
 
 - name: of a card with two types the class tells which
   enabled: [a, b]
@@ -94,24 +94,24 @@
   enabled: [a]
   parents: ["pci_0000_3b_00_0 b=4"]
   want: pci_0000_3b_00_0 VGPU 1
-  says: ["pci_0000_3b_00_0 offers no VGPU", "no vGPUs now", "enabled_mdev_types"]
+  expected_text: ["pci_0000_3b_00_0 offers no VGPU", "no vGPUs now", "enabled_mdev_types"]
 
 - name: a class that the card does not have
   enabled: [a]
   parents: ["pci_0000_3b_00_0 a=4", "pci_0000_5e_00_0 a=4"]
   want: pci_0000_3b_00_0 CUSTOM_B 1
-  says: ["offers no CUSTOM_B", "it offers VGPU;"]
+  expected_text: ["offers no CUSTOM_B", "it offers VGPU;"]
 
 - name: what other cards have is no help
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:5e:00.0"], mdev_class: CUSTOM_B}}
   parents: ["pci_0000_3b_00_0 a=4", "pci_0000_5e_00_0 b=4"]
   want: pci_0000_3b_00_0 CUSTOM_B 1
-  says: ["offers no CUSTOM_B: it offers VGPU;"]
+  expected_text: ["offers no CUSTOM_B: it offers VGPU;"]
 
 - name: what is being removed is not given
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=0"]
   ours: ["u1 pci_0000_3b_00_0 t removing"]
   want: pci_0000_3b_00_0 VGPU 1
-  says: ["has 0 of 0 vGPUs"]
+  expected_text: ["has 0 of 0 vGPUs"]

@@ -1,5 +1,5 @@
 # [devices]enabled_mdev_types and the [mdev_TYPE] sections. `sections`: their options by type. `virtual`: virtual parents that the host has; `vfs`: PF by VF.
-# `types`: class by type, in order; `default`; `addresses`: type by address; `warnings` and `says`: words, in order.
+# `types`: class by type, in order; `default`; `addresses`: type by address; `warnings` and `expected_text`: words, in order.
 # `carries`: for each function the type it carries (null: none).
 
 - name: nothing enabled is the feature off
@@ -71,7 +71,7 @@
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:65:00.4"]}, b: {device_addresses: ["0000:65:00.5"]}}
   vfs: {"0000:65:00.4": "0000:65:00.0", "0000:65:00.5": "0000:65:00.0"}
-  says: ["0000:65:00.0", "types a and b", "VGPU", mdev_class]
+  expected_text: ["0000:65:00.0", "types a and b", "VGPU", mdev_class]
 
 - name: two types of one class on two cards are fine
   enabled: [a, b]
@@ -123,32 +123,32 @@
 - name: a virtual parent that does not exist
   enabled: [mtty-1]
   sections: {mtty-1: {device_addresses: [mtty_mtty]}}
-  says: [mtty-1, "incorrect address 'mtty_mtty'", "0000:3b:00.0"]
+  expected_text: [mtty-1, "incorrect address 'mtty_mtty'", "0000:3b:00.0"]
 
 - name: two types list one address
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:3b:00.0"]}}
-  says: ["0000:3b:00.0 is listed twice", "[mdev_a]", "[mdev_b]"]
+  expected_text: ["0000:3b:00.0 is listed twice", "[mdev_a]", "[mdev_b]"]
 
 - name: two types list one address in another case
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:3B:00.0"]}}
-  says: ["0000:3b:00.0 is listed twice"]
+  expected_text: ["0000:3b:00.0 is listed twice"]
 
 - name: one type lists an address twice
   enabled: [a]
   sections: {a: {device_addresses: ["0000:3b:00.0", "0000:3b:00.0"]}}
-  says: ["0000:3b:00.0 is listed twice"]
+  expected_text: ["0000:3b:00.0 is listed twice"]
 
 - name: no address at all
   enabled: [a]
   sections: {a: {device_addresses: ["foo:bar"]}}
-  says: ["[mdev_a]device_addresses", "incorrect address 'foo:bar'"]
+  expected_text: ["[mdev_a]device_addresses", "incorrect address 'foo:bar'"]
 
 - name: an address without its domain
   enabled: [a]
   sections: {a: {device_addresses: ["3b:00.0"]}}
-  says: ["incorrect address '3b:00.0'"]
+  expected_text: ["incorrect address '3b:00.0'"]
 
 - name: a section of a type that is not enabled has no effect
   enabled: [a]
@@ -160,4 +160,4 @@
 - name: ramfb without a display
   enabled: [a]
   sections: {a: {ramfb: true}}
-  says: ["[mdev_a]ramfb", "display"]
+  expected_text: ["[mdev_a]ramfb", "display"]

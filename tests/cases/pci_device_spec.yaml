@@ -1,32 +1,32 @@
-# [pci]device_spec values that are refused. `says` are words of the error.
-- {name: not JSON, value: "{vendor", error: PciConfigInvalidSpec, says: ["'{vendor'", not JSON, 'write {"vendor_id": "10de"']}
-- {name: half a character, value: '{"vendor_id": "10de", "physical_network": "\ud800"}', error: PciConfigInvalidSpec, says: [not JSON, surrogates not allowed]}
-- {name: number, value: "5", error: PciConfigInvalidSpec, says: [object or a list of objects, "'5'"]}
-- {name: text, value: '"x"', error: PciConfigInvalidSpec, says: [object or a list of objects]}
-- {name: "null", value: "null", error: PciConfigInvalidSpec, says: [object or a list of objects, "'null'"]}
-- {name: list of text, value: '["x"]', error: PciConfigInvalidSpec, says: [expected an object, '"x"']}
-- {name: vendor not hex, value: '{"vendor_id": "10deh"}', error: PciConfigInvalidSpec, says: ["property vendor_id (", "'10deh'", hexadecimal, up to FFFF, 'in line 1: {"vendor_id": "10deh"}']}
-- {name: vendor empty, value: '{"vendor_id": ""}', error: PciConfigInvalidSpec, says: ["property vendor_id (", hexadecimal]}
-- {name: product too large, value: '{"product_id": "126b9"}', error: PciConfigInvalidSpec, says: ["property product_id (", "'126b9'", maximum FFFF]}
-- {name: vendor number, value: '{"vendor_id": 4318}', error: PciConfigInvalidSpec, says: ["property vendor_id (", "4318", quotes]}
-- {name: product null, value: '{"product_id": null}', error: PciConfigInvalidSpec, says: ["property product_id (", "null"]}
-- {name: expression number, value: '{"address": {"bus": 3}}', error: PciDeviceWrongAddressFormat, says: [bus]}
-- {name: address number, value: '{"address": 5}', error: PciDeviceWrongAddressFormat, says: ["5", "such as 0000:3b:00.0", 'in line 1: {"address": 5}']}
-- {name: address true, value: '{"address": true}', error: PciDeviceWrongAddressFormat, says: ["true"]}
-- {name: address list, value: '{"address": ["3b"]}', error: PciDeviceWrongAddressFormat, says: ["3b"]}
-- {name: devname and address, value: '{"devname": "ens1", "address": "3b:00.0"}', error: PciDeviceInvalidDeviceName, says: [ens1, "3b:00.0"]}
-- {name: devname number, value: '{"devname": 5}', error: PciConfigInvalidSpec, says: [devname, "5"]}
-- {name: devname without PCI address, value: '{"devname": "virtio"}', error: PciConfigInvalidSpec, says: [slot, virtio0]}
-- {name: managed, value: '{"managed": "perhaps"}', error: PciConfigInvalidSpec, says: [managed, perhaps, "true, on", "off, n, no"]}
-- {name: live_migratable, value: '{"live_migratable": ""}', error: PciConfigInvalidSpec, says: [live_migratable]}
-- {name: one_time_use word, value: '{"one_time_use": "2"}', error: PciConfigInvalidSpec, says: [one_time_use]}
-- {name: one_time_use without placement, value: '{"one_time_use": "yes"}', error: PciConfigInvalidSpec, says: [one_time_use, report_in_placement]}
-- {name: remote managed interface missing, value: '{"devname": "ens9", "remote_managed": "true"}', error: PciDeviceRemoteManagedNotPresent, says: [ens9]}
-- {name: remote managed PF by product, value: '{"address": "0000:5e:00.0", "product_id": "101d", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, says: ["0000:5e:00.0"]}
-- {name: remote managed PF without ids, value: '{"address": "0000:5e:00.0", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, says: ["0000:5e:00.0"]}
-- {name: remote managed PF of the right vendor, value: '{"address": "0000:5e:00.0", "vendor_id": "15b3", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, says: ["0000:5e:00.0"]}
-- {name: remote managed product unrelated, value: '{"address": "0000:5e:00.0", "product_id": "1111", "remote_managed": "true"}', error: PciConfigInvalidSpec, says: [vendor *, "1111", "0000:5e:00.0", "15b3:101e"]}
-- {name: remote managed vendor unrelated, value: '{"address": "0000:5e:00.0", "vendor_id": "10de", "product_id": "101e", "remote_managed": "true"}', error: PciConfigInvalidSpec, says: [10de, 101e, "0000:5e:00.0"]}
-- {name: remote managed ids unreadable, value: '{"address": "0000:5f:00.0", "product_id": "101e", "remote_managed": "1"}', error: PciDeviceNotFoundById, says: ["0000:5f:00.0"]}
-- {name: remote managed VF id unreadable, value: '{"address": "0000:60:00.0", "product_id": "101e", "remote_managed": "1"}', error: PciDeviceNotFoundById, says: ["0000:60:00.0"]}
-- {name: devname with a broken address, value: '{"devname": "broken"}', error: PciConfigInvalidSpec, says: ["property func (", "'x'"]}
+# [pci]device_spec values that are refused. `expected_text` are words of the error.
+- {name: not JSON, value: "{vendor", error: PciConfigInvalidSpec, expected_text: ["'{vendor'", not JSON, 'write {"vendor_id": "10de"']}
+- {name: half a character, value: '{"vendor_id": "10de", "physical_network": "\ud800"}', error: PciConfigInvalidSpec, expected_text: [not JSON, surrogates not allowed]}
+- {name: number, value: "5", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'5'"]}
+- {name: text, value: '"x"', error: PciConfigInvalidSpec, expected_text: [object or a list of objects]}
+- {name: "null", value: "null", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'null'"]}
+- {name: list of text, value: '["x"]', error: PciConfigInvalidSpec, expected_text: [expected an object, '"x"']}
+- {name: vendor not hex, value: '{"vendor_id": "10deh"}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", "'10deh'", hexadecimal, up to FFFF, 'in line 1: {"vendor_id": "10deh"}']}
+- {name: vendor empty, value: '{"vendor_id": ""}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", hexadecimal]}
+- {name: product too large, value: '{"product_id": "126b9"}', error: PciConfigInvalidSpec, expected_text: ["property product_id (", "'126b9'", maximum FFFF]}
+- {name: vendor number, value: '{"vendor_id": 4318}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", "4318", quotes]}
+- {name: product null, value: '{"product_id": null}', error: PciConfigInvalidSpec, expected_text: ["property product_id (", "null"]}
+- {name: expression number, value: '{"address": {"bus": 3}}', error: PciDeviceWrongAddressFormat, expected_text: [bus]}
+- {name: address number, value: '{"address": 5}', error: PciDeviceWrongAddressFormat, expected_text: ["5", "such as 0000:3b:00.0", 'in line 1: {"address": 5}']}
+- {name: address true, value: '{"address": true}', error: PciDeviceWrongAddressFormat, expected_text: ["true"]}
+- {name: address list, value: '{"address": ["3b"]}', error: PciDeviceWrongAddressFormat, expected_text: ["3b"]}
+- {name: devname and address, value: '{"devname": "ens1", "address": "3b:00.0"}', error: PciDeviceInvalidDeviceName, expected_text: [ens1, "3b:00.0"]}
+- {name: devname number, value: '{"devname": 5}', error: PciConfigInvalidSpec, expected_text: [devname, "5"]}
+- {name: devname without PCI address, value: '{"devname": "virtio"}', error: PciConfigInvalidSpec, expected_text: [slot, virtio0]}
+- {name: managed, value: '{"managed": "perhaps"}', error: PciConfigInvalidSpec, expected_text: [managed, perhaps, "true, on", "off, n, no"]}
+- {name: live_migratable, value: '{"live_migratable": ""}', error: PciConfigInvalidSpec, expected_text: [live_migratable]}
+- {name: one_time_use word, value: '{"one_time_use": "2"}', error: PciConfigInvalidSpec, expected_text: [one_time_use]}
+- {name: one_time_use without placement, value: '{"one_time_use": "yes"}', error: PciConfigInvalidSpec, expected_text: [one_time_use, report_in_placement]}
+- {name: remote managed interface missing, value: '{"devname": "ens9", "remote_managed": "true"}', error: PciDeviceRemoteManagedNotPresent, expected_text: [ens9]}
+- {name: remote managed PF by product, value: '{"address": "0000:5e:00.0", "product_id": "101d", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, expected_text: ["0000:5e:00.0"]}
+- {name: remote managed PF without ids, value: '{"address": "0000:5e:00.0", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, expected_text: ["0000:5e:00.0"]}
+- {name: remote managed PF of the right vendor, value: '{"address": "0000:5e:00.0", "vendor_id": "15b3", "remote_managed": "true"}', error: PciDeviceInvalidPFRemoteManaged, expected_text: ["0000:5e:00.0"]}
+- {name: remote managed product unrelated, value: '{"address": "0000:5e:00.0", "product_id": "1111", "remote_managed": "true"}', error: PciConfigInvalidSpec, expected_text: [vendor *, "1111", "0000:5e:00.0", "15b3:101e"]}
+- {name: remote managed vendor unrelated, value: '{"address": "0000:5e:00.0", "vendor_id": "10de", "product_id": "101e", "remote_managed": "true"}', error: PciConfigInvalidSpec, expected_text: [10de, 101e, "0000:5e:00.0"]}
+- {name: remote managed ids unreadable, value: '{"address": "0000:5f:00.0", "product_id": "101e", "remote_managed": "1"}', error: PciDeviceNotFoundById, expected_text: ["0000:5f:00.0"]}
+- {name: remote managed VF id unreadable, value: '{"address": "0000:60:00.0", "product_id": "101e", "remote_managed": "1"}', error: PciDeviceNotFoundById, expected_text: ["0000:60:00.0"]}
+- {name: devname with a broken address, value: '{"devname": "broken"}', error: PciConfigInvalidSpec, expected_text: ["property func (", "'x'"]}

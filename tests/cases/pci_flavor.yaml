@@ -5,18 +5,18 @@
 - {name: not merged, value: "gpu:1,gpu:2", terms: [[gpu, 1], [gpu, 2]]}
 - {name: sign, value: "gpu:+3", terms: [[gpu, 3]]}
 - {name: many, value: "gpu:999999", terms: [[gpu, 999999]]}
-- {name: no count, value: "gpu", says: "'gpu' has no count"}
-- {name: word, value: "gpu:x", says: "count 'x' of gpu is not a whole number"}
-- {name: zero, value: "gpu:0", says: "count 0 of gpu is not at least 1"}
-- {name: negative, value: "gpu:-1", says: "count -1 of gpu is not at least 1"}
-- {name: two colons, value: "gpu:1:2", says: "'gpu:1:2' has more than one colon"}
-- {name: comma at the end, value: "gpu:1,", says: "an entry is empty"}
-- {name: empty, value: "", says: "an entry is empty"}
-- {name: blank, value: "  ", says: "an entry is empty"}
-- {name: fraction, value: "gpu:1.5", says: "count '1.5' of gpu is not a whole number"}
-- {name: no name, value: ":1", says: "':1' has no alias name"}
-- {name: empty count, value: "gpu:", says: "count '' of gpu is not a whole number"}
-- {name: other digits, value: "gpu:²", says: "is not a whole number"}
-- {name: underscore, value: "gpu:1_0", says: "is not a whole number"}
-- {name: very long, value: "gpu:1000000", says: "count 1000000 of gpu is too large"}
-- {name: second entry, value: "gpu:1, nic", says: "'nic' has no count"}
+- {name: no count, value: "gpu", expected_text: "'gpu' has no count"}
+- {name: word, value: "gpu:x", expected_text: "count 'x' of gpu is not a whole number"}
+- {name: zero, value: "gpu:0", expected_text: "count 0 of gpu is not at least 1"}
+- {name: negative, value: "gpu:-1", expected_text: "count -1 of gpu is not at least 1"}
+- {name: two colons, value: "gpu:1:2", expected_text: "'gpu:1:2' has more than one colon"}
+- {name: comma at the end, value: "gpu:1,", expected_text: "an entry is empty"}
+- {name: empty, value: "", expected_text: "an entry is empty"}
+- {name: blank, value: "  ", expected_text: "an entry is empty"}
+- {name: fraction, value: "gpu:1.5", expected_text: "count '1.5' of gpu is not a whole number"}
+- {name: no name, value: ":1", expected_text: "':1' has no alias name"}
+- {name: empty count, value: "gpu:", expected_text: "count '' of gpu is not a whole number"}
+- {name: other digits, value: "gpu:²", expected_text: "is not a whole number"}
+- {name: underscore, value: "gpu:1_0", expected_text: "is not a whole number"}
+- {name: very long, value: "gpu:1000000", expected_text: "count 1000000 of gpu is too large"}
+- {name: second entry, value: "gpu:1, nic", expected_text: "'nic' has no count"}

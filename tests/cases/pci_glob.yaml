@@ -17,16 +17,16 @@
 - {name: star, glob: "*", fields: ["*", "*", "*", "*"]}
 - {name: two stars, glob: "*.*", fields: ["*", "*", "*", "*"]}
 - {name: highest, glob: "FFFF:FF:1F.7", fields: [ffff, ff, 1f, "7"]}
-- {name: four fields, glob: "*:*:*:*.0", error: PciDeviceWrongAddressFormat, says: ["*:*:*:*.0"]}
-- {name: slot too large, glob: "0000:3b:20.0", error: PciConfigInvalidSpec, says: ["property slot (", "20", "1F"]}
-- {name: function too large, glob: "0000:3b:0a.8", error: PciConfigInvalidSpec, says: ["property func (", "8", "maximum 7"]}
-- {name: bus too large, glob: "0000:100:00.0", error: PciConfigInvalidSpec, says: ["property bus (", "100", "maximum FF"]}
-- {name: domain too large, glob: "10000:00:00.0", error: PciConfigInvalidSpec, says: ["property domain (", "10000", "maximum FFFF"]}
-- {name: function class, glob: "0000:3b:0a.[0-5]", error: PciConfigInvalidSpec, says: ["property func (", "[0-5]", hexadecimal]}
-- {name: partial wildcard, glob: "0000:3?:00.0", error: PciConfigInvalidSpec, says: ["property bus (", "3?", hexadecimal]}
-- {name: two dots, glob: "0000:3b:0a.5.6", error: PciConfigInvalidSpec, says: ["property func (", "5.6"]}
-- {name: no colons, glob: "00003b0a5", error: PciConfigInvalidSpec, says: ["property slot (", "1F"]}
-- {name: blank function, glob: "3b:00. ", error: PciConfigInvalidSpec, says: ["property func (", "' '"]}
-- {name: function is checked first, glob: "10000:100:20.8", error: PciConfigInvalidSpec, says: ["property func ("]}
-- {name: then domain, glob: "10000:100:20.7", error: PciConfigInvalidSpec, says: ["property domain ("]}
-- {name: then bus, glob: "0:100:20.7", error: PciConfigInvalidSpec, says: ["property bus ("]}
+- {name: four fields, glob: "*:*:*:*.0", error: PciDeviceWrongAddressFormat, expected_text: ["*:*:*:*.0"]}
+- {name: slot too large, glob: "0000:3b:20.0", error: PciConfigInvalidSpec, expected_text: ["property slot (", "20", "1F"]}
+- {name: function too large, glob: "0000:3b:0a.8", error: PciConfigInvalidSpec, expected_text: ["property func (", "8", "maximum 7"]}
+- {name: bus too large, glob: "0000:100:00.0", error: PciConfigInvalidSpec, expected_text: ["property bus (", "100", "maximum FF"]}
+- {name: domain too large, glob: "10000:00:00.0", error: PciConfigInvalidSpec, expected_text: ["property domain (", "10000", "maximum FFFF"]}
+- {name: function class, glob: "0000:3b:0a.[0-5]", error: PciConfigInvalidSpec, expected_text: ["property func (", "[0-5]", hexadecimal]}
+- {name: partial wildcard, glob: "0000:3?:00.0", error: PciConfigInvalidSpec, expected_text: ["property bus (", "3?", hexadecimal]}
+- {name: two dots, glob: "0000:3b:0a.5.6", error: PciConfigInvalidSpec, expected_text: ["property func (", "5.6"]}
+- {name: no colons, glob: "00003b0a5", error: PciConfigInvalidSpec, expected_text: ["property slot (", "1F"]}
+- {name: blank function, glob: "3b:00. ", error: PciConfigInvalidSpec, expected_text: ["property func (", "' '"]}
+- {name: function is checked first, glob: "10000:100:20.8", error: PciConfigInvalidSpec, expected_text: ["property func ("]}
+- {name: then domain, glob: "10000:100:20.7", error: PciConfigInvalidSpec, expected_text: ["property domain ("]}
+- {name: then bus, glob: "0:100:20.7", error: PciConfigInvalidSpec, expected_text: ["property bus ("]}

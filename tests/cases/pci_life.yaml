@@ -8,24 +8,24 @@
     - {do: free v1, then: {pf: unavailable, v1: available, v2: "claimed:B"}}
     - {do: free v2 B, then: {pf: available, v1: available, v2: available}}
     - {do: claim pf A, then: {pf: "claimed:A", v1: unclaimable, v2: unclaimable}}
-    - {do: claim v1 A, error: PciDeviceInvalidStatus, says: [v1, unclaimable, "[available]"]}
+    - {do: claim v1 A, error: PciDeviceInvalidStatus, expected_text: [v1, unclaimable, "[available]"]}
     - {do: allocate pf A, then: {pf: "allocated:A", v1: unavailable, v2: unavailable}}
     - {do: free pf A, then: {pf: available, v1: available, v2: available}}
 - name: a vDPA device is like a VF
   types: {v1: vdpa}
   steps:
     - {do: claim v1 A, then: {pf: unclaimable}}
-    - {do: claim pf B, error: PciDeviceInvalidStatus, says: [pf, unclaimable]}
+    - {do: claim pf B, error: PciDeviceInvalidStatus, expected_text: [pf, unclaimable]}
     - {do: free v1 A, then: {pf: available}}
     - {do: claim pf B, then: {v1: unclaimable}}
 - name: a plain function has no relatives
   steps:
     - {do: claim nic A, then: {nic: "claimed:A", pf: available, v1: available}}
-    - {do: claim nic A, error: PciDeviceInvalidStatus, says: [nic, claimed]}
+    - {do: claim nic A, error: PciDeviceInvalidStatus, expected_text: [nic, claimed]}
     - {do: allocate nic A, then: {nic: "allocated:A"}}
-    - {do: allocate nic A, error: PciDeviceInvalidStatus, says: ["[available, claimed]"]}
+    - {do: allocate nic A, error: PciDeviceInvalidStatus, expected_text: ["[available, claimed]"]}
     - {do: free nic A, then: {nic: available}}
-    - {do: free nic A, error: PciDeviceInvalidStatus, says: [available instead of, "[allocated, claimed]"]}
+    - {do: free nic A, error: PciDeviceInvalidStatus, expected_text: [available instead of, "[allocated, claimed]"]}
 - name: allocated without a claim
   steps:
     - {do: allocate pf A, then: {pf: "allocated:A", v1: unavailable}}
@@ -34,21 +34,21 @@
 - name: somebody else's
   start: {nic: "claimed:A"}
   steps:
-    - {do: allocate nic B, error: PciDeviceInvalidOwner, says: [nic, owned by A, B]}
-    - {do: free nic B, error: PciDeviceInvalidOwner, says: [owned by A]}
+    - {do: allocate nic B, error: PciDeviceInvalidOwner, expected_text: [nic, owned by A, B]}
+    - {do: free nic B, error: PciDeviceInvalidOwner, expected_text: [owned by A]}
 - name: allocated, somebody else's
   start: {nic: "allocated:A"}
   steps:
-    - {do: free nic B, error: PciDeviceInvalidOwner, says: [owned by A]}
+    - {do: free nic B, error: PciDeviceInvalidOwner, expected_text: [owned by A]}
     - {do: free nic, then: {nic: available}}
 - name: owner named for a device that nobody has
   steps:
-    - {do: free nic A, error: PciDeviceInvalidStatus, says: [available]}
+    - {do: free nic A, error: PciDeviceInvalidStatus, expected_text: [available]}
 - name: PF with an owned VF
   start: {v1: "claimed:A", pf: available}
   steps:
-    - {do: claim pf B, error: PciDeviceVFInvalidStatus, says: [pf]}
-    - {do: allocate pf B, error: PciDeviceVFInvalidStatus, says: [pf]}
+    - {do: claim pf B, error: PciDeviceVFInvalidStatus, expected_text: [pf]}
+    - {do: allocate pf B, error: PciDeviceVFInvalidStatus, expected_text: [pf]}
 - name: PF with a VF left blocked
   start: {v1: unavailable, v2: unclaimable}
   steps:
@@ -58,16 +58,16 @@
 - name: PF with a VF left unavailable is not allocated at once
   start: {v1: unavailable}
   steps:
-    - {do: allocate pf B, error: PciDeviceVFInvalidStatus, says: [pf]}
+    - {do: allocate pf B, error: PciDeviceVFInvalidStatus, expected_text: [pf]}
 - name: VF left available by its owned PF
   start: {pf: "claimed:A"}
   steps:
-    - {do: claim v1 B, error: PciDevicePFInvalidStatus, says: [pf, v1, claimed, "[available, unavailable, unclaimable]"]}
-    - {do: allocate v1 B, error: PciDevicePFInvalidStatus, says: [pf]}
+    - {do: claim v1 B, error: PciDevicePFInvalidStatus, expected_text: [pf, v1, claimed, "[available, unavailable, unclaimable]"]}
+    - {do: allocate v1 B, error: PciDevicePFInvalidStatus, expected_text: [pf]}
 - name: VF left available by its allocated PF
   start: {pf: "allocated:A"}
   steps:
-    - {do: claim v1 B, error: PciDevicePFInvalidStatus, says: [pf, allocated]}
+    - {do: claim v1 B, error: PciDevicePFInvalidStatus, expected_text: [pf, allocated]}
 - name: a second VF of a blocked PF
   start: {pf: unavailable, v1: "allocated:A"}
   steps:
@@ -107,17 +107,17 @@
     - {do: remove nic, then: {nic: removed}}
     - {do: remove v1, then: {v1: removed, pf: available}}
     - {do: remove v2, then: {v2: removed, pf: available}}
-    - {do: remove v2, error: PciDeviceInvalidStatus, says: [removed, "[available, unavailable, unclaimable]"]}
-    - {do: allocate v2 A, error: PciDeviceInvalidStatus, says: [removed]}
+    - {do: remove v2, error: PciDeviceInvalidStatus, expected_text: [removed, "[available, unavailable, unclaimable]"]}
+    - {do: allocate v2 A, error: PciDeviceInvalidStatus, expected_text: [removed]}
 - name: owned devices aren't removed
   start: {nic: "claimed:A", v1: "allocated:A", v2: "unavailable:A"}
   steps:
-    - {do: remove nic, error: PciDeviceInvalidStatus, says: [claimed]}
-    - {do: remove v1, error: PciDeviceInvalidStatus, says: [allocated]}
-    - {do: remove v2, error: PciDeviceInvalidOwner, says: [owned by A instead of nobody]}
+    - {do: remove nic, error: PciDeviceInvalidStatus, expected_text: [claimed]}
+    - {do: remove v1, error: PciDeviceInvalidStatus, expected_text: [allocated]}
+    - {do: remove v2, error: PciDeviceInvalidOwner, expected_text: [owned by A instead of nobody]}
 - name: unknown address
   steps:
-    - {do: claim gone A, error: PciDeviceNotFound, says: ["7:gone"]}
-    - {do: allocate gone A, error: PciDeviceNotFound, says: [gone]}
-    - {do: free gone A, error: PciDeviceNotFound, says: [gone]}
-    - {do: remove gone, error: PciDeviceNotFound, says: [gone]}
+    - {do: claim gone A, error: PciDeviceNotFound, expected_text: ["7:gone"]}
+    - {do: allocate gone A, error: PciDeviceNotFound, expected_text: [gone]}
+    - {do: free gone A, error: PciDeviceNotFound, expected_text: [gone]}
+    - {do: remove gone, error: PciDeviceNotFound, expected_text: [gone]}

@@ -27,13 +27,13 @@
     - ["1", {VGPU: 1}, [], [], [], [66666666-7777-8888-9999-000000000000]]
 - name: an aggregate by its name
   specs: {"member_of:rack7": required}
-  says: "member_of:rack7: 'rack7' is not an aggregate: write its UUID"
+  expected_text: "member_of:rack7: 'rack7' is not an aggregate: write its UUID"
 - name: aggregate with another word
   specs: {"member_of:11111111-2222-3333-4444-555555555555": "yes"}
-  says: "member_of:11111111-2222-3333-4444-555555555555: write required or forbidden"
+  expected_text: "member_of:11111111-2222-3333-4444-555555555555: write required or forbidden"
 - name: aggregates that belong to nothing
   specs: {"member_of_t:11111111-2222-3333-4444-555555555555": required}
-  says: "there is no resources_t: key that asks for something of such a provider: add one, or write member_of: without a suffix"
+  expected_text: "there is no resources_t: key that asks for something of such a provider: add one, or write member_of: without a suffix"
 - name: resources, a trait and an aggregate of one group
   specs: {"resources:VGPU": "1", "member_of:11111111-2222-3333-4444-555555555555": forbidden, "trait:CUSTOM_A": required}
   groups: [["", {VGPU: 1}, [CUSTOM_A], [], [], [11111111-2222-3333-4444-555555555555]]]
@@ -45,47 +45,47 @@
   groups: []
 - name: amount is a word
   specs: {"resources:VGPU": "one"}
-  says: "Invalid value 'one' for extra spec resources:VGPU: write a whole number"
+  expected_text: "Invalid value 'one' for extra spec resources:VGPU: write a whole number"
 - name: negative amount
   specs: {"resources1:VGPU": "-1"}
-  says: "Invalid value '-1' for extra spec resources1:VGPU"
+  expected_text: "Invalid value '-1' for extra spec resources1:VGPU"
 - name: fraction
   specs: {"resources:VGPU": "1.5"}
-  says: "Invalid value '1.5' for extra spec resources:VGPU"
+  expected_text: "Invalid value '1.5' for extra spec resources:VGPU"
 - name: too much
   specs: {"resources:VGPU": "2147483648"}
-  says: "Invalid value '2147483648' for extra spec resources:VGPU"
+  expected_text: "Invalid value '2147483648' for extra spec resources:VGPU"
 - name: other digits
   specs: {"resources:VGPU": "²"}
-  says: "Invalid value '²' for extra spec resources:VGPU"
+  expected_text: "Invalid value '²' for extra spec resources:VGPU"
 - name: the longest suffix
   specs: {"resourcesAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA:VGPU": "1"}
   groups:
     - [AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA, {VGPU: 1}, [], []]
 - name: a suffix too long
   specs: {"resourcesAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA:VGPU": "1"}
-  says: "Extra spec resourcesAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA:VGPU: the suffix of resources has 65 characters: write at most 64"
+  expected_text: "Extra spec resourcesAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA:VGPU: the suffix of resources has 65 characters: write at most 64"
 - name: a trait's suffix too long
   specs: {"traitAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA:CUSTOM_A": required}
-  says: "the suffix of trait has 65 characters"
+  expected_text: "the suffix of trait has 65 characters"
 - name: unknown class
   specs: {"resources:GPU": "1"}
-  says: "resources:GPU: 'GPU' is not a resource class"
+  expected_text: "resources:GPU: 'GPU' is not a resource class"
 - name: class that Placement refuses
   specs: {"resources:CUSTOM_a": "1"}
-  says: "'CUSTOM_a' is not a resource class"
+  expected_text: "'CUSTOM_a' is not a resource class"
 - name: unknown trait
   specs: {"trait:FAST": required}
-  says: "trait:FAST: 'FAST' is not a trait"
+  expected_text: "trait:FAST: 'FAST' is not a trait"
 - name: trait with another word
   specs: {"resources1:VGPU": "1", "trait1:CUSTOM_A": "yes"}
-  says: "Invalid value 'yes' for extra spec trait1:CUSTOM_A: write required or forbidden"
+  expected_text: "Invalid value 'yes' for extra spec trait1:CUSTOM_A: write required or forbidden"
 - name: traits that belong to nothing
   specs: {"trait7:CUSTOM_A": required}
-  says: "trait7:CUSTOM_A: there is no resources7: key"
+  expected_text: "trait7:CUSTOM_A: there is no resources7: key"
 - name: a size on its own provider
   specs: {"resources1:VCPU": "2"}
-  says: "resources1:VCPU=2: VCPU is counted by the flavor's own"
+  expected_text: "resources1:VCPU=2: VCPU is counted by the flavor's own"
 - name: unknown policy
   specs: {"resources1:VGPU": "1", group_policy: apart}
-  says: "Invalid value 'apart' for extra spec group_policy: write none or isolate"
+  expected_text: "Invalid value 'apart' for extra spec group_policy: write none or isolate"

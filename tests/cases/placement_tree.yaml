@@ -58,7 +58,7 @@
   devices: [{address: "0000:3b:00.1", type: type-VF}]
   specs: ['{}']
   error: PlacementPciException
-  says: ["0000:3b:00.1", type-VF]
+  expected_text: ["0000:3b:00.1", type-VF]
 - name: nothing assignable
   devices: []
   specs: ['{}']
@@ -98,7 +98,7 @@
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{}']
   error: PlacementPciDependentDeviceException
-  says: ["offers 0000:3b:00.1 beside 0000:3b:00.0"]
+  expected_text: ["offers 0000:3b:00.1 beside 0000:3b:00.0"]
 - name: VFs whose PF has a higher address
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:01.0"}
@@ -106,7 +106,7 @@
     - {address: "0000:3b:01.0", type: type-PF}
   specs: ['{}']
   error: PlacementPciDependentDeviceException
-  says: ["offers 0000:3b:01.0 beside 0000:3b:00.1,0000:3b:00.2"]
+  expected_text: ["offers 0000:3b:01.0 beside 0000:3b:00.1,0000:3b:00.2"]
 - name: siblings of different classes
   devices: &siblings
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}
@@ -114,14 +114,14 @@
     - {address: "0000:3b:00.3", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{"address": "0000:3b:00.3", "resource_class": "b"}', '{"resource_class": "a"}']
   error: PlacementPciMixedResourceClassException
-  says: ["CUSTOM_B of 0000:3b:00.3", "CUSTOM_A of 0000:3b:00.1,0000:3b:00.2"]
+  expected_text: ["CUSTOM_B of 0000:3b:00.3", "CUSTOM_A of 0000:3b:00.1,0000:3b:00.2"]
 - name: siblings with different product ids and no class
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26b9"}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26ba"}
   specs: ['{}']
   error: PlacementPciMixedResourceClassException
-  says: ["CUSTOM_PCI_10DE_26BA of 0000:3b:00.2", "CUSTOM_PCI_10DE_26B9 of 0000:3b:00.1"]
+  expected_text: ["CUSTOM_PCI_10DE_26BA of 0000:3b:00.2", "CUSTOM_PCI_10DE_26B9 of 0000:3b:00.1"]
 - name: siblings with different product ids under one class
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26b9"}
@@ -133,7 +133,7 @@
   devices: *siblings
   specs: ['{"address": "0000:3b:00.3", "traits": "slow,blue"}', '{"traits": "red"}']
   error: PlacementPciMixedTraitsException
-  says: ["CUSTOM_BLUE,CUSTOM_SLOW", "0000:3b:00.3", "CUSTOM_RED", "0000:3b:00.1,0000:3b:00.2"]
+  expected_text: ["CUSTOM_BLUE,CUSTOM_SLOW", "0000:3b:00.3", "CUSTOM_RED", "0000:3b:00.1,0000:3b:00.2"]
 - name: siblings that differ in what isn't Placement's
   devices: *siblings
   specs: ['{"address": "0000:3b:00.3", "managed": false, "trusted": "true", "mine": "x"}', '{}']
@@ -142,12 +142,12 @@
   devices: *siblings
   specs: ['{"one_time_use": true}']
   error: PlacementPciException
-  says: [one_time_use, "n_0000:3B:00.0", type-PF, line 1]
+  expected_text: [one_time_use, "n_0000:3B:00.0", type-PF, line 1]
 - name: a VF with one_time_use false
   devices: *siblings
   specs: ['{"one_time_use": false}']
   error: PlacementPciException
-  says: [one_time_use, "n_0000:3B:00.0"]
+  expected_text: [one_time_use, "n_0000:3B:00.0"]
 - name: a PF with one_time_use false
   devices: [{address: "0000:5e:00.0", type: type-PF}]
   specs: ['{"one_time_use": false}']
@@ -247,7 +247,7 @@
   specs: ['{"address": "0000:3b:00.1"}']
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   error: PlacementPciDependentDeviceException
-  says: ["0000:3b:00.0", "server a", "0000:3b:00.1"]
+  expected_text: ["0000:3b:00.0", "server a", "0000:3b:00.1"]
 - name: a VF in use, the lines replaced by one for the PF
   devices:
     - {address: "0000:3b:00.0", type: type-PF, status: unavailable}
@@ -255,13 +255,13 @@
   specs: ['{"address": "0000:3b:00.0", "resource_class": "x"}']
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   error: PlacementPciDependentDeviceException
-  says: ["0000:3b:00.1 (used by server a)", "0000:3b:00.0"]
+  expected_text: ["0000:3b:00.1 (used by server a)", "0000:3b:00.0"]
 - name: the class changed while a device is in use
   devices: [{address: "0000:17:00.0", owner: a}]
   specs: ['{"resource_class": "new"}']
   seen: {n_0000:17:00.0: {usage: {a: {CUSTOM_OLD: 1}}}}
   error: PlacementPciException
-  says: ["n_0000:17:00.0", CUSTOM_NEW, CUSTOM_OLD, "server a", "inventory in use"]
+  expected_text: ["n_0000:17:00.0", CUSTOM_NEW, CUSTOM_OLD, "server a", "inventory in use"]
 - name: a PF in use that vanished from the host
   devices: [{address: "0000:5e:00.0", type: type-PF, owner: a, condition: lost}]
   specs: ['{}']
@@ -310,4 +310,4 @@
   devices: []
   specs: ['{"devname": "eth7"}']
   error: PlacementPciException
-  says: [devname, eth7, line 1, address]
+  expected_text: [devname, eth7, line 1, address]

@@ -1,4 +1,4 @@
-"""What a user does in the console."""
+"""User actions in the web console, shared by the tests."""
 
 from pathlib import Path
 

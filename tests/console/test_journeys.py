@@ -37,7 +37,7 @@ def run(demo, command):
 
 
 @pytest.mark.parametrize("name", JOURNEYS)
-def test_each_step_shows_what_it_carried_and_a_command_that_confirms_it(page, demo, name):
+def test_each_step_shows_its_data_and_a_command_that_confirms_it(page, demo, name):
     model, shown, printed = JOURNEYS[name]
     server = demo.servers[name]
     visit(page, demo, f"journeys/{server['id']}?step=1")

@@ -52,8 +52,8 @@ def test_the_questions_explain_answers_and_the_exercise_works_by_drag_and_keyboa
     visit(page, demo, "learn?chapter=quiz")
     page.get_by_label("Yes, it becomes claimed").check()
     expect(page.locator(".notice")).to_contain_text("Not quite")
-    for answer in ("CUSTOM_PCI_10DE_1EB8", "No, it stays available", "By a UUID"):
-        page.get_by_label(answer).check()
+    for response in ("CUSTOM_PCI_10DE_1EB8", "No, it stays available", "By a UUID"):
+        page.get_by_label(response).check()
     expect(page.locator(".notice strong")).to_have_text(["Correct"] * 3)
     button(page, "Alias").drag_to(page.get_by_text("Tells libvirt"))
     expect(page.locator(".notice").last).to_contain_text("not the job")

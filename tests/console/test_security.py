@@ -80,9 +80,9 @@ def test_a_page_of_another_origin_cannot_act_on_a_cloud_without_passwords(page, 
         const form = Object.assign(document.createElement("form"), {action, method: "POST", enctype: "text/plain"});
         document.body.appendChild(form).submit();
     }"""
-    with page.expect_response(f"{target}/action") as answer:
+    with page.expect_response(f"{target}/action") as response:
         page.evaluate(submit, f"{target}/action")
-    assert answer.value.status == 403
+    assert response.value.status == 403
 
 
 def test_only_files_of_the_console_are_served(demo):

@@ -140,13 +140,18 @@ def test_every_message_is_an_event(rpc: RpcHarness) -> None:
     rpc.bus.serve("scheduler", {"select": rpc.note})
     cast(rpc, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
     rpc.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
-    sent, asked = rpc.events
+    sent, called = rpc.events
     assert (sent.seam, sent.source, sent.target, sent.what) == (HopKind.CAST, "api", "compute:gpu001", "build")
     assert (sent.request_id, sent.server, sent.seconds) == ("req-1", "s1", None)
-    assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
-    assert (asked.server, asked.essentials) == ("s1", {"servers": "2"})
-    assert asked.seconds is not None
-    assert 0 <= asked.seconds < WAIT
+    assert (called.seam, called.source, called.target, called.what) == (
+        HopKind.CALL,
+        "conductor",
+        "scheduler",
+        "select",
+    )
+    assert (called.server, called.essentials) == ("s1", {"servers": "2"})
+    assert called.seconds is not None
+    assert 0 <= called.seconds < WAIT
 
 
 def test_a_handlers_error_reaches_the_caller_with_its_type_and_facts(rpc: RpcHarness) -> None:
@@ -225,7 +230,7 @@ def test_a_reply_that_is_not_json_is_refused(rpc: RpcHarness) -> None:
         call(rpc, "bad")
 
 
-def test_what_arrives_is_a_copy_of_plain_values(rpc: RpcHarness) -> None:
+def test_a_handler_receives_a_copy_with_plain_values(rpc: RpcHarness) -> None:
     rpc.bus.serve("conductor", {"take": rpc.note})
     sent = {"state": TaskState.SPAWNING, "list": [1, 2.5, None, True], "deep": {"k": ["ü"]}}
     call(rpc, "take", sent)

@@ -186,14 +186,14 @@ def test_the_early_space_check_counts_an_image_that_the_destination_must_downloa
 def test_a_copy_waits_only_for_a_copy_that_needs_the_same_space(hosts):
     host = hosts.target
     now = measure(host.connection.folders.root, None)
-    most = (now.free - now.reserve) * 2 // 3
+    limit = (now.free - now.reserve) * 2 // 3
 
     def large_copy():
-        with space.copying(host, "copying", most):
+        with space.copying(host, "copying", limit):
             return "done"
 
     with ThreadPoolExecutor(1) as pool:
-        with space.copying(host, "copying", most):
+        with space.copying(host, "copying", limit):
             second = pool.submit(large_copy)
             hosts.copy()
             assert not wait([second], 0.2).done

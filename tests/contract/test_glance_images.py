@@ -85,9 +85,9 @@ def test_a_download_leaves_the_reserve(fetch):
 def test_a_conversion_checks_free_space_before_it_writes(tmp_path):
     (tmp_path / "raw").write_bytes(DATA)
     qemu_img(tmp_path, "convert", "-f", "raw", "-O", "vmdk", "-o", "subformat=streamOptimized", "raw", "image")
-    target, asked = tmp_path / "converted", []
-    convert_to_qcow2(tmp_path / "image", "vmdk", target, lambda size: asked.append((size, target.exists())))
-    [(size, existed)] = asked
+    target, checked_sizes = tmp_path / "converted", []
+    convert_to_qcow2(tmp_path / "image", "vmdk", target, lambda size: checked_sizes.append((size, target.exists())))
+    [(size, existed)] = checked_sizes
     assert (size >= target.stat().st_size > len(DATA), existed) == (True, False)
 
 

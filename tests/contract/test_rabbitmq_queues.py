@@ -77,7 +77,7 @@ def test_the_upgrade_loses_nothing_that_is_sent_meanwhile(processes, rabbit):
     assert sorted(numbers(new, sent)) == list(range(sent))
 
 
-def test_messages_that_a_classic_consumer_gives_back_later_are_moved_too(processes, rabbit):
+def test_messages_that_a_classic_consumer_requeues_later_are_moved_too(processes, rabbit):
     old, sender, new = processes(), processes(), processes(queues=QUORUM)
     busy = threading.Event()
     for _ in range(2):
@@ -145,12 +145,12 @@ def test_only_a_configured_delivery_limit_drops_a_message(processes, rabbit, lim
     first.bus.serve("conductor", {})
     first.close()
     processes().cast("note")
-    seen = 0
+    received = 0
     with Broker(rabbit.url).connect() as connection:
-        while seen < 25 and (message := kombu.Queue("quorum.conductor")(connection).get()) is not None:
+        while received < 25 and (message := kombu.Queue("quorum.conductor")(connection).get()) is not None:
             message.requeue()
-            seen += 1
-    assert seen == deliveries
+            received += 1
+    assert received == deliveries
 
 
 def test_a_changed_delivery_limit_is_reported_and_stops_nothing(processes, caplog):

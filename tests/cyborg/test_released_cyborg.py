@@ -26,8 +26,8 @@ def new_id() -> str:
 def profile(cyborg: Cyborg) -> str:
     """Create a device profile with two groups of one fake FPGA each."""
     groups = [{"resources:FPGA": "1", "trait:CUSTOM_FAKE_DEVICE": "required"}, {"resources:FPGA": "1"}]
-    answer = httpx.post(f"{cyborg.url}/device_profiles", json=[{"name": "fpgas", "groups": groups}])
-    assert answer.status_code == 201, answer.text
+    response = httpx.post(f"{cyborg.url}/device_profiles", json=[{"name": "fpgas", "groups": groups}])
+    assert response.status_code == 201, response.text
     return "fpgas"
 
 
@@ -78,15 +78,15 @@ def test_a_bound_request_is_visible_to_the_servers_project_and_not_to_another(
     cyborg.bindings.create(server, 1, project, [RequestedProfile(profile)])
     cyborg.bindings.bind(server, HOST, providers(cyborg))
 
-    def seen(by: str) -> set[str]:
+    def visible_to(by: str) -> set[str]:
         headers = {"X-Test-Project": by, "X-Test-Roles": "member,reader"}
         return {arq["uuid"] for arq in httpx.get(f"{cyborg.url}/accelerator_requests", headers=headers).json()["arqs"]}
 
     own = {arq.uuid for arq in cyborg.client.of_server(server)}
     if RELEASE == "2024.1":  # Cyborg 12 shows every request to every project
-        assert own <= seen(project) == seen(new_id())
+        assert own <= visible_to(project) == visible_to(new_id())
     else:
-        assert (seen(project), seen(new_id())) == (own, set())
+        assert (visible_to(project), visible_to(new_id())) == (own, set())
     assert cyborg.bindings.drop(server)
 
 

@@ -51,8 +51,8 @@ def service_log(machine):
 
 def assert_configured(machine, guest, name):
     assert "DataSourceConfigDrive" in guest.log(CLOUD_INIT_DONE)
-    seen = machine.ssh(guest.address, "hostname; cat /etc/motd; df -h --output=size /")
-    assert seen.split() == [name, "Welcome", "Size", "4.9G"]
+    output = machine.ssh(guest.address, "hostname; cat /etc/motd; df -h --output=size /")
+    assert output.split() == [name, "Welcome", "Size", "4.9G"]
 
 
 class TestDebian:

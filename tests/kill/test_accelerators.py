@@ -47,9 +47,9 @@ def make_port(cloud: KillableCloud) -> str:
         "binding:vnic_type": "accelerator-direct-physical",
         "device_profile": "nic",
     }
-    answer = cloud.client.post(f"{cloud.url}/network/v2.0/ports", json={"port": port})
-    assert answer.status_code == 201, answer.text
-    return str(answer.json()["port"]["id"])
+    response = cloud.client.post(f"{cloud.url}/network/v2.0/ports", json={"port": port})
+    assert response.status_code == 201, response.text
+    return str(response.json()["port"]["id"])
 
 
 def name(kill_point: KillPoint) -> str:

@@ -39,9 +39,9 @@ def make_port(cloud: KillableCloud) -> str:
     data = {"name": "data", "provider:network_type": "flat", "provider:physical_network": "n1"}
     cloud.client.post(f"{cloud.url}/network/v2.0/networks", json={"network": data})
     port = {"network_id": network_id("data"), "binding:vnic_type": "direct"}
-    answer = cloud.client.post(f"{cloud.url}/network/v2.0/ports", json={"port": port})
-    assert answer.status_code == 201, answer.text
-    return str(answer.json()["port"]["id"])
+    response = cloud.client.post(f"{cloud.url}/network/v2.0/ports", json={"port": port})
+    assert response.status_code == 201, response.text
+    return str(response.json()["port"]["id"])
 
 
 def port_of(cloud: KillableCloud, port_id: str) -> dict[str, Any]:

@@ -70,8 +70,8 @@ class KillableServices(SeparateCloud):
         return self.client.get(f"/servers/{server_id}").status_code == 404
 
     def idle_or_gone(self, server_id: str) -> bool:
-        answer = self.client.get(f"/servers/{server_id}")
-        return answer.status_code == 404 or answer.json()["server"]["OS-EXT-STS:task_state"] is None
+        response = self.client.get(f"/servers/{server_id}")
+        return response.status_code == 404 or response.json()["server"]["OS-EXT-STS:task_state"] is None
 
     def wait_at_rest(self) -> None:
         """Wait until the cloud is at rest, checking the invariants meanwhile."""

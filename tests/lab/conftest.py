@@ -19,10 +19,10 @@ from tests.lab.setups import COMMON, Setup
 
 @dataclass
 class Scenario:
-    """A row of the summary table. ``seen`` lists the guest's report on the device, or other evidence."""
+    """A row of the summary table. ``evidence`` lists the guest's report on the device, or other evidence."""
 
     device: str = ""
-    seen: list[str] = field(default_factory=list)
+    evidence: list[str] = field(default_factory=list)
 
 
 _SCENARIO = pytest.StashKey[Scenario]()
@@ -165,10 +165,14 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     if callspec := getattr(item, "callspec", None):
         title = f"{title} [{callspec.id}]"
     rows = item.config.stash[_ROWS]
-    seen = (
-        "; ".join(scenario.seen) if report.passed else "FAILED" if report.when == "call" else f"FAILED ({report.when})"
+    evidence = (
+        "; ".join(scenario.evidence)
+        if report.passed
+        else "FAILED"
+        if report.when == "call"
+        else f"FAILED ({report.when})"
     )
-    rows.append((title, scenario.device, seen, f"{call.duration:.0f}", report.outcome))
+    rows.append((title, scenario.device, evidence, f"{call.duration:.0f}", report.outcome))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
@@ -178,5 +182,5 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: p
     terminalreporter.section("the lab")
     head = ("scenario", "device", "what the guest saw", "s")
     widths = [max(len(row[i]) for row in (head, *rows)) for i in range(2)]
-    for scenario, device, seen, seconds, *_ in (head, *rows):
-        terminalreporter.line(f"{scenario:{widths[0]}}  {device:{widths[1]}}  {seconds:>4}  {seen}")
+    for scenario, device, evidence, seconds, *_ in (head, *rows):
+        terminalreporter.line(f"{scenario:{widths[0]}}  {device:{widths[1]}}  {seconds:>4}  {evidence}")

@@ -37,7 +37,7 @@ def test_profile_to_nic(cloud: Cloud, boot: Callable[[str], Guest], scenario: Sc
     assert (arq["state"], arq["instance_uuid"], arq["attach_handle_type"]) == ("Bound", guest.id, "PCI")
     (proof,) = guest.report().of("nic")
     assert (proof.ids, proof.facts["mac"], proof.dma) == (ACCELERATOR.ids, ACCELERATOR.mac, True)
-    scenario.seen.append(f"{arq['state']} {arq['hostname']}: {proof}")
+    scenario.evidence.append(f"{arq['state']} {arq['hostname']}: {proof}")
     assert hostdevs_of(guest.xml()) == (ACCELERATOR.address,)
     assert cloud.machine.driver(ACCELERATOR.address) == "vfio-pci"
     assert "No valid host" in cloud.refused("accelerated")  # there is one such device

@@ -23,11 +23,11 @@ def test_doctor_of_the_agent_agrees_with_sysfs(cloud, scenario):
     """doctor --host: IOMMU groups, drivers and versions match the kernel's and libvirt's."""
     with closing(Client(cloud.url, "admin", PASSWORD)) as client:
         assert_agrees_with_sysfs(client.get("/jetbridge/v1/hosts/l1/doctor"), cloud.machine)
-    scenario.seen.append("no guest: doctor and sysfs agree")
+    scenario.evidence.append("no guest: doctor and sysfs agree")
 
 
 def test_doctor_on_the_host_agrees_with_sysfs(cloud, scenario):
     """doctor: the same without the service."""
     printed = cloud.machine.run(f"{cloud.program} doctor --json 2>/dev/null || true", timeout=900)
     assert_agrees_with_sysfs(json.loads(printed), cloud.machine)
-    scenario.seen.append("no guest: doctor and sysfs agree")
+    scenario.evidence.append("no guest: doctor and sysfs agree")

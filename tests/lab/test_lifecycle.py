@@ -47,7 +47,7 @@ def test_guest_that_dies_keeps_its_device(cloud: Cloud, boot: Boot, scenario: Sc
     guest.wait_ready()
     (proof,) = guest.report().of("edu")
     assert proof.dma
-    scenario.seen.append(f"after the second start: {proof}")
+    scenario.evidence.append(f"after the second start: {proof}")
 
 
 def test_guest_that_powers_off_by_itself(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
@@ -57,10 +57,10 @@ def test_guest_that_powers_off_by_itself(cloud: Cloud, boot: Boot, scenario: Sce
     cloud.state_is(server_id, "SHUTOFF")
     (proof,) = Guest(cloud, server_id).report().proofs
     assert proof.dma
-    scenario.seen.append(str(proof))
-    (given,) = [address for address, device in cloud.devices().items() if device["instance_uuid"] == server_id]
-    assert cloud.devices()[given]["status"] == "allocated"
-    assert cloud.machine.driver(given) == NIC0.driver
+    scenario.evidence.append(str(proof))
+    (assigned,) = [address for address, device in cloud.devices().items() if device["instance_uuid"] == server_id]
+    assert cloud.devices()[assigned]["status"] == "allocated"
+    assert cloud.machine.driver(assigned) == NIC0.driver
 
 
 def test_stop_sends_the_power_button_to_the_guest(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
@@ -72,7 +72,7 @@ def test_stop_sends_the_power_button_to_the_guest(cloud: Cloud, boot: Boot, scen
     assert "guest: power button" in guest.console()
     assert cloud.machine.driver(EDU.address) is None
     assert cloud.devices()[EDU.address]["status"] == "allocated"
-    scenario.seen.append("power button")
+    scenario.evidence.append("power button")
 
 
 def test_libvirtd_restarts_under_a_guest(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
@@ -85,10 +85,10 @@ def test_libvirtd_restarts_under_a_guest(cloud: Cloud, boot: Boot, scenario: Sce
     )
     assert cloud.machine.run(f"cat /run/libvirt/qemu/{guest.domain}.pid") == process
     cloud.state_is(guest.id, "ACTIVE")
-    (given,) = [address for address, device in cloud.devices().items() if device["instance_uuid"] == guest.id]
+    (assigned,) = [address for address, device in cloud.devices().items() if device["instance_uuid"] == guest.id]
     cloud.delete(guest.id)
-    assert cloud.machine.driver(given) == NIC0.driver
-    scenario.seen.append("nothing")
+    assert cloud.machine.driver(assigned) == NIC0.driver
+    scenario.evidence.append("nothing")
 
 
 @pytest.mark.parametrize(
@@ -114,12 +114,12 @@ def test_service_killed_during_a_build(
     assert f"The build stopped in step {step} on host l1" in server.fault["message"]
     assert cloud.machine.run("virsh -q list --all --name").strip() == ""
     assert {device["status"] for device in cloud.devices().values()} == {"available"}
-    scenario.seen.append(f"{domains} guests ran after the kill, none after the restart; {server.fault['message']}")
+    scenario.evidence.append(f"{domains} guests ran after the kill, none after the restart; {server.fault['message']}")
     cloud.delete(server_id)
     (proof,) = boot(flavor).report().proofs
     assert proof.dma
     scenario.device = proof.kind
-    scenario.seen.append(str(proof))
+    scenario.evidence.append(str(proof))
 
 
 def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, arm: Arm, scenario: Scenario) -> None:
@@ -128,7 +128,7 @@ def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, arm: Arm, scen
     arm("stop")
     guest = boot("near-nic")
     domain = guest.domain
-    (given,) = hostdevs_of(guest.xml())
+    (assigned,) = hostdevs_of(guest.xml())
     with suppress(*UNANSWERED):
         cloud.sdk.compute.delete_server(guest.id)
     cloud.wait_killed()
@@ -136,9 +136,9 @@ def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, arm: Arm, scen
     cloud.start(cold=True)
     wait_for("the delete is finished", lambda: None if guest.id in set(cloud.servers()) else True)
     assert cloud.machine.run("virsh -q list --all --name").strip() == ""
-    assert cloud.machine.driver(given) == NIC0.driver
-    assert cloud.devices()[given]["status"] == "available"
-    scenario.seen.append("the server gone, its NIC on the host's driver")
+    assert cloud.machine.driver(assigned) == NIC0.driver
+    assert cloud.devices()[assigned]["status"] == "available"
+    scenario.evidence.append("the server gone, its NIC on the host's driver")
 
 
 def test_device_pulled_out_while_free(cloud: Cloud, scenario: Scenario) -> None:
@@ -146,46 +146,46 @@ def test_device_pulled_out_while_free(cloud: Cloud, scenario: Scenario) -> None:
     scenario.device = NIC0.name
     cloud.machine.monitor("device_del", id=NIC0.qemu_id)
     wait_for("the NIC is gone", lambda: True if NIC0.address not in cloud.devices() else None)
-    scenario.seen.append("gone")
+    scenario.evidence.append("gone")
     cloud.machine.monitor("device_add", **NICS[NIC0])
     cloud.device_is(NIC0.address, "available")
     wait_for("L1 drives it", lambda: True if cloud.machine.driver(NIC0.address) == NIC0.driver else None)
-    scenario.seen.append("back")
+    scenario.evidence.append("back")
 
 
 def test_device_pulled_out_while_in_use(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     """assigned NIC unplugged and replugged: marked lost, then restored; forgotten if lost when the server is deleted"""
     guest = boot("nic")  # this guest supports only ACPI hot-plug, which expander buses lack
-    (given,) = hostdevs_of(guest.xml())
-    nic = {NIC0.address: NIC0, NIC1.address: NIC1}[given]
+    (assigned,) = hostdevs_of(guest.xml())
+    nic = {NIC0.address: NIC0, NIC1.address: NIC1}[assigned]
     scenario.device = nic.name
     cloud.machine.monitor("device_del", id=nic.qemu_id)
-    device = cloud.device_is(given, "allocated", condition="lost")
+    device = cloud.device_is(assigned, "allocated", condition="lost")
     assert device["instance_uuid"] == guest.id
     assert cloud.log_has(
-        f"device {given} [{nic.ids}] is allocated by server {guest.id}",
+        f"device {assigned} [{nic.ids}] is allocated by server {guest.id}",
         "the host doesn't report it any more: put it back",
     )
     assert "guest: let go of slots" in guest.console()
-    scenario.seen.append("the guest was asked and let go: lost")
+    scenario.evidence.append("the guest was asked and let go: lost")
 
     cloud.machine.monitor("device_add", **NICS[nic])
-    cloud.device_is(given, "allocated")
+    cloud.device_is(assigned, "allocated")
     missing = ("is owned by server", guest.id, "runs without it", "reboot the server hard")
     wait_for("the log says that the guest runs without its device", lambda: cloud.log_has(*missing))
     cloud.sdk.compute.reboot_server(guest.id, "HARD")
     cloud.state_is(guest.id, "ACTIVE")
     guest.wait_ready()
-    assert hostdevs_of(guest.xml()) == (given,)
+    assert hostdevs_of(guest.xml()) == (assigned,)
     (proof,) = guest.report().of("nic")
     assert (proof.facts["mac"], proof.dma) == (nic.mac, True)
-    scenario.seen.append(f"back after a hard reboot: {proof}")
+    scenario.evidence.append(f"back after a hard reboot: {proof}")
 
     cloud.machine.monitor("device_del", id=nic.qemu_id)
-    cloud.device_is(given, "allocated", condition="lost")
+    cloud.device_is(assigned, "allocated", condition="lost")
     cloud.delete(guest.id)
-    wait_for("the NIC is forgotten", lambda: True if given not in cloud.devices() else None)
+    wait_for("the NIC is forgotten", lambda: True if assigned not in cloud.devices() else None)
     cloud.machine.monitor("device_add", **NICS[nic])
-    cloud.device_is(given, "available")
-    wait_for("L1 drives it", lambda: True if cloud.machine.driver(given) == nic.driver else None)
-    scenario.seen.append("pulled out again and the server deleted: forgotten, and new when put back")
+    cloud.device_is(assigned, "available")
+    wait_for("L1 drives it", lambda: True if cloud.machine.driver(assigned) == nic.driver else None)
+    scenario.evidence.append("pulled out again and the server deleted: forgotten, and new when put back")

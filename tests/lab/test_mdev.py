@@ -34,7 +34,7 @@ def test_mdev_types(machine: Machine, scenario: Scenario) -> None:
     assert machine.read(f"{types}/labvgpu-1/available_instances") == "4"
     names = {f"pci_{re.sub('[:.]', '_', card.address)}" for card in VGPUS}
     assert set(machine.run("virsh -q nodedev-list --cap mdev_types").split()) == {"mtty_mtty", *names}
-    scenario.seen.append("no guest: every type has its places")
+    scenario.evidence.append("no guest: every type has its places")
 
 
 def test_a_foreign_guest_is_left_alone_and_its_device_is_not_assigned(cloud: Cloud, scenario: Scenario) -> None:
@@ -46,9 +46,9 @@ def test_a_foreign_guest_is_left_alone_and_its_device_is_not_assigned(cloud: Clo
         report = read_report(console)
         parts = {int(proof.facts["ports"]): (proof.ids, proof.facts["echo"]) for proof in report.of("serial")}
         assert parts == dict.fromkeys((1, 2), ("4348:3253", "56"))  # 0x56, the echoed "V"
-        scenario.seen += map(str, report.proofs)
+        scenario.evidence += map(str, report.proofs)
         cloud.device_is(EDU.address, "available", condition="held")
-        scenario.seen.append("meanwhile: " + cloud.refused("edu"))
+        scenario.evidence.append("meanwhile: " + cloud.refused("edu"))
         assert "running" in machine.run("virsh domstate foreign")
         left = machine.run("mdevctl list")
         assert all(uuid in left for uuid in PARTS)

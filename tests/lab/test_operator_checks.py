@@ -59,4 +59,4 @@ def test_operator_checks(cloud: Cloud, scenario: Scenario) -> None:
             )
     finally:
         machines.close()
-    scenario.seen.append(f"{len(commands)} commands answered as the page says; the guest listed {EDU.ids}")
+    scenario.evidence.append(f"{len(commands)} commands answered as the page says; the guest listed {EDU.ids}")

@@ -39,13 +39,13 @@ def test_alias_to_edu(cloud: Cloud, boot: Boot, scenario: Scenario, foreign_name
     scenario.device = EDU.name
     guest = boot("edu")
     assert guest.domain not in foreign_names
-    scenario.seen.append(guest.domain)
+    scenario.evidence.append(guest.domain)
     (proof,) = guest.report().of("edu")
     assert proof.ids == EDU.ids
     assert (proof.facts["ident"], proof.facts["live"]) == ("010000ed", "edcba987")  # liveness: the value inverted
     assert proof.facts["factorial"] == "00375f00"  # 10!
     assert proof.dma
-    scenario.seen.append(str(proof))
+    scenario.evidence.append(str(proof))
     assert hostdevs_of(guest.xml()) == (EDU.address,)
     assert cloud.machine.driver(EDU.address) == "vfio-pci"
     assert cloud.devices()[EDU.address]["status"] == "allocated"
@@ -69,7 +69,7 @@ def test_numa_policy_required(cloud: Cloud, boot: Boot, scenario: Scenario) -> N
         assert nodes is not None, xml
         assert int(nodes[1]) == nic.node
         placed[address] = int(nodes[1])
-        scenario.seen.append(f"node {nodes[1]}: {proof}")
+        scenario.evidence.append(f"node {nodes[1]}: {proof}")
     assert placed == {NIC0.address: 0, NIC1.address: 1}
     assert "PciPassthroughFilter" in cloud.refused("near-nic")
 
@@ -81,7 +81,7 @@ def test_two_devices_of_one_alias(cloud: Cloud, boot: Boot, scenario: Scenario) 
     proofs = guest.report().of("nic")
     assert {proof.facts["mac"] for proof in proofs} == {NIC0.mac, NIC1.mac}
     assert all(proof.dma for proof in proofs)
-    scenario.seen += map(str, proofs)
+    scenario.evidence += map(str, proofs)
     assert set(hostdevs_of(guest.xml())) == {NIC0.address, NIC1.address}
     cloud.delete(guest.id)
     assert {cloud.machine.driver(nic.address) for nic in (NIC0, NIC1)} == {"e1000e"}
@@ -97,7 +97,7 @@ def test_resize_adds_a_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> N
     guest.wait_ready()
     proofs = guest.report().of("nic")
     assert {(proof.facts["mac"], proof.dma) for proof in proofs} == {(NIC0.mac, True), (NIC1.mac, True)}
-    scenario.seen += map(str, proofs)
+    scenario.evidence += map(str, proofs)
     compute.confirm_server_resize(guest.id)
     compute.wait_for_server(compute.get_server(guest.id), wait=600)
     assert {cloud.devices()[nic.address]["status"] for nic in (NIC0, NIC1)} == {"allocated"}
@@ -117,7 +117,7 @@ def test_unmanaged_device(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
         guest = boot("unmanaged")
         (proof,) = guest.report().of("nic")
         assert (proof.ids, proof.facts["mac"], proof.dma) == (UNMANAGED.ids, UNMANAGED.mac, True)
-        scenario.seen.append(str(proof))
+        scenario.evidence.append(str(proof))
         assert "managed='no'" in guest.xml()
         cloud.delete(guest.id)
         assert cloud.machine.driver(UNMANAGED.address) == "vfio-pci"
@@ -132,7 +132,7 @@ def test_device_already_on_vfio_pci_keeps_that_driver(cloud: Cloud, boot: Boot, 
         guest = boot("kept")
         (proof,) = guest.report().of("nic")
         assert (proof.ids, proof.facts["mac"], proof.dma) == (KEPT.ids, KEPT.mac, True)
-        scenario.seen.append(str(proof))
+        scenario.evidence.append(str(proof))
         assert "managed='yes'" in guest.xml()
         cloud.delete(guest.id)
         assert cloud.machine.driver(KEPT.address) == "vfio-pci"

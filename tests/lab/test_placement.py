@@ -68,7 +68,7 @@ def test_passthrough_by_providers(cloud: Cloud, boot: Boot, scenario: Scenario) 
     assert hostdevs_of(guest.xml()) == (NIC1.address,)
     held = provider_of(cloud, NIC1.address)["allocations"]
     assert {server: each["resources"] for server, each in held.items()} == {guest.id: {"CUSTOM_PCI_8086_10D3": 1}}
-    scenario.seen.append(f"{provider['name']}: {proof}")
+    scenario.evidence.append(f"{provider['name']}: {proof}")
     cloud.delete(guest.id)
     assert provider_of(cloud, NIC1.address)["allocations"] == {}
     cloud.device_is(NIC1.address, "available")
@@ -88,7 +88,7 @@ def test_one_time_use_with_a_cleaner(cloud: Cloud, boot: Boot, scenario: Scenari
     assert (cleaning["state"], cleaning["exit_code"]) == ("done", 0)
     assert f"reset {NIC0.address} by" in cleaning["output"]
     wait_for("it is lowered in Placement", lambda: True if reserved(cloud, NIC0.address) == 0 else None)
-    scenario.seen.append(f"{cleaning['output']} in {cleaning['seconds']:.1f} s")
+    scenario.evidence.append(f"{cleaning['output']} in {cleaning['seconds']:.1f} s")
     again = boot("once")
     (proof,) = again.report().of("nic")
     assert (proof.facts["mac"], proof.dma) == (NIC0.mac, True)
@@ -111,7 +111,7 @@ def test_a_device_whose_reset_fails_is_unavailable_until_marked_clean(
 
     device = wait_for("the cleaner has failed", failed)
     assert device["condition"] == "cleaning"
-    scenario.seen.append(f"{device['cleaning']['reason']}: {device['cleaning']['output']}")
+    scenario.evidence.append(f"{device['cleaning']['reason']}: {device['cleaning']['output']}")
     cloud.refused("edu")
     (host,) = {each["host"] for each in cloud.devices().values()}
     cloud.jetbridge("devices", "clean", "--by-hand", host, EDU.address)
@@ -139,6 +139,6 @@ def reserved(cloud: Cloud, address: str) -> int:
 
 def placement_get(cloud: Cloud, path: str) -> Any:
     """GET a path from Placement and return the JSON body."""
-    answer = cloud.sdk.placement.get(path, microversion="1.29")
-    assert answer.status_code == 200, answer.text
-    return answer.json()
+    response = cloud.sdk.placement.get(path, microversion="1.29")
+    assert response.status_code == 200, response.text
+    return response.json()

@@ -23,7 +23,7 @@ def test_libvirt_gives_the_same_errors_as_the_simulator(cloud: Cloud, scenario: 
             different.append(f"{case['name']}: {printed}")
         machine.run("virsh destroy other; virsh destroy refused", check=False)
     assert not different, "\n".join(different)
-    scenario.seen.append("no guest: every refusal has the words we know")
+    scenario.evidence.append("no guest: every refusal has the words we know")
 
 
 def _create(document: str) -> str:

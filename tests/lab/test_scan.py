@@ -30,7 +30,7 @@ def test_scan_agrees_with_sysfs_and_libvirt(cloud: Cloud, scenario: Scenario) ->
     for device in ALL:
         row = scanned[device.address]
         assert (f"{row['vendor_id']}:{row['product_id']}", row["numa_node"]) == (device.ids, device.node)
-    scenario.seen.append("no guest: scan, sysfs and libvirt agree")
+    scenario.evidence.append("no guest: scan, sysfs and libvirt agree")
 
 
 def _facts(row: dict[str, Any]) -> tuple[Any, ...]:

@@ -35,10 +35,10 @@ def test_type_pf(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     guest = boot("nvme-pf")
     (proof,) = guest.report().of("nvme")
     assert (proof.ids, proof.facts["serial"], proof.dma) == (NVME.ids, NVME_SERIAL, True)
-    scenario.seen.append(str(proof))
+    scenario.evidence.append(str(proof))
     assert hostdevs_of(guest.xml()) == (NVME.address,)
     assert "PciPassthroughFilter" in cloud.refused("nvme-vf")
-    scenario.seen.append("a VF was refused meanwhile")
+    scenario.evidence.append("a VF was refused meanwhile")
     cloud.delete(guest.id)
     assert cloud.machine.driver(NVME.address) == NVME.driver
 
@@ -49,16 +49,16 @@ def test_vf(cloud: Cloud, boot: Boot, scenario: Scenario, vfs: tuple[str, ...]) 
     guest = boot("nvme-vf")
     (proof,) = guest.report().of("nvme")
     assert (proof.ids, proof.facts["serial"], proof.dma) == (NVME.ids, NVME_SERIAL, True)
-    scenario.seen.append(str(proof))
-    (given,) = hostdevs_of(guest.xml())
-    assert given in vfs
+    scenario.evidence.append(str(proof))
+    (assigned,) = hostdevs_of(guest.xml())
+    assert assigned in vfs
     statuses = {address: cloud.devices()[address]["status"] for address in (NVME.address, *vfs)}
-    assert statuses == {**dict.fromkeys(vfs, "available"), given: "allocated", NVME.address: "unavailable"}
+    assert statuses == {**dict.fromkeys(vfs, "available"), assigned: "allocated", NVME.address: "unavailable"}
     assert "PciPassthroughFilter" in cloud.refused("nvme-pf")
-    scenario.seen.append("the PF was refused meanwhile")
+    scenario.evidence.append("the PF was refused meanwhile")
     assert cloud.machine.driver(NVME.address) == NVME.driver
     cloud.delete(guest.id)
-    assert cloud.machine.driver(given) is None
+    assert cloud.machine.driver(assigned) is None
     cloud.device_is(NVME.address, "available")
 
 
@@ -69,4 +69,4 @@ def test_physical_function_with_vfs(cloud: Cloud, scenario: Scenario, vfs: tuple
     assert f"{NVME.address} has {len(vfs)} VFs" in reason
     assert "sriov_numvfs" in reason
     assert cloud.machine.driver(NVME.address) == NVME.driver
-    scenario.seen.append("no guest: the VFs were named")
+    scenario.evidence.append("no guest: the VFs were named")

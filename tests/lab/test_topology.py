@@ -22,7 +22,7 @@ def test_host_reboot_keeps_every_assignment(cloud, scenario):
     places = {ids: address for address, ids in functions.items()}
     first, second = (places[function.ids] for function in CARD)
     assert (first[-2:], second, len(assigned)) == (".0", f"{first[:-2]}.1", 5)
-    scenario.seen.append(f"functions at {first} and {second}")
+    scenario.evidence.append(f"functions at {first} and {second}")
 
     boot_id = cloud.machine.run("cat /proc/sys/kernel/random/boot_id")
     cloud.kill()
@@ -35,7 +35,7 @@ def test_host_reboot_keeps_every_assignment(cloud, scenario):
     guest.wait_ready()
     assert (guest.report().functions, parse_domain(guest.xml()).vfio_devices) == (functions, assigned)
     assert guest.report().of("edu")[0].dma
-    scenario.seen.append("the same 5 devices after the reset")
+    scenario.evidence.append("the same 5 devices after the reset")
 
 
 def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
@@ -66,4 +66,4 @@ def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
     found = re.findall(r"found (\S+) (\S+)", guest.console())
     found.remove((CARD[0].ids, "-1"))  # the guest's emulated display is the same model
     assert sorted(each for each in found if each[0] in dict(expected)) == expected
-    scenario.seen += [f"{ids} on node {node}" for ids, node in expected]
+    scenario.evidence += [f"{ids} on node {node}" for ids, node in expected]

@@ -98,9 +98,9 @@ def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario)
     wait_for("Linux has booted", lambda: READY in guest.console() or None, 1800, 15)
     console = guest.console()
     assert re.search(f"{NIC0.ids}.*Kernel driver in use: e1000e.*{NIC0.mac}", console, re.DOTALL), console
-    scenario.seen.append(f"lspci: {NIC0.ids} on e1000e, MAC {NIC0.mac}")
+    scenario.evidence.append(f"lspci: {NIC0.ids} on e1000e, MAC {NIC0.mac}")
 
     cloud.delete(server.id)
     cloud.device_is(NIC0.address, "available")
     assert machine.read(MARKER.format(NIC0.address)) == "0"
-    scenario.seen.append("the helper's cleaner wrote to sysfs")
+    scenario.evidence.append("the helper's cleaner wrote to sysfs")

@@ -42,7 +42,7 @@ def test_a_vgpu_is_created_and_assigned(cloud: Cloud, boot: Boot, scenario: Scen
     report = guest.report()
     (proof,) = report.of("serial")
     assert proof.facts["echo"] == "56"
-    scenario.seen += map(str, report.proofs)
+    scenario.evidence += map(str, report.proofs)
     (uuid,) = mdevs_of(guest.xml())
     assert uuid in mdev_uuids(cloud.machine) & defined(cloud.machine)
     name = f"mdev_{uuid.replace('-', '_')}_0000_42_00_0"
@@ -64,7 +64,7 @@ def test_a_vgpu_is_kept_and_used_again(cloud: Cloud, boot: Boot, scenario: Scena
     assert mdevs_of(again.xml()) == (uuid,)
     (proof,) = again.report().of("serial")
     assert proof.facts["echo"] == "56"
-    scenario.seen.append("the next server has the same")
+    scenario.evidence.append("the next server has the same")
 
 
 def test_two_vgpus_of_two_parents_in_one_guest(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
@@ -74,7 +74,7 @@ def test_two_vgpus_of_two_parents_in_one_guest(cloud: Cloud, boot: Boot, scenari
     report = guest.report()
     assert sorted(int(proof.facts["ports"]) for proof in report.of("serial")) == [1, 2]
     assert {proof.facts["echo"] for proof in report.of("serial")} == {"56"}
-    scenario.seen += map(str, report.proofs)
+    scenario.evidence += map(str, report.proofs)
     mine = {one["parent"]: one["type"] for one in vgpus(cloud) if one["instance_uuid"] == guest.id}
     assert mine == {"pci_0000_42_00_0": "labvgpu-1", "mtty_mtty": "mtty-2"}
     assert set(mdevs_of(guest.xml())) <= mdev_uuids(cloud.machine)
@@ -90,7 +90,7 @@ def test_a_foreign_mdev_is_kept_and_reduces_capacity(cloud: Cloud, boot: Boot, s
             "the foreign device is listed",
             lambda: [one for one in vgpus(cloud) if (one["uuid"], one["owner"]) == (FOREIGN, "foreign")],
         )
-        scenario.seen.append("four of four are refused: " + cloud.refused("all-of-a-card"))
+        scenario.evidence.append("four of four are refused: " + cloud.refused("all-of-a-card"))
         guest = boot("vgpu")
         assert FOREIGN not in mdevs_of(guest.xml())
         cloud.delete(guest.id)
@@ -111,7 +111,7 @@ def test_a_lost_mdev_is_recreated_after_libvirtd_restarts(cloud: Cloud, boot: Bo
     machine.run("pkill -x libvirtd; while pgrep -x libvirtd; do sleep 0.2; done; libvirtd -d")
     wait_for("the device is there again", lambda: uuid in mdev_uuids(machine) or None)
     assert uuid in defined(machine)
-    scenario.seen.append("started again under its UUID")
+    scenario.evidence.append("started again under its UUID")
     machine.run(f"mdevctl stop -u {uuid}; mdevctl undefine -u {uuid}; udevadm settle")
     cloud.openstack("server", "start", guest.id)
     cloud.state_is(guest.id, "ACTIVE")
@@ -119,4 +119,4 @@ def test_a_lost_mdev_is_recreated_after_libvirtd_restarts(cloud: Cloud, boot: Bo
     guest.wait_ready()
     (proof,) = guest.report().of("serial")
     assert proof.facts["echo"] == "56"
-    scenario.seen.append(f"made again, and the guest hears itself: {proof}")
+    scenario.evidence.append(f"made again, and the guest hears itself: {proof}")

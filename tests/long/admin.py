@@ -26,9 +26,9 @@ class Admin:
         self.cleaner.chmod(0o755)
 
     def _request(self, method, path, *allowed, **arguments):
-        answer = self.cloud.client.request(method, f"{self.cloud.url}{path}", **arguments)
-        assert answer.is_success or answer.status_code in allowed, f"{method} {path}: {answer.text}"
-        return answer
+        response = self.cloud.client.request(method, f"{self.cloud.url}{path}", **arguments)
+        assert response.is_success or response.status_code in allowed, f"{method} {path}: {response.text}"
+        return response
 
     def images(self):
         return self._request("GET", "/image/v2/images?limit=1000").json()["images"]
@@ -53,8 +53,8 @@ class Admin:
 
     def delete(self, image):
         self.edit(image)
-        answer = self._request("DELETE", f"/image/v2/images/{image}", 404, 409)
-        self.counts["images deleted" if answer.is_success else "images kept"] += 1
+        response = self._request("DELETE", f"/image/v2/images/{image}", 404, 409)
+        self.counts["images deleted" if response.is_success else "images kept"] += 1
 
     def back_up(self, with_images):
         self.archive.unlink(missing_ok=True)

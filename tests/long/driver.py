@@ -85,8 +85,8 @@ class Driver:
                     "networks": "none",
                     "config_drive": True,
                 }
-                answer = self.cloud.client.post("/servers", json={"server": body})
-                assert answer.status_code == 202, answer.text
+                response = self.cloud.client.post("/servers", json={"server": body})
+                assert response.status_code == 202, response.text
             case Act(name, what, flavor):
                 self._act(name, what, flavor)
             case Change(host, hardware):
@@ -133,7 +133,7 @@ class Driver:
         path = f"/servers/{found[0]['id']}"
         marker = self._markers.written.pop(found[0]["id"], None) if what in ("delete", "rebuild") else None
         if what == "delete":
-            answer = self.cloud.client.delete(path)
+            response = self.cloud.client.delete(path)
         else:
             arguments = {
                 "reboot": {"type": "HARD"},
@@ -145,19 +145,19 @@ class Driver:
             if host:
                 self._markers.displaced(found[0]["id"])
                 force_down(self.cloud, host)
-            answer = self.cloud.client.post(f"{path}/action", json={what: arguments.get(what)})
+            response = self.cloud.client.post(f"{path}/action", json={what: arguments.get(what)})
             if host:
                 force_down(self.cloud, host, False)
-        if marker and not answer.is_success:
+        if marker and not response.is_success:
             self._markers.written[found[0]["id"]] = marker
-        self.counts[f"accepted {what}"] += answer.is_success
-        pointless = "must change flavor" in answer.text or "is still in use" in answer.text
-        assert answer.status_code in (200, 202, 204, 404, 409) or pointless, answer.text
+        self.counts[f"accepted {what}"] += response.is_success
+        pointless = "must change flavor" in response.text or "is still in use" in response.text
+        assert response.status_code in (200, 202, 204, 404, 409) or pointless, response.text
 
     def _reload(self) -> None:
         self.cloud.write_fleet(self._fleet())
-        answer = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
-        assert answer.status_code < 300, answer.text
+        response = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
+        assert response.status_code < 300, response.text
 
     def _fleet(self) -> dict:
         return content(self.hardware, self._admin.cleaner)

@@ -153,15 +153,15 @@ class Fuzzer:
             for number in range(inputs):
                 name = list(TARGETS)[number % len(TARGETS)]
                 make, use = TARGETS[name]
-                given = make(self.rng)
+                sample = make(self.rng)
                 try:
-                    use(given, Path(folder))
+                    use(sample, Path(folder))
                     self.accepted[name] += 1
                 except JetbridgeError as error:
                     if not error.message.strip():
-                        self.findings.append(Finding(name, given, error))
+                        self.findings.append(Finding(name, sample, error))
                 except Exception as error:  # noqa: BLE001 - unexpected exceptions are the findings
-                    self.findings.append(Finding(name, given, error))
+                    self.findings.append(Finding(name, sample, error))
 
 
 # --- mutations ---
@@ -237,8 +237,8 @@ def _alias(rng: random.Random) -> tuple[list[str], bool]:
     return [_json(rng, ALIASES) for _ in range(rng.choice((1, 1, 2)))], rng.random() < 0.5
 
 
-def _use_alias(given: tuple[list[str], bool], folder: Path) -> None:
-    values, in_placement = given
+def _use_alias(sample: tuple[list[str], bool], folder: Path) -> None:
+    values, in_placement = sample
     for name, alias in parse_aliases(values, pci_in_placement=in_placement).items():
         assert name == name.strip()  # a blank name is accepted as "", which no flavor can request
         assert alias.name == name
@@ -259,8 +259,8 @@ def _flavor(rng: random.Random) -> tuple[dict[str, str], dict[str, str]]:
     return specs, properties
 
 
-def _use_flavor(given: tuple[dict[str, str], dict[str, str]], folder: Path) -> None:
-    specs, properties = given
+def _use_flavor(sample: tuple[dict[str, str], dict[str, str]], folder: Path) -> None:
+    specs, properties = sample
     check_extra_specs(specs, MAXIMUM)
     ids = count()
     requests = requests_from_flavor(specs, properties, aliases(), lambda: str(next(ids)))

@@ -60,10 +60,10 @@ class Surface:
             version = data.draw(st.sampled_from((*VERSIONS, None)), label="version")
             if version is not None:
                 case.headers["OpenStack-API-Version"] = version
-            answer = case.call()
-            self.answers[answer.status_code] += 1
-            if answer.status_code >= 500 and len(self.found) < 20:
-                self.found.append(f"{answer.status_code} {case.as_curl_command()}\n  {answer.text[:500]}")
+            response = case.call()
+            self.answers[response.status_code] += 1
+            if response.status_code >= 500 and len(self.found) < 20:
+                self.found.append(f"{response.status_code} {case.as_curl_command()}\n  {response.text[:500]}")
 
         ask()
 

@@ -15,8 +15,8 @@ INPUTS = 100_000
 def test_every_input_gives_a_clear_error_or_a_correct_result(
     request: pytest.FixtureRequest, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    given = request.config.getoption("--seed")
-    seed = random.SystemRandom().randrange(1_000_000) if given is None else given
+    seed_option = request.config.getoption("--seed")
+    seed = random.SystemRandom().randrange(1_000_000) if seed_option is None else seed_option
     fuzzer = Fuzzer(seed)
     with capsys.disabled():
         print(f"\nfuzz: --seed {seed}", flush=True)

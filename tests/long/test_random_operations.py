@@ -15,8 +15,8 @@ COUNT = 10_000
 
 @pytest.mark.timeout(0)
 def test_the_invariants_hold_after_every_random_operation(request: pytest.FixtureRequest, tmp_path: Path) -> None:
-    given = request.config.getoption("--seed")
-    seed = random.SystemRandom().randrange(1_000_000) if given is None else given
+    seed_option = request.config.getoption("--seed")
+    seed = random.SystemRandom().randrange(1_000_000) if seed_option is None else seed_option
     count = request.config.getoption("--operations") or COUNT
     with request.getfixturevalue("capsys").disabled():
         print(f"\nrandom operations: --seed {seed} --operations {count}", flush=True)

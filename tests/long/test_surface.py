@@ -18,8 +18,8 @@ EXAMPLES = 25
 def test_no_generated_request_gets_a_5xx_response(
     request: pytest.FixtureRequest, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    given = request.config.getoption("--seed")
-    seed = random.SystemRandom().randrange(1_000_000) if given is None else given
+    seed_option = request.config.getoption("--seed")
+    seed = random.SystemRandom().randrange(1_000_000) if seed_option is None else seed_option
     with capsys.disabled():
         print(f"\nrequests: --seed {seed}", flush=True)
     with running(tmp_path, hosts()) as cloud:

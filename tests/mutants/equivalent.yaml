@@ -12,7 +12,7 @@
   changes: [True -> False]
   reason: both sides always have four fields
 - file: jetbridge/pci/device_spec.py
-  line: "return False  # an address that nobody can be given"
+  line: "return False  # no device can have this address"
   changes: [returns None]
   reason: the answer is only ever a condition
 - file: jetbridge/pci/pool.py
@@ -64,7 +64,7 @@
   changes: [100000 -> 100001]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/search.py
-  line: "most_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))"
+  line: "max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))"
   changes: [min -> max, FloorDiv -> Mult, 1 -> 2]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/search.py
@@ -76,7 +76,7 @@
   changes: [True -> False]
   reason: there is one group per host
 - file: jetbridge/numa/search.py
-  line: "alike = _Symmetry(groups, list(zip(classes, seen, strict=True)))"
+  line: "alike = _Symmetry(groups, list(zip(classes, signatures, strict=True)))"
   changes: [True -> False]
   reason: there is one class per host
 - file: jetbridge/numa/search.py

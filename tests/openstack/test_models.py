@@ -52,7 +52,7 @@ def classes(openstack, server):
     return {name for each in held.values() for name in each["resources"]} - {"VCPU", "MEMORY_MB", "DISK_GB"}
 
 
-def check_life(openstack, cloud, name, specs, allocated, element):
+def check_boot_and_delete(openstack, cloud, name, specs, allocated, element):
     """Boot and delete twice, so that the second server needs the device of the first."""
     for _ in range(2):
         server = boot(openstack, cloud, specs)
@@ -82,7 +82,7 @@ def check_life(openstack, cloud, name, specs, allocated, element):
 def test_a_gpu_server_boots(openstack, tmp_path, config, specs, allocated, element):
     name = unique("gpu")
     with running(openstack, tmp_path, name, **config) as cloud:
-        check_life(openstack, cloud, name, specs, allocated, element)
+        check_boot_and_delete(openstack, cloud, name, specs, allocated, element)
 
 
 def test_a_gpu_server_boots_with_a_device_of_cyborg(openstack, tmp_path):
@@ -90,7 +90,7 @@ def test_a_gpu_server_boots_with_a_device_of_cyborg(openstack, tmp_path):
     with running(openstack, tmp_path, name) as cloud:
         openstack.run(f"python -m tests.openstack.cyborg_agent {name} {V100}")
         cyborg.post("/device_profiles", json=[{"name": name, "groups": [{"resources:PGPU": "1"}]}])
-        check_life(openstack, cloud, name, {"accel:device_profile": name}, {"PGPU"}, 'bus="0x15"')
+        check_boot_and_delete(openstack, cloud, name, {"accel:device_profile": name}, {"PGPU"}, 'bus="0x15"')
         cloud.until(lambda: not cyborg.get("/accelerator_requests").json()["arqs"], "the requests are deleted")
 
 

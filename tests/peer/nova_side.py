@@ -222,13 +222,13 @@ def time_filter_pass(states, requests, repeat):
         flavor=objects.Flavor(extra_specs={}),
         instance_uuid=str(uuid.uuid4()),
     )
-    judge = pci_passthrough_filter.PciPassthroughFilter()
+    pci_filter = pci_passthrough_filter.PciPassthroughFilter()
     passed = []
 
     def once():
         for host in hosts:
             host.allocation_candidates = [{"allocations": {}, "mappings": {}}]
-        passed[:] = list(judge.filter_all(hosts, spec))
+        passed[:] = list(pci_filter.filter_all(hosts, spec))
 
     return {"seconds": _cpu(once, repeat), "passed": len(passed)}
 
@@ -249,12 +249,12 @@ def time_pools(specs, devices):
 def time_numa(host, guest, specs, devices, requests, repeat):
     topology = host_topology(host)
     summary = host_of(devices, specs, topology)
-    wanted, asked, fitted = guest_topology(guest), requests_of(requests), []
+    wanted, requested, fitted = guest_topology(guest), requests_of(requests), []
 
     def once():
         fitted[:] = [
             hardware.numa_fit_instance_to_host(
-                topology, copy.deepcopy(wanted), None, limits=None, pci_requests=asked, pci_stats=summary
+                topology, copy.deepcopy(wanted), None, limits=None, pci_requests=requested, pci_stats=summary
             )
         ]
 
@@ -264,11 +264,11 @@ def time_numa(host, guest, specs, devices, requests, repeat):
 def time_claim(specs, devices, requests, repeat):
     """Time claiming devices from the pools and releasing them."""
     summary = host_of(devices, specs, objects.NUMATopology(cells=[]))
-    asked = requests_of(requests)
+    requested = requests_of(requests)
 
     def once():
         for _ in range(repeat):
-            for device in summary.consume_requests(asked, None):
+            for device in summary.consume_requests(requested, None):
                 summary.add_device(device)
 
     return {"seconds": _cpu(once, 5) / repeat}
@@ -310,16 +310,16 @@ QUESTIONS = {
 
 
 def main():
-    answers = os.fdopen(os.dup(1), "w")  # keep stray prints out of the replies
+    replies = os.fdopen(os.dup(1), "w")  # keep stray prints out of the replies
     os.dup2(2, 1)
     for line in sys.stdin:
         question = json.loads(line)
         try:
-            answer = {"answer": QUESTIONS[question.pop("ask")](**question)}
+            result = {"answer": QUESTIONS[question.pop("ask")](**question)}
         except Exception as error:
-            answer = {"raised": type(error).__name__, "text": str(error)}
-        answers.write(json.dumps(answer, default=str) + "\n")
-        answers.flush()
+            result = {"raised": type(error).__name__, "text": str(error)}
+        replies.write(json.dumps(result, default=str) + "\n")
+        replies.flush()
 
 
 if __name__ == "__main__":

@@ -36,10 +36,10 @@ class Peer:
         line = stdout.readline()
         if not line:
             raise RuntimeError(f"the peer ended with {self._process.wait()}; see what it printed")
-        answer = json.loads(line)
-        if "raised" in answer:
-            raise PeerRaised(answer["raised"], answer["text"])
-        return answer["answer"]
+        reply = json.loads(line)
+        if "raised" in reply:
+            raise PeerRaised(reply["raised"], reply["text"])
+        return reply["answer"]
 
 
 @contextmanager

@@ -123,10 +123,10 @@ class Draw:
 
     # --- cells ---
 
-    def host_cells(self, most: int = 5) -> list[Data]:
+    def host_cells(self, limit: int = 5) -> list[Data]:
         """Draw a host's NUMA nodes, with identical hardware and different usage."""
         threads, cores = self.one(1, 2), self.one(2, 4)
-        count, split = self.random.randrange(1, most), self.chance(50)
+        count, split = self.random.randrange(1, limit), self.chance(50)
         cells = []
         for number in range(count):
             first = number * cores * threads
@@ -157,13 +157,13 @@ class Draw:
         """Draw the networks of a host NUMA node or a guest."""
         return {"physnets": [name for name in ("n1", "n2") if self.chance(30)], "tunnels": self.chance(30)}
 
-    def guest(self, most: int = 4) -> Data:
+    def guest(self, limit: int = 4) -> Data:
         policy = self.one(None, None, "shared", "dedicated", "dedicated")
         page = self.one(None, None, None, "small", "large", "any", "2048")
         alike = self.chance(70)
         number_of_cpus, memory = self.one(1, 2, 2, 3), self.one(512, 1024, 2048, 3000)
         cells, first = [], 0
-        for number in range(self.random.randrange(1, most)):
+        for number in range(self.random.randrange(1, limit)):
             if not alike:
                 number_of_cpus, memory = self.one(1, 2, 2, 3), self.one(512, 1024, 2048, 3000)
             cpus = list(range(first, first + number_of_cpus))

@@ -50,7 +50,7 @@ def as_json(question: object) -> str:
 
 
 def test_device_specs_match_the_same_devices_with_the_same_tags(nova: Peer) -> None:
-    seen: Counter[str] = Counter()
+    outcomes: Counter[str] = Counter()
     for seed in range(QUESTIONS):
         draw = Draw(seed)
         lines, devices = draw.lines(), [draw.device() for _ in range(6)]
@@ -67,8 +67,8 @@ def test_device_specs_match_the_same_devices_with_the_same_tags(nova: Peer) -> N
         except JetbridgeError:
             ours = "refused"
         assert ours == theirs, as_json({"seed": seed, "lines": lines, "devices": devices, "ours": ours, "nova": theirs})
-        seen.update(["refused"] if ours == "refused" else ["no" if tags is None else "yes" for tags in ours])
-    assert min(seen["yes"], seen["no"]) > QUESTIONS // 4, seen
+        outcomes.update(["refused"] if ours == "refused" else ["no" if tags is None else "yes" for tags in ours])
+    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 4, outcomes
 
 
 def repeats_without_type(aliases: list[str]) -> bool:
@@ -79,7 +79,7 @@ def repeats_without_type(aliases: list[str]) -> bool:
 
 
 def test_aliases_produce_the_same_requests(nova: Peer) -> None:
-    seen: Counter[str] = Counter()
+    outcomes: Counter[str] = Counter()
     for seed in range(QUESTIONS // 2):
         draw = Draw(seed)
         aliases = []
@@ -98,7 +98,7 @@ def test_aliases_produce_the_same_requests(nova: Peer) -> None:
                     alias[key] = draw.one(*values)
             aliases.append(json.dumps(alias))
         if repeats_without_type(aliases):
-            seen["may differ"] += 1
+            outcomes["may differ"] += 1
             continue
         term = draw.one("GPU:1", "GPU:2,NIC:1", "NIC:1, GPU:1", "a b:1", "GPU:1,GPU:1", "OTHER:1")
         theirs: Any
@@ -113,8 +113,8 @@ def test_aliases_produce_the_same_requests(nova: Peer) -> None:
         except JetbridgeError:
             ours = "refused"
         assert ours == theirs, as_json({"seed": seed, "aliases": aliases, "term": term, "ours": ours, "nova": theirs})
-        seen["refused" if ours == "refused" else "taken"] += 1
-    assert min(seen["refused"], seen["taken"]) > QUESTIONS // 20, seen
+        outcomes["refused" if ours == "refused" else "taken"] += 1
+    assert min(outcomes["refused"], outcomes["taken"]) > QUESTIONS // 20, outcomes
 
 
 def applies_numa_too_early(devices: list[PciDevice], request: PciRequest) -> bool:
@@ -147,7 +147,7 @@ def mixes_a_card(devices: list[PciDevice], requests: tuple[PciRequest, ...]) -> 
 
 
 def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
-    seen: Counter[str] = Counter()
+    outcomes: Counter[str] = Counter()
     for seed in range(2 * QUESTIONS):
         draw = Draw(seed)
         rows, lines, wanted = draw.host(), draw.host_lines(), draw.requests()
@@ -163,11 +163,11 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             else AffinityCells(frozenset(cells), {cell["id"]: cell["socket"] for cell in topology})
         )
         if mixes_a_card(devices, requests) or (near and any(applies_numa_too_early(devices, one) for one in requests)):
-            seen["may differ"] += 1
+            outcomes["may differ"] += 1
             continue
         theirs = nova.ask("ask_fit", specs=lines, devices=rows, requests=wanted, cells=cells, topology=topology)
         pools = pools_of(devices)
-        answer = fit(pools, requests, near)
+        result = fit(pools, requests, near)
         alone = []
         for request in requests:
             could = acceptable(pools, request, near)
@@ -185,18 +185,18 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
         }
         # For an unsatisfiable request, Nova returns None or an empty list.
         assert [each or None for each in alone] == [each or None for each in theirs["alone"]], as_json(question)
-        ours = isinstance(answer, Choice)
+        ours = isinstance(result, Choice)
         if ours and not theirs["fits"]:
             # An intended difference: Nova assigns devices greedily, ignoring later requests.
             assert len(requests) > 1, as_json(question)
-            given = [one.address for each in pick_devices(devices, answer).values() for one in each]
-            assert len(given) == len(set(given)) == sum(request.count for request in requests), as_json(question)
-            seen["only ours"] += 1
+            assigned = [one.address for each in pick_devices(devices, result).values() for one in each]
+            assert len(assigned) == len(set(assigned)) == sum(request.count for request in requests), as_json(question)
+            outcomes["only ours"] += 1
             continue
         assert ours == theirs["fits"], as_json(question)
-        seen["yes" if ours else "no"] += 1
-    assert min(seen["yes"], seen["no"]) > QUESTIONS // 10, seen
-    assert seen["only ours"] < QUESTIONS // 20, seen
+        outcomes["yes" if ours else "no"] += 1
+    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 10, outcomes
+    assert outcomes["only ours"] < QUESTIONS // 20, outcomes
 
 
 def differ(guest: dict[str, Any]) -> bool:
@@ -222,12 +222,12 @@ def largest_page(cell: dict[str, Any], memory_kb: int) -> int | None:
 
 
 def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
-    seen: Counter[str] = Counter()
+    outcomes: Counter[str] = Counter()
     for seed in range(QUESTIONS):
         draw = Draw(seed)
         host, guest = draw.host_cells(), draw.guest()
         if differ(guest) or keeps_a_page_size(host, guest):
-            seen["may differ"] += 1
+            outcomes["may differ"] += 1
             continue
         rows, wanted = [], []
         if draw.chance(50):
@@ -243,7 +243,7 @@ def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
         if limits:  # Nova receives the guest's networks through the limits
             host, guest = [{**cell, **draw.networks()} for cell in host], {**guest, **draw.networks()}
         ours_host = host_topology_from_json({"cells": [{**cell, "pages": _pages(cell)} for cell in host]})
-        answer = fit_server(
+        result = fit_server(
             ours_host,
             guest_topology_from_json(guest),
             pools_of(devices_of(rows, ["{}"])),
@@ -253,11 +253,11 @@ def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
         theirs = nova.ask(
             "ask_numa", host=host, guest=guest, specs=["{}"], devices=rows, requests=wanted, limits=limits
         )
-        ours = isinstance(answer, ServerFit)
+        ours = isinstance(result, ServerFit)
         question = {"seed": seed, "host": host, "guest": guest, "devices": rows, "requests": wanted, "limits": limits}
-        assert ours == theirs, as_json({**question, "ours": str(answer), "nova": theirs})
-        seen["yes" if ours else "no"] += 1
-    assert min(seen["yes"], seen["no"]) > QUESTIONS // 10, seen
+        assert ours == theirs, as_json({**question, "ours": str(result), "nova": theirs})
+        outcomes["yes" if ours else "no"] += 1
+    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 10, outcomes
 
 
 def _pages(cell: dict[str, Any]) -> list[dict[str, int]]:

@@ -49,8 +49,8 @@ def both(
     lines = lines or ["{}"]
     theirs = nova.ask("ask_fit", specs=lines, devices=rows, requests=requests, cells=cells, topology=CELLS)
     near = None if cells is None else AffinityCells(frozenset(cells), {0: 0, 1: 1})
-    asked = requests_of(requests)
-    return fit(pools_of(devices_of(rows, lines)), asked, near), theirs["fits"], asked
+    requested = requests_of(requests)
+    return fit(pools_of(devices_of(rows, lines)), requested, near), theirs["fits"], requested
 
 
 def test_the_numa_policy_is_applied_last(nova: Peer) -> None:

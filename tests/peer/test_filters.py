@@ -37,8 +37,8 @@ def cases(count):
 
 
 def passing(filters, fleet, spec):
-    answers = Question(filters, spec).answers(fleet).items()
-    return sorted(fleet[place].host for answer, places in answers if answer.filter is None for place in places)
+    results = Question(filters, spec).answers(fleet).items()
+    return sorted(fleet[place].host for result, places in results if result.filter is None for place in places)
 
 
 def test_each_filter_passes_the_same_hosts(nova):

@@ -65,7 +65,7 @@ def test_explain_names_the_filter_that_the_log_of_nova_names(filled, nova_comman
     code, result = nova_command("explain", name, options=case.get("options"))
     assert (code, result["refused_by"]) == (1, filled.logged[name])
     assert {each["host"] for each in result["hosts"] if each["reason"]} == CLOUD["hosts"].keys()
-    assert case.get("says", "") in str([each for each in result["findings"] if each["severity"] == "error"])
+    assert case.get("expected_text", "") in str([each for each in result["findings"] if each["severity"] == "error"])
     assert "nova.changed" not in str(result)
 
 
@@ -84,7 +84,7 @@ def test_audit_finds_nothing_in_a_healthy_cloud(nova_command):
 
 
 @pytest.mark.parametrize(
-    ("table", "column", "right", "wrong", "codes"),
+    ("table", "column", "original", "wrong", "codes"),
     [
         ("pci_devices", "status", "allocated", "claimed", {"stuck-claim"}),
         ("pci_devices", "status", "allocated", "unavailable", {"allocation"}),
@@ -93,12 +93,12 @@ def test_audit_finds_nothing_in_a_healthy_cloud(nova_command):
         ("instances", "deleted", 0, 1, {"owner-deleted", "allocation"}),
     ],
 )
-def test_audit_finds_damaged_records(filled, nova_command, table, column, right, wrong, codes):
+def test_audit_finds_damaged_records(filled, nova_command, table, column, original, wrong, codes):
     change = sa.text(f"UPDATE {table} SET {column} = :new WHERE {column} = :old")
     with sa.create_engine(filled.cell, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool).connect() as conn:
-        conn.execute(change, {"old": right, "new": wrong})
+        conn.execute(change, {"old": original, "new": wrong})
         try:
             code, result = nova_command("audit")
         finally:
-            conn.execute(change, {"old": wrong, "new": right})
+            conn.execute(change, {"old": wrong, "new": original})
     assert (code, {each["code"].removeprefix("nova.") for each in result["findings"]}) == (1, codes)

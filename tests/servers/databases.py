@@ -96,7 +96,7 @@ class DatabaseServer(ABC):
         # The server ends with the thread that started it (``_end_with_parent``).
         assert threading.current_thread() is threading.main_thread(), "start and restart servers in the main thread"
         end = time.monotonic() + START_SECONDS
-        while not self._answers():
+        while not self._is_responding():
             # After a crash, PostgreSQL refuses to start until the old server's last child has exited.
             if self._process is None or self._process.poll() is not None:
                 with (self.folder / "server.log").open("ab") as log:
@@ -104,7 +104,7 @@ class DatabaseServer(ABC):
             assert time.monotonic() < end, f"{self.kind} does not start:\n{self.log()}"
             time.sleep(0.05)
 
-    def _answers(self) -> bool:
+    def _is_responding(self) -> bool:
         try:
             self.admin("SELECT 1")
         except (psycopg.Error, pymysql.Error):

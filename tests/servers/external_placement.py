@@ -51,8 +51,8 @@ class ExternalPlacement:
                 pass_fds=(listener.fileno(),),
             )
         # The socket is already listening, so this request blocks until Placement is ready.
-        answer = httpx.get(self.url, timeout=START_SECONDS)
-        assert answer.status_code == 200, self._log.read_text()[-2000:]
+        response = httpx.get(self.url, timeout=START_SECONDS)
+        assert response.status_code == 200, self._log.read_text()[-2000:]
 
     def stop(self) -> None:
         if self._process is not None:

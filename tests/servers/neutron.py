@@ -110,11 +110,11 @@ class Neutron:
         @app.get("/v2.0/ports/{key}")
         def port(key: str) -> Any:
             found = of(self.ports, key)
-            seen = dict(found)
+            visible = dict(found)
             if key in self.taken_after_read:
                 found["device_id"] = self.taken_after_read.pop(key)
                 found["revision_number"] += 1
-            return {"port": seen}
+            return {"port": visible}
 
         @app.post("/v2.0/ports", status_code=201)
         async def create(request: Request) -> Any:

@@ -74,7 +74,7 @@ class RabbitNode:
             self._names = self._spawn([names, "-port", str(self._name_port), "-address", "127.0.0.1"])
         self._node = self._spawn([str(SERVER)])
         end = time.monotonic() + START_SECONDS
-        while not self._answers():
+        while not self._is_responding():
             assert self._node.poll() is None, f"RabbitMQ ended:\n{self._log()}"
             assert time.monotonic() < end, f"RabbitMQ does not answer:\n{self._log()}"
             time.sleep(0.2)
@@ -155,7 +155,7 @@ class RabbitNode:
             + self._flags,
         }
 
-    def _answers(self) -> bool:
+    def _is_responding(self) -> bool:
         url = self.url.replace("rabbit:", "amqp:")
         try:
             with kombu.Connection(url, connect_timeout=2) as connection:

@@ -73,20 +73,20 @@ class KillableCloud(Cloud):
         self.process = _FORKS.Process(target=_serve, args=arguments, daemon=True)
         self.process.start()
         theirs.close()
-        self.url = self._answer()
+        self.url = self._receive_reply()
         self.client = httpx.Client(
             base_url=f"{self.url}/compute/v2.1", headers={"OpenStack-API-Version": "compute 2.96"}, timeout=DEADLINE
         )
 
     def arm(self, kill_point: KillPoint) -> None:
         """Set the kill point of the running process."""
-        self._ask(kill_point)
+        self._send_command(kill_point)
 
     def update_resources(self, host_name: str) -> None:
-        self._ask(host_name)
+        self._send_command(host_name)
 
     def fail_writes(self, host_name: str) -> None:
-        self._ask(FailedWrites(host_name))
+        self._send_command(FailedWrites(host_name))
 
     def kill(self) -> None:
         """Kill the process with SIGKILL."""
@@ -111,7 +111,7 @@ class KillableCloud(Cloud):
         if self.process is None:
             return
         try:
-            self._ask(None)
+            self._send_command(None)
             self.process.join(DEADLINE)
             assert self.process.exitcode == 0, f"ended with {self.process.exitcode}:\n{self.log()[-3000:]}"
         except BaseException:
@@ -127,16 +127,16 @@ class KillableCloud(Cloud):
         self._pipe.close()
         self.process = None
 
-    def _ask(self, command: object) -> None:
+    def _send_command(self, command: object) -> None:
         self._pipe.send(command)
-        self._answer()
+        self._receive_reply()
 
-    def _answer(self) -> str:
+    def _receive_reply(self) -> str:
         assert self._pipe.poll(DEADLINE), f"the child doesn't answer:\n{self.log()[-3000:]}"
-        answer: str | Exception = self._pipe.recv()
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        reply: str | Exception = self._pipe.recv()
+        if isinstance(reply, Exception):
+            raise reply
+        return reply
 
 
 @contextmanager

@@ -36,8 +36,8 @@ class OpenStack:
 
     def run(self, *words: str, version: str | None = None) -> Result:
         """Run a command, and check that it prints no traceback."""
-        asked = [*(() if version is None else ("--os-compute-api-version", version)), *words]
-        print(json.dumps(asked), file=self.stream, flush=True)
+        arguments = [*(() if version is None else ("--os-compute-api-version", version)), *words]
+        print(json.dumps(arguments), file=self.stream, flush=True)
         result = Result(**json.loads(self.stream.readline()))
         assert "Traceback" not in result.err + result.out, result.err
         return result

@@ -167,8 +167,8 @@ class Cloud:
         return server_id
 
     def image(self) -> str:
-        answer = self._ok(self.client.get(f"{self.url}/image/v2/images"))
-        image_id: str = answer["images"][0]["id"]
+        response = self._ok(self.client.get(f"{self.url}/image/v2/images"))
+        image_id: str = response["images"][0]["id"]
         return image_id
 
     def show(self, server_id: str) -> dict[str, Any]:
@@ -187,12 +187,12 @@ class Cloud:
         return self.until(settled, what, lambda: self.show(server_id), back_off=True)
 
     def act(self, server_id: str, action: str, argument: Any = None) -> None:
-        answer = self.client.post(f"/servers/{server_id}/action", json={action: argument})
-        assert answer.status_code < 300, answer.text
+        response = self.client.post(f"/servers/{server_id}/action", json={action: argument})
+        assert response.status_code < 300, response.text
 
     def delete(self, server_id: str) -> None:
-        answer = self.client.delete(f"/servers/{server_id}")
-        assert answer.status_code == 204, answer.text
+        response = self.client.delete(f"/servers/{server_id}")
+        assert response.status_code == 204, response.text
 
     def wait_gone(self, server_id: str) -> None:
         self.until(
@@ -278,9 +278,9 @@ class Cloud:
         end = time.monotonic() + self.deadline
         pause = self.poll_seconds
         while True:
-            answer = check()
-            if answer:
-                return answer
+            response = check()
+            if response:
+                return response
             if time.monotonic() > end:
                 raise AssertionError(
                     f"Not so after {self.deadline:g} s: {what}; {show() if show else ''}\n{self.log()[-4000:]}"
@@ -289,9 +289,9 @@ class Cloud:
                 pause = min(pause + 0.05, 1.0)
             time.sleep(pause)
 
-    def _ok(self, answer: httpx.Response) -> dict[str, Any]:
-        assert answer.status_code < 300, f"{answer.request.method} {answer.request.url}: {answer.text}"
-        content: dict[str, Any] = answer.json()
+    def _ok(self, response: httpx.Response) -> dict[str, Any]:
+        assert response.status_code < 300, f"{response.request.method} {response.request.url}: {response.text}"
+        content: dict[str, Any] = response.json()
         return content
 
 

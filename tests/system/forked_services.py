@@ -40,14 +40,14 @@ class ForkedService:
         if self.returncode is None:
             self._connection.settimeout(seconds)
             try:
-                answer = self._connection.recv(LENGTH.size, socket.MSG_WAITALL)
+                reply = self._connection.recv(LENGTH.size, socket.MSG_WAITALL)
             except TimeoutError:
                 self.send_signal(WHERE)
                 time.sleep(1)
                 raise TimeoutError(f"jetbridge {' '.join(self.words)}: {self._stderr.read_text()}") from None
             self._connection.close()
             # A killed process sends no exit code.
-            self.returncode = LENGTH.unpack(answer)[0] if answer else -signal.SIGKILL
+            self.returncode = LENGTH.unpack(reply)[0] if reply else -signal.SIGKILL
         return self.returncode
 
     def send_signal(self, number: signal.Signals) -> None:

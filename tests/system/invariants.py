@@ -90,22 +90,22 @@ def check_always(cloud: Cloud) -> Tables:
     assert not [place for place, count in places.items() if count > 1], "a function has one row"
     families = {(row["compute_node_id"], row["address"]): row for row in tables.devices}
     for row in tables.devices:
-        about = {name: row[name] for name in ("node_host", "address", "status", "condition", "instance_uuid")}
-        assert row["status"] in LIVING, about
+        summary = {name: row[name] for name in ("node_host", "address", "status", "condition", "instance_uuid")}
+        assert row["status"] in LIVING, summary
         owned = row["status"] in OWNED
-        assert owned == (row["instance_uuid"] is not None), about
+        assert owned == (row["instance_uuid"] is not None), summary
         if owned:
             claim = claims.get(row["claim_uuid"])
-            assert claim is not None, f"it has no claim: {about}"
+            assert claim is not None, f"it has no claim: {summary}"
             pending = row["instance_uuid"] in building or claim["role"] == "released"
-            assert row["instance_uuid"] in servers or pending, f"its owner doesn't live: {about}"
+            assert row["instance_uuid"] in servers or pending, f"its owner is deleted: {summary}"
             for column in ("compute_node_id", "instance_uuid"):
-                assert claim[column] == row[column], f"its claim is another's: {about} {claim}"
-            assert row["status"] == "allocated" or pending, f"nobody builds on it: {about}"
+                assert claim[column] == row[column], f"its claim belongs to another server: {summary} {claim}"
+            assert row["status"] == "allocated" or pending, f"no build is using it: {summary}"
         parent = families.get((row["compute_node_id"], row["parent_addr"]))
         if parent is not None:
-            assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {about}"
-            assert not (parent["status"] in OWNED and row["status"] not in BLOCKED), f"its PF is given: {about}"
+            assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {summary}"
+            assert not (parent["status"] in OWNED and row["status"] not in BLOCKED), f"its PF is assigned: {summary}"
     _check_groups(tables)
     requests = {row["instance_uuid"]: row["pci_requests"] for row in tables.extra}
     owners = Counter(

@@ -53,9 +53,9 @@ def every_kind(*, in_placement=True, fail=None):
 
 
 def post(cloud, path, body):
-    answer = cloud.client.post(f"{cloud.url}{path}", json=body)
-    assert answer.status_code < 300, answer.text
-    return answer.json()
+    response = cloud.client.post(f"{cloud.url}{path}", json=body)
+    assert response.status_code < 300, response.text
+    return response.json()
 
 
 def prepare(cloud):

@@ -64,11 +64,11 @@ class Bench:
         before = self.hosts[name]
         pci = {"device_spec": [dict(spec) for spec in specs], "report_in_placement": report}
         self.cloud.write_fleet(self.content({**self.hosts, name: {**before, "config": {"pci": pci}}}))
-        answer = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
-        assert answer.status_code == 400, answer.text
+        response = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
+        assert response.status_code == 400, response.text
         self.cloud.reload(self.content())
         self.settle(name)
-        message: str = json.dumps(answer.json())
+        message: str = json.dumps(response.json())
         return message
 
     def settle(self, name: str) -> None:
@@ -126,11 +126,11 @@ def open_bench(folder: Path, settings: Settings | None = None, **config: Any) ->
 
 
 def audit(bench: Bench, name: str) -> list[dict[str, Any]]:
-    answer: dict[str, Any] = bench.cloud.client.get(
+    response: dict[str, Any] = bench.cloud.client.get(
         f"{bench.cloud.url}/jetbridge/v1/audit", params={"host": name}
     ).json()
-    assert answer["unseen"] == {}
-    findings: list[dict[str, Any]] = answer["findings"]
+    assert response["unseen"] == {}
+    findings: list[dict[str, Any]] = response["findings"]
     return findings
 
 
@@ -151,5 +151,5 @@ def stored_allocation(bench: Bench, consumer: str) -> dict[str, Any]:
 
 def write_allocation(bench: Bench, consumer: str, body: Mapping[str, Any]) -> None:
     """Write allocations directly to Placement, as an administrator."""
-    answer = httpx.put(f"{placement_url(bench)}/allocations/{consumer}", headers=ADMIN, json=dict(body))
-    assert answer.status_code == 204, answer.text
+    response = httpx.put(f"{placement_url(bench)}/allocations/{consumer}", headers=ADMIN, json=dict(body))
+    assert response.status_code == 204, response.text

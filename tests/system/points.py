@@ -90,9 +90,9 @@ def _serving(serve: Any, observe: Observe) -> Any:
             roles.append(topic)
             try:
                 observe(f"{topic}.{method}", ARRIVED)
-                answer = handler(context, payload)
+                reply = handler(context, payload)
                 observe(f"{topic}.{method}", HANDLED)
-                return answer
+                return reply
             finally:
                 roles.pop()
 
@@ -115,9 +115,9 @@ def _writing(write: Any, observe: Observe) -> Any:
         name = f"{package}.{function}.{fn.__qualname__.partition('.<locals>')[0]}"
         try:
             observe(name, WRITES)
-            answer = write(self, fn)
+            response = write(self, fn)
             observe(name, WRITTEN)
-            return answer
+            return response
         finally:
             if of_api:
                 _here.roles.pop()

@@ -33,18 +33,18 @@ class Teams:
         return self.cloud.client.request(method, url, json=body, auth=(user, "secret"), **more)
 
     def ok(self, *arguments, **more):
-        answer = self.send(*arguments, **more)
-        assert answer.status_code < 300, answer.text
-        return answer.json() if answer.content else None
+        response = self.send(*arguments, **more)
+        assert response.status_code < 300, response.text
+        return response.json() if response.content else None
 
     def create(self, flavor, user="ana", hints=None, url="/servers", **more):
         server = {"name": "s", "flavorRef": flavor, "imageRef": self.image, "networks": "none", **more}
         return self.send("POST", url, {"server": server, "os:scheduler_hints": hints}, user)
 
     def boot(self, *arguments, **more):
-        answer = self.create(*arguments, **more)
-        assert answer.status_code == 202, answer.text
-        return self.cloud.wait(answer.json()["server"]["id"], "ACTIVE", "ERROR")
+        response = self.create(*arguments, **more)
+        assert response.status_code == 202, response.text
+        return self.cloud.wait(response.json()["server"]["id"], "ACTIVE", "ERROR")
 
     def servers(self):
         listed = self.ok("GET", "/servers?all_tenants=1")["servers"]

@@ -268,9 +268,9 @@ def test_unsupported_operations_on_an_accelerator_port_are_refused(openstack: Op
         assert "400" in output
         assert "accelerator" in output
     for action, argument in (("suspend", None), ("os-migrateLive", None)):
-        answer = cloud.client.post(f"/servers/{server['id']}/action", json={action: argument})
-        assert answer.status_code == 400, action
-        assert port["id"] in answer.text
+        response = cloud.client.post(f"/servers/{server['id']}/action", json={action: argument})
+        assert response.status_code == 400, action
+        assert port["id"] in response.text
     assert "can't be changed" in openstack.refused("port", "set", "--vnic-type", "normal", port["id"])
     assert "in use by server" in openstack.refused("port", "delete", port["id"])
     cloud.act(server["id"], "os-stop")

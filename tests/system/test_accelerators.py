@@ -72,9 +72,9 @@ class Accelerators:
         self.cloud = cloud
 
     def api(self, method: str, path: str, body: Any = None) -> Any:
-        answer = self.cloud.client.request(method, f"{self.cloud.url}/accelerator/v2{path}", json=body)
-        assert answer.status_code < 300, answer.text
-        return answer.json() if answer.content else None
+        response = self.cloud.client.request(method, f"{self.cloud.url}/accelerator/v2{path}", json=body)
+        assert response.status_code < 300, response.text
+        return response.json() if response.content else None
 
     def prepare(self) -> None:
         for name, groups in PROFILES.items():
@@ -227,9 +227,9 @@ def test_a_profile_that_is_not_there_is_refused_at_once(accelerators: Accelerato
     cloud = accelerators.cloud
     flavor = cloud.flavor(f"asks for {name!r}", {"accel:device_profile": name})
     body = {"name": "s", "imageRef": cloud.image(), "flavorRef": flavor, "networks": "none"}
-    answer = cloud.client.post("/servers", json={"server": body})
-    assert answer.status_code == 400
-    assert f"'{name}'" in answer.text
+    response = cloud.client.post("/servers", json={"server": body})
+    assert response.status_code == 400
+    assert f"'{name}'" in response.text
 
 
 def test_a_leftover_accelerator_request_is_deleted_by_the_next_pass(accelerators: Accelerators) -> None:

@@ -98,7 +98,7 @@ def test_a_server_stays_in_its_requested_zone(teams):
 def test_invalid_changes_leave_an_aggregate_as_it_was(teams):
     made = aggregate(teams, "a", "h1")
     before = teams.ok("GET", "/os-aggregates")
-    answers = [
+    responses = [
         teams.send("POST", "/os-aggregates", {"aggregate": {"name": "a"}}),
         teams.send("POST", "/os-aggregates", {"aggregate": {"name": "b", "availability_zone": "x:y"}}),
         teams.send("DELETE", f"/os-aggregates/{made['id']}"),
@@ -107,7 +107,7 @@ def test_invalid_changes_leave_an_aggregate_as_it_was(teams):
         act(teams, made, set_metadata={"metadata": {"ram_weight_multiplier": "nan"}}),
         act(teams, made),
     ]
-    assert [answer.status_code for answer in answers] == [409, 400, 400, 409, 404, 400, 400]
+    assert [response.status_code for response in responses] == [409, 400, 400, 409, 404, 400, 400]
     assert teams.ok("GET", "/os-aggregates") == before
 
 

@@ -109,8 +109,8 @@ class Api(RuleBasedStateMachine):
         server_id = data.draw(st.sampled_from(list(self.servers)))
         owned = self.cloud.owned(server_id)
         argument = {"type": "HARD"} if action == "reboot" else None
-        answer = self.cloud.client.post(f"/servers/{server_id}/action", json={action: argument})
-        assert answer.status_code in (202, 409), answer.text
+        response = self.cloud.client.post(f"/servers/{server_id}/action", json={action: argument})
+        assert response.status_code in (202, 409), response.text
         self.cloud.wait(server_id, "ACTIVE", "SHUTOFF", "ERROR")
         assert self.cloud.owned(server_id) == owned, "its devices stay its own"
 
@@ -143,8 +143,8 @@ class Api(RuleBasedStateMachine):
 
     @invariant()
     def no_request_is_pending_and_the_hypervisors_match_the_database(self) -> None:
-        seen = not any(self.hardware[name] in DISCOVERY_FAULTS for name in HOSTS)
-        if self.cloud.service is not None and seen:
+        discoverable = not any(self.hardware[name] in DISCOVERY_FAULTS for name in HOSTS)
+        if self.cloud.service is not None and discoverable:
             check_at_rest(self.cloud)
 
 

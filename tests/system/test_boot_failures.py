@@ -91,7 +91,7 @@ def test_a_server_deleted_while_it_is_built_is_gone_and_its_device_is_free(launc
     cloud.until(lambda: cloud.sql("SELECT state FROM builds WHERE kind = 'build'") == [("failed",)], "the build ended")
 
 
-def test_a_guest_that_can_not_be_stopped_keeps_what_it_has_and_starts_nowhere_else(launch: Launch) -> None:
+def test_an_unstoppable_guest_keeps_its_resources_and_starts_nowhere_else(launch: Launch) -> None:
     """The build is aborted after the guest starts, and the hypervisor cannot destroy it, so its devices stay in use."""
     stuck = {"error": "Failed to terminate process 77 with SIGKILL: Device or resource busy", "times": 2}
     slow = {"simulate": {"delay": {"start_domain": 1.0}, "fail": {"destroy_domain": stuck}}}
@@ -303,8 +303,8 @@ def test_the_audit_reports_a_domain_left_by_a_failed_build(launch: Launch) -> No
     cloud.wait(server, "ERROR")
 
     def findings() -> list[dict[str, str]]:
-        answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit", params={"host": "h1"}).json()
-        found: list[dict[str, str]] = answer["findings"]
+        response = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit", params={"host": "h1"}).json()
+        found: list[dict[str, str]] = response["findings"]
         return found
 
     (found,) = findings()

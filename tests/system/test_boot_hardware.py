@@ -30,8 +30,8 @@ def restart(cloud: Cloud, content: dict[str, object] | None = None) -> None:
 
 def test_four_devices_removed_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(bus) for bus in range(6)])))
-    answer = cloud.reload(fleet(host("h1", [gpu(0), gpu(5)])))
-    assert answer == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
+    response = cloud.reload(fleet(host("h1", [gpu(0), gpu(5)])))
+    assert response == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
     assert set(cloud.devices()) == {("h1", "0000:00:00.0"), ("h1", "0000:05:00.0")}
 
 
@@ -169,16 +169,16 @@ def test_a_reload_with_wrong_options_of_a_host_changes_nothing(
 ) -> None:
     cloud = launch(fleet(host("h0", [gpu(1)]), host("h1", [gpu(1)])))
     cloud.write_fleet(fleet(host("h0", [gpu(1), gpu(2)]), host("h1", [gpu(1), gpu(2)], config=config)))
-    answer = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
-    assert answer.status_code == 400
+    response = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
+    assert response.status_code == 400
     for name in ["Host h1", *names]:
-        assert name in answer.text
+        assert name in response.text
     assert len(cloud.devices()) == 2
     if "accelerator" not in config:
         assert cloud.sql("SELECT count(*) FROM pci_devices") == [(2,)], "h0 had its new device for a while"
     cloud.update_resources("h1")  # its agent still serves
-    put_right = cloud.reload(fleet(host("h0", [gpu(1)]), host("h1", [gpu(1), gpu(2)])))
-    assert put_right == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
+    corrected = cloud.reload(fleet(host("h0", [gpu(1)]), host("h1", [gpu(1), gpu(2)])))
+    assert corrected == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
     assert len(cloud.devices("h1")) == 2
 
 
@@ -199,15 +199,15 @@ def test_changed_aliases_apply_after_a_restart_and_reload_says_so(launch: Launch
     assert cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")["status"] == "ACTIVE"
     restart(cloud)
     body = {"name": "s", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}
-    answer = cloud.client.post("/servers", json={"server": body})
-    assert (answer.status_code, "GPU is not defined" in answer.text) == (400, True)
+    response = cloud.client.post("/servers", json={"server": body})
+    assert (response.status_code, "GPU is not defined" in response.text) == (400, True)
     assert boot(cloud, "OTHER:1")
 
 
 def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
-    answer = cloud.reload(fleet(host("h2", [gpu(1), gpu(2)])))
-    assert answer == {"added": ["h2"], "removed": ["h1"], "changed": [], "unserved": [], "kept": [], "waiting": []}
+    response = cloud.reload(fleet(host("h2", [gpu(1), gpu(2)])))
+    assert response == {"added": ["h2"], "removed": ["h1"], "changed": [], "unserved": [], "kept": [], "waiting": []}
     assert {name for name, _ in cloud.devices()} == {"h2"}
     cloud.reported()
     server_id = boot(cloud, "GPU:2")
@@ -235,9 +235,9 @@ def test_a_wrong_fleet_file_changes_nothing(launch: Launch) -> None:
     cloud.fleet_file.write_text(
         "hosts: [{name: h1, devices: [{address: nonsense, vendor_id: 10de, product_id: 1eb8}]}]"
     )
-    answer = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
-    assert answer.status_code == 400
-    assert "nonsense" in answer.text
+    response = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
+    assert response.status_code == 400
+    assert "nonsense" in response.text
     assert cloud.resource_snapshot() == before
 
 
@@ -269,6 +269,6 @@ def test_read_only_routes_change_nothing(launch: Launch) -> None:
     boot(cloud)
     before = cloud.resource_snapshot()
     for path in ("devices", "pools", "hosts", "servers", "scan?host=h1", "status"):
-        answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/{path}")
-        assert answer.status_code == 200, f"{path}: {answer.text}"
+        response = cloud.client.get(f"{cloud.url}/jetbridge/v1/{path}")
+        assert response.status_code == 200, f"{path}: {response.text}"
     assert cloud.resource_snapshot() == before

@@ -99,12 +99,12 @@ def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished
 def history(cloud: KillableCloud, server_id: str) -> list[tuple[str, str | None, list[str]]]:
     """Return the server's actions, newest first, each with its message and event names."""
     path = f"/servers/{server_id}/os-instance-actions"
-    answers = []
+    responses = []
     for entry in cloud.client.get(path).json()["instanceActions"]:
         action = cloud.client.get(f"{path}/{entry['request_id']}").json()["instanceAction"]
         events = [event["event"] for event in action["events"]]
-        answers.append((action["action"], action["message"], events))
-    return answers
+        responses.append((action["action"], action["message"], events))
+    return responses
 
 
 @pytest.mark.parametrize(("point", "moment"), [("delete_server", SENT), ("stop", Moment.BEFORE_RECORD)])

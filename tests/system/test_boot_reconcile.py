@@ -263,7 +263,7 @@ def test_a_half_built_domain_of_a_dead_build_is_removed_with_its_claim(launch: L
 
 
 @pytest.mark.parametrize("discovery", ["raise", "half", "empty"])
-def test_a_dead_build_is_left_as_it_is_while_its_host_cant_be_seen(launch: Launch, discovery: str) -> None:
+def test_a_dead_build_is_left_unchanged_while_its_host_is_unreachable(launch: Launch, discovery: str) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
     cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")

@@ -1,4 +1,4 @@
-"""The number of servers that are said to fit is the number that can be booted."""
+"""The number of servers reported to fit is the number that can be booted."""
 
 import pytest
 
@@ -9,8 +9,8 @@ A40 = gpu(0x65, product_id="2235", driver="nvidia", mdev_types={"nvidia-566": {"
 
 
 def capacity(cloud):
-    answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/capacity").raise_for_status()
-    return {flavor["name"]: flavor for flavor in answer.json()["flavors"]}
+    response = cloud.client.get(f"{cloud.url}/jetbridge/v1/capacity").raise_for_status()
+    return {flavor["name"]: flavor for flavor in response.json()["flavors"]}
 
 
 @pytest.mark.parametrize("in_placement", [False, True])

@@ -42,7 +42,7 @@ def lines(capsys: pytest.CaptureFixture[str], *arguments: str) -> list[str]:
     return capsys.readouterr().out.splitlines()
 
 
-def answer(capsys: pytest.CaptureFixture[str], *arguments: str) -> Any:
+def json_output(capsys: pytest.CaptureFixture[str], *arguments: str) -> Any:
     assert run([*arguments, "--json"]) == 0
     return json.loads(capsys.readouterr().out)
 
@@ -51,41 +51,41 @@ def test_a_server_is_followed_through_every_command(cloud: Cloud, capsys: pytest
     server = cloud.boot(cloud.flavor("f", {"pci_passthrough:alias": "GPU:2"}), name="followed")
     cloud.wait(server, "ACTIVE")
 
-    owned = answer(capsys, "devices", "--server", "followed")
+    owned = json_output(capsys, "devices", "--server", "followed")
     assert [(each["host"], each["address"], each["status"]) for each in owned] == [
         ("h1", "0000:3b:00.0", "allocated"),
         ("h1", "0000:3c:00.0", "allocated"),
     ]
-    assert len(answer(capsys, "devices")) == 3
+    assert len(json_output(capsys, "devices")) == 3
     assert all("Tesla T4" in lines(capsys, command)[1] for command in ("devices", "pools"))
-    assert len(answer(capsys, "devices", "--status", "available")) == 1
+    assert len(json_output(capsys, "devices", "--status", "available")) == 1
     assert [line.split()[0] for line in lines(capsys, "devices", "--host", "h2")] == ["HOST", "h2"]
-    assert [(each["host"], each["count"]) for each in answer(capsys, "pools")] == [("h2", 1)]
-    assert answer(capsys, "pools", "--host", "h1") == []
-    hosts = {each["host"]: each for each in answer(capsys, "hosts")}
+    assert [(each["host"], each["count"]) for each in json_output(capsys, "pools")] == [("h2", 1)]
+    assert json_output(capsys, "pools", "--host", "h1") == []
+    hosts = {each["host"]: each for each in json_output(capsys, "hosts")}
     assert (hosts["h1"]["servers"], hosts["h1"]["devices"]) == (1, {"allocated": 2})
-    (listed,) = answer(capsys, "servers")
+    (listed,) = json_output(capsys, "servers")
     assert (listed["id"], listed["host"], len(listed["devices"])) == (server, "h1", 2)
     document = "\n".join(lines(capsys, "xml", "followed"))
     assert document.count("<hostdev") == 2
-    assert answer(capsys, "xml", server)["domain"] == "instance-00000001"
-    explained = answer(capsys, "explain", "followed")
+    assert json_output(capsys, "xml", server)["domain"] == "instance-00000001"
+    explained = json_output(capsys, "explain", "followed")
     assert {each["filter"]: each["hosts"] for each in explained["verdicts"]} == {
         None: ["h1"],
         "PciPassthroughFilter": ["h2"],
     }
-    status = answer(capsys, "status")
+    status = json_output(capsys, "status")
     assert (status["devices"], status["servers"]) == ({"allocated": 2, "available": 1}, {"active": 1})
-    (row,) = answer(capsys, "sql", f"SELECT spec FROM nova_api.request_specs WHERE instance_uuid='{server}'")
+    (row,) = json_output(capsys, "sql", f"SELECT spec FROM nova_api.request_specs WHERE instance_uuid='{server}'")
     assert json.loads(row["spec"])["pci_requests"]["requests"][0]["alias_name"] == "GPU"
 
     cloud.delete(server)
     cloud.wait_gone(server)
-    assert sum(each["count"] for each in answer(capsys, "pools")) == 3
-    assert answer(capsys, "explain", server)["vm_state"] == "deleted"
+    assert sum(each["count"] for each in json_output(capsys, "pools")) == 3
+    assert json_output(capsys, "explain", server)["vm_state"] == "deleted"
 
 
-def test_a_device_whose_server_was_deleted_while_its_host_is_away_says_so(
+def test_a_device_shows_that_its_server_was_deleted_while_the_host_is_down(
     cloud: Cloud, capsys: pytest.CaptureFixture[str]
 ) -> None:
     server = cloud.boot(cloud.flavor("f", {"pci_passthrough:alias": "GPU:2"}), name="left")
@@ -98,7 +98,7 @@ def test_a_device_whose_server_was_deleted_while_its_host_is_away_says_so(
     assert sum("left (deleted)" in line for line in shown) == 2
     assert f"h1 0000:3b:00.0: its server {server} is deleted; it is released when host h1 is back" in shown
     cloud.reload(whole)
-    assert {each["status"] for each in answer(capsys, "devices")} == {"available"}
+    assert {each["status"] for each in json_output(capsys, "devices")} == {"available"}
     assert "deleted" not in " ".join(lines(capsys, "devices"))
 
 
@@ -123,10 +123,10 @@ def test_read_only_commands_change_nothing(cloud: Cloud, capsys: pytest.CaptureF
     cloud.wait(refused, "ERROR")
     journals = [cloud.state / "sim" / name / "journal.jsonl" for name in ("h1", "h2")]
 
-    def asked() -> list[list[str]]:
+    def libvirt_calls() -> list[list[str]]:
         return [[json.loads(line)["call"] for line in journal.read_text().splitlines()] for journal in journals]
 
-    before, placed, calls = cloud.resource_snapshot(), placement_snapshot(cloud), asked()
+    before, placed, calls = cloud.resource_snapshot(), placement_snapshot(cloud), libvirt_calls()
     for command in (
         ["scan", "--host", "h1"], ["pools"], ["devices"], ["hosts"], ["servers"], ["status"], ["explain", server],
         ["explain", refused], ["journey", server], ["xml", server], ["vgpu", "types"], ["vgpu", "list"], ["audit"],
@@ -136,7 +136,7 @@ def test_read_only_commands_change_nothing(cloud: Cloud, capsys: pytest.CaptureF
         capsys.readouterr()
     assert cloud.resource_snapshot() == before
     assert placement_snapshot(cloud) == placed
-    since = {call for now, then in zip(asked(), calls, strict=True) for call in now[len(then) :]}
+    since = {call for now, then in zip(libvirt_calls(), calls, strict=True) for call in now[len(then) :]}
     assert since <= READ_ONLY_CALLS
     assert "node_devices" in since
 
@@ -192,15 +192,15 @@ def test_scan_of_a_host_prints_lines_that_work(cloud: Cloud, capsys: pytest.Capt
     assert json.loads(specs[0].removeprefix("device_spec = "))["address"] == "0000:3b:00.0"
     (alias,) = [line for line in printed if line.startswith("alias = ")]
     assert json.loads(alias.removeprefix("alias = "))["product_id"] == "1eb8"
-    scanned = {each["address"]: each for each in answer(capsys, "scan", "--host", "h1")}
+    scanned = {each["address"]: each for each in json_output(capsys, "scan", "--host", "h1")}
     assert scanned["0000:3c:00.0"]["numa_node"] == 1
 
 
 def test_fleet_reload_brings_new_hardware(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
     assert lines(capsys, "fleet", "reload") == ["nothing has changed"]
     cloud.write_fleet(fleet(host("h1", [gpu(0x3B, 0), gpu(0x3C, 1), gpu(0x3D, 1)]), host("h2", [gpu(0x3B)])))
-    assert answer(capsys, "fleet", "reload")["changed"] == ["h1"]
-    assert len(answer(capsys, "devices", "--host", "h1")) == 3
+    assert json_output(capsys, "fleet", "reload")["changed"] == ["h1"]
+    assert len(json_output(capsys, "devices", "--host", "h1")) == 3
 
 
 # --- up, as a process -----------------------------------------------------------------------------
@@ -274,7 +274,7 @@ def test_up_tells_how_to_use_it_keeps_its_state_and_stops_cleanly(
         monkeypatch.setenv(*variable.split("="))
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "of-another-service"))
     assert lines(capsys, "sql", "SELECT host FROM compute_nodes")[-1] == "h1"
-    assert [each["host"] for each in answer(capsys, "hosts")] == ["h1"]
+    assert [each["host"] for each in json_output(capsys, "hosts")] == ["h1"]
     created = httpx.post(f"{url}/image/v2/images", json={"name": "kept", "disk_format": "raw"})
     assert created.status_code == 201
     assert first.stop(number) == (0, STOPPED.format(url))
@@ -415,7 +415,7 @@ def test_demo_traces_a_device_into_a_guest_and_back(tmp_path: Path) -> None:
     assert shown["allocations"]["before"] == shown["allocations"]["after"] == {}
 
 
-def test_demo_for_people_is_plain_when_it_is_piped() -> None:
+def test_piped_demo_output_is_plain_text() -> None:
     # It starts the service up to three times.
     done = subprocess.run([*JETBRIDGE, "demo"], capture_output=True, text=True, timeout=4 * SECONDS)
     assert done.returncode == 0, done.stderr

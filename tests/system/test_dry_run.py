@@ -67,7 +67,7 @@ def test_several_servers_are_counted_and_nothing_is_written(cloud, capsys):
     cloud.flavor("one", {ALIAS: "GPU:1"})
     cloud.flavor("slice", {"resources:VGPU": "1"})
     tables = ("instances", "pci_devices", "verdicts", "request_specs")
-    before, seen = [cloud.sql(f"SELECT * FROM {table}") for table in tables], len(cloud.events)
+    before, event_count = [cloud.sql(f"SELECT * FROM {table}") for table in tables], len(cloud.events)
     assert [dry_run(cloud, "slice", count=3)["placeable"] for _ in range(2)] == [2, 2]
     assert run(["explain", "--flavor", "one", "--count", "2", "--url", cloud.url]) == 0
     assert "pair: 2 servers" in capsys.readouterr().out
@@ -77,7 +77,7 @@ def test_several_servers_are_counted_and_nothing_is_written(cloud, capsys):
     assert "sliced: info: PciPassthroughFilter: the host offers no GPU (10de:1eb8) for passthrough, only vGPUs" in text
     assert "for passthrough, only 10de:1db6" in text
     assert before == [cloud.sql(f"SELECT * FROM {table}") for table in tables]
-    assert "PUT /allocations" not in repr(cloud.events[seen:])
+    assert "PUT /allocations" not in repr(cloud.events[event_count:])
 
 
 def test_hosts_not_checked_in_placement_are_not_reported_as_passing(cloud, capsys):

@@ -39,7 +39,7 @@ def test_a_build_message_that_comes_again_builds_nothing(launch: Launch) -> None
     assert cloud.resource_snapshot() == before
 
 
-def test_a_build_message_that_comes_again_while_it_is_built_is_one_build(launch: Launch) -> None:
+def test_a_build_message_redelivered_during_the_build_starts_no_second_build(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)], simulate={"delay": {"create_root_disk": 0.5}})))
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.until(lambda: "claimed" in cloud.statuses(), "a device is claimed")

@@ -24,7 +24,7 @@ def full(launch):
     return launch(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), Settings(min_free_disk_mb=2**30))
 
 
-def test_copies_without_room_are_refused_before_the_guest_stops(full):
+def test_copies_without_disk_space_are_refused_before_the_guest_stops(full):
     guest = Guest.boot(full, {"pci_passthrough:alias": "GPU:1"})
     full.events.clear()
     actions = {"shelve": None, "migrate": None, "resize": {"flavorRef": flavor(full, {})}, "createImage": {"name": "x"}}
@@ -57,7 +57,7 @@ def test_a_backup_with_images_leaves_the_reserve(full, tmp_path, capsys):
     assert run(backup) == 0
 
 
-def test_a_restore_leaves_the_reserve_and_needs_no_room_for_images_that_are_in_place(launch, tmp_path, capsys):
+def test_a_restore_leaves_the_reserve_and_needs_no_space_for_images_that_are_in_place(launch, tmp_path, capsys):
     (config := tmp_path / "jetbridge.conf").write_text("[jetbridge]\nmin_free_disk_mb = 1\n")
     cloud = launch(fleet(host("h1", [gpu(1)])), load_settings([config]).settings)
     image = cloud.image()

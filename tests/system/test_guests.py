@@ -93,7 +93,7 @@ def test_a_hard_reboot_falls_back_to_the_previous_definition(cloud, boot):
     assert f"Server {server['id']} keeps its previous definition" in cloud.log()
 
 
-def test_a_fixed_ip_is_given_or_the_fault_says_why_not(cloud, boot):
+def test_a_fixed_ip_is_assigned_or_the_fault_says_why_not(cloud, boot):
     def with_ip(ip):
         return boot(networks=[{"uuid": "default", "fixed_ip": ip}])
 

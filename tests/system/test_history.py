@@ -21,14 +21,14 @@ GROWING = (
 def test_boot_delete_and_periodic_passes_never_scan_a_growing_table(
     tmp_path: Path,
 ) -> None:
-    asked: set[str] = set()
+    statements: set[str] = set()
     with running(tmp_path, fleet(host("one", [gpu(0x17)]))) as cloud:
         if cloud.database_url.get_backend_name() != "sqlite":
             pytest.skip("SQLite tells its plans without statistics")
         flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
         assert cloud.service is not None
         assert cloud.service.agents is not None
-        with cloud.service.database.statement_hook(asked.add):
+        with cloud.service.database.statement_hook(statements.add):
             server = cloud.boot(flavor)
             cloud.wait(server, "ACTIVE")
             cloud.delete(server)
@@ -41,7 +41,7 @@ def test_boot_delete_and_periodic_passes_never_scan_a_growing_table(
                 text: [
                     str(row[3]) for row in conn.exec_driver_sql(f"EXPLAIN QUERY PLAN {text}", (None,) * text.count("?"))
                 ]
-                for text in asked
+                for text in statements
                 if text.lstrip().startswith(("SELECT", "UPDATE", "INSERT", "DELETE"))
             }
         engine.dispose()

@@ -1,4 +1,4 @@
-"""A machine that gets another name stays the same host, and no guest is removed for want of a record."""
+"""A machine that gets another name stays the same host, and no guest is removed because its record is missing."""
 
 import pytest
 

@@ -145,11 +145,11 @@ def test_a_host_with_an_unknown_consumer_is_checked_in_every_pass(bench: Bench) 
         "consumer_type": "INSTANCE",
     }
     consumer = "11111111-2222-3333-4444-555555555555"
-    answer = httpx.put(
+    response = httpx.put(
         f"{placement_url(bench)}/allocations/{consumer}",
         headers={**ADMIN, "OpenStack-API-Version": "placement 1.38"},
         json=body,
     )
-    assert answer.status_code == 204, answer.text
+    assert response.status_code == 204, response.text
     for _ in range(3):
         assert len(run_periodic(bench, "unknown")) >= 2

@@ -22,9 +22,9 @@ Spans = list[dict[str, Any]]
 
 
 def requests_of(cloud: Cloud, server: str) -> list[dict[str, Any]]:
-    answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/journey")
-    assert answer.status_code == 200, answer.text
-    found: list[dict[str, Any]] = answer.json()["requests"]
+    response = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/journey")
+    assert response.status_code == 200, response.text
+    found: list[dict[str, Any]] = response.json()["requests"]
     return found
 
 

@@ -42,8 +42,8 @@ def leftovers(cloud: Cloud, name: str) -> list[Any]:
 
 
 def provider_names(cloud: Cloud) -> list[str]:
-    answer = httpx.get(f"{cloud.placement_url}/resource_providers", headers={"X-Auth-Token": "admin"})
-    return [each["name"] for each in answer.json()["resource_providers"]]
+    response = httpx.get(f"{cloud.placement_url}/resource_providers", headers={"X-Auth-Token": "admin"})
+    return [each["name"] for each in response.json()["resource_providers"]]
 
 
 def test_a_host_of_another_fleet_is_named_at_start_and_goes_when_its_service_is_deleted(tmp_path: Any) -> None:

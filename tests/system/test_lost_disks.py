@@ -1,4 +1,4 @@
-"""What a server needs cannot be removed, and a disk that the database has lost track of can be recovered."""
+"""Files that a server needs cannot be removed, and a disk that the database has lost track of can be recovered."""
 
 import json
 import subprocess
@@ -80,13 +80,13 @@ def test_a_shelved_disk_cannot_be_deleted_or_unprotected_and_has_no_size_limit(c
     url = image_url(cloud, cloud.sql("SELECT shelved_image FROM instances")[0][0])
     unprotect = json.dumps([{"op": "replace", "path": "/protected", "value": False}])
     proxy = cloud.client.delete(f"/images/{url[-36:]}", headers={"OpenStack-API-Version": "compute 2.1"})
-    for answer in (cloud.client.patch(url, content=unprotect, headers=PATCH), cloud.client.delete(url), proxy):
-        assert (answer.status_code, guest.id in answer.text, "unset" in answer.text) == (409, True, False)
+    for response in (cloud.client.patch(url, content=unprotect, headers=PATCH), cloud.client.delete(url), proxy):
+        assert (response.status_code, guest.id in response.text, "unset" in response.text) == (409, True, False)
     assert (guest.do("unshelve"), guest.read(), unused(cloud)) == ("ACTIVE", guest.id, [])
 
 
 def test_the_image_of_a_running_shelve_refuses_uploads_and_deletes(cloud):
-    guest, answers = Guest.boot(cloud, DEVICES), []
+    guest, responses = Guest.boot(cloud, DEVICES), []
 
     def observe(step, moment):
         if (step, moment) == ("shut-down", Moment.CHANGED):
@@ -96,12 +96,14 @@ def test_the_image_of_a_running_shelve_refuses_uploads_and_deletes(cloud):
                 {"op": "add", "path": "/container_format", "value": "bare"},
             ]
             cloud.client.patch(url, content=json.dumps(formats), headers=PATCH)
-            answers.extend([cloud.client.put(f"{url}/file", content=b"junk", headers=OCTETS), cloud.client.delete(url)])
+            responses.extend(
+                [cloud.client.put(f"{url}/file", content=b"junk", headers=OCTETS), cloud.client.delete(url)]
+            )
 
     cloud.stop()
     cloud.start(observe)
     guest.do("shelve")
-    assert [(each.status_code, guest.id in each.text) for each in answers] == [(409, True)] * 2
+    assert [(each.status_code, guest.id in each.text) for each in responses] == [(409, True)] * 2
     assert (guest.do("unshelve"), guest.read()) == ("ACTIVE", guest.id)
 
 

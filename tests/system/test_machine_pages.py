@@ -58,7 +58,7 @@ SITUATIONS = {
         "systemctl start jetbridge",
     )
 }
-"""What a page assumes to have happened after the tutorial."""
+"""The setup that each page needs in addition to the tutorial."""
 
 
 class Machine:

@@ -240,8 +240,8 @@ def test_refusals_name_the_fix_and_change_nothing(cloud):
         ({"createImage": {"name": "x", "metadata": {"owner": "other"}}}, 400, "'owner'"),
         ({"os-migrateLive": {}}, 400, "cold migration"),
     ):
-        answer = cloud.client.post(f"/servers/{guest.id}/action", json=body)
-        assert (answer.status_code, words in answer.text) == (status, True), answer.text
+        response = cloud.client.post(f"/servers/{guest.id}/action", json=body)
+        assert (response.status_code, words in response.text) == (status, True), response.text
     assert cloud.sql("SELECT action FROM instance_actions WHERE instance_uuid = :id", id=guest.id) == [("create",)]
     assert [guest.attempt("os-resetState", {"state": state}) for state in ("error", "active")] == ["ERROR", "ACTIVE"]
 

@@ -43,8 +43,8 @@ def test_a_guest_is_placed_on_the_numa_node_of_its_ports_network(launch: Launch)
     cloud = launch(wired(neutron_physnet_n1=[1]))
     api = f"{cloud.url}/network/v2.0"
     network = cloud.client.post(f"{api}/networks", json={"network": {"name": "data", **VLAN}}).json()["network"]["id"]
-    asked = {"network_id": network, "binding:vnic_type": "direct"}
-    ports = [cloud.client.post(f"{api}/ports", json={"port": asked}).json()["port"]["id"] for _ in range(2)]
+    port_fields = {"network_id": network, "binding:vnic_type": "direct"}
+    ports = [cloud.client.post(f"{api}/ports", json={"port": port_fields}).json()["port"]["id"] for _ in range(2)]
     flavor = cloud.flavor("near", NEAR)
     assert host_nodes(cloud, cloud.boot(flavor, networks=[{"port": ports[0]}])) == [1]
     strict = cloud.flavor("strict", {**NEAR, "pci_passthrough:alias": "GPU:1"})
@@ -61,9 +61,9 @@ def test_networks_of_a_network_service_count_for_every_kind_of_port(launch: Laun
             wired(neutron_physnet_n1=[cell], neutron_tunnel=[1 - cell]), Settings(neutron_endpoint_override=url)
         )
         flavor = cloud.flavor("near", NEAR)
-        for provider, right in ((VLAN, cell), ({"provider:network_type": "geneve"}, 1 - cell)):
-            network = service.network(f"net-{right}", **provider)
-            assert host_nodes(cloud, cloud.boot(flavor, networks=[{"uuid": network}])) == [right]
+        for provider, expected in ((VLAN, cell), ({"provider:network_type": "geneve"}, 1 - cell)):
+            network = service.network(f"net-{expected}", **provider)
+            assert host_nodes(cloud, cloud.boot(flavor, networks=[{"uuid": network}])) == [expected]
 
 
 @pytest.mark.all_in_one

@@ -71,8 +71,8 @@ def test_a_server_on_ports_of_a_network_service(cloud: Cloud, service: tuple[Neu
         {"capabilities": given["binding:profile"]["capabilities"]},
     )
     check_at_rest(cloud)
-    answer = cloud.client.get(f"{cloud.url}/network/v2.0/networks")
-    assert (answer.status_code, service[1] in answer.text) == (404, True)
+    response = cloud.client.get(f"{cloud.url}/network/v2.0/networks")
+    assert (response.status_code, service[1] in response.text) == (404, True)
 
 
 def test_a_port_that_can_not_be_bound_on_one_host_is_bound_on_another(
@@ -98,8 +98,8 @@ def test_an_attach_whose_binding_fails_leaves_the_device_free(
     host_name = cloud.wait(server_id, "ACTIVE")["OS-EXT-SRV-ATTR:host"]
     service[0].dead.add(host_name)
     path, wanted = f"/servers/{server_id}/os-interface", {"interfaceAttachment": {"port_id": port["id"]}}
-    answer = cloud.client.post(path, json=wanted)
-    assert (answer.status_code, "vif_type is binding_failed" in answer.text) == (500, True)
+    response = cloud.client.post(path, json=wanted)
+    assert (response.status_code, "vif_type is binding_failed" in response.text) == (500, True)
     assert set(cloud.statuses()) == {"available"}
     assert (port["device_id"], port["binding:profile"].get("pci_slot")) == ("", None)
     check_at_rest(cloud)

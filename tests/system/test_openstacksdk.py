@@ -82,9 +82,9 @@ def test_boot_list_and_delete_work_at_each_microversion(cloud: Cloud, flavor: An
     fixed = connect(cloud, compute_default_microversion=version)
     networks = {} if version == "2.1" else {"networks": "none"}
     body = {"name": "at", "imageRef": cloud.image(), "flavorRef": flavor.id, **networks}
-    answer = fixed.compute.post("/servers", json={"server": body}, microversion=version)
-    assert answer.headers["OpenStack-API-Version"] == f"compute {version}"
-    server_id = answer.json()["server"]["id"]
+    response = fixed.compute.post("/servers", json={"server": body}, microversion=version)
+    assert response.headers["OpenStack-API-Version"] == f"compute {version}"
+    server_id = response.json()["server"]["id"]
     cloud.wait(server_id, "ACTIVE")
     server = fixed.compute.get_server(server_id)
     assert server.status == "ACTIVE"
@@ -103,9 +103,9 @@ def test_refusals_are_the_exceptions_people_catch(sdk: Connection, cloud: Cloud,
     with pytest.raises(exceptions.NotFoundException):
         sdk.compute.get_server("00000000-0000-0000-0000-000000000000")
     body = {"name": "s", "imageRef": cloud.image(), "flavorRef": flavor.id, "networks": "none", "personality": []}
-    answer = sdk.compute.post("/servers", json={"server": body}, microversion="2.37")
+    response = sdk.compute.post("/servers", json={"server": body}, microversion="2.37")
     with pytest.raises(exceptions.BadRequestException, match="personality"):
-        exceptions.raise_from_response(answer)
+        exceptions.raise_from_response(response)
     assert sdk.compute.find_server("nothing") is None
 
 

@@ -57,9 +57,9 @@ def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
     )
     try:
         assert up.stdout is not None
-        said = [up.stdout.readline(), up.stdout.readline()]
-        assert said[0] == f"export OS_CLIENT_CONFIG_FILE={state}/clouds.yaml OS_CLOUD=jetbridge\n"
-        assert said[1].startswith("ready http://127.0.0.1:")
+        output = [up.stdout.readline(), up.stdout.readline()]
+        assert output[0] == f"export OS_CLIENT_CONFIG_FILE={state}/clouds.yaml OS_CLOUD=jetbridge\n"
+        assert output[1].startswith("ready http://127.0.0.1:")
         yield environment
     finally:
         up.send_signal(signal.SIGTERM)

@@ -107,7 +107,7 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
 
 
 @pytest.mark.parametrize(
-    ("alias", "says"),
+    ("alias", "expected_text"),
     [
         ("odd:1", "Placement knows no CUSTOM_ODD"),
         ("never:1", "Placement knows no CUSTOM_NEVER_REPORTED"),
@@ -115,12 +115,12 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
     ],
 )
 def test_an_unavailable_trait_or_class_finds_no_host_and_changes_nothing(
-    cloud: Cloud, osc: Providers, alias: str, says: str
+    cloud: Cloud, osc: Providers, alias: str, expected_text: str
 ) -> None:
     used = {uuid: osc.usage(uuid) for uuid in osc.tree("gpu1").values()}
     server = boot(cloud, f"no-{alias[:-2]}", {"pci_passthrough:alias": alias})
     cloud.wait(server, "ERROR")
-    assert says in cloud.show(server)["fault"]["message"]
+    assert expected_text in cloud.show(server)["fault"]["message"]
     assert osc.allocation(server) == {}
     assert {uuid: osc.usage(uuid) for uuid in used} == used
     assert set(cloud.statuses()) <= {"available", "unavailable"}
@@ -152,7 +152,7 @@ def test_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Provider
     delete_and_wait(cloud, server, third)
 
 
-def test_reserved_by_an_operator_is_not_given(cloud: Cloud) -> None:
+def test_a_device_reserved_by_an_operator_is_not_assigned(cloud: Cloud) -> None:
     client = client_of(cloud)
     names = {name: uuid for uuid, name in providers(cloud).items()}
     for name in ("gpu1_0000:3C:00.0", "gpu1_0000:3D:00.0"):
@@ -209,7 +209,7 @@ def test_a_vgpu_allocated_from_a_provider_that_is_not_a_card_fails_the_build(clo
 
 
 @pytest.mark.slow
-def test_eight_at_once_on_eight_free_devices_of_one_host(tmp_path: Path) -> None:
+def test_eight_concurrent_boots_get_the_eight_free_devices_of_one_host(tmp_path: Path) -> None:
     with running(tmp_path, in_placement(host("gpu1", [gpu(0x30 + n) for n in range(8)]))) as cloud:
         flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
         with ThreadPoolExecutor(8) as pool:

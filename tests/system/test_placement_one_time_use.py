@@ -26,8 +26,8 @@ def bench(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
 
 def clean(bench: Bench, name: str) -> dict[str, Any]:
     path = f"{bench.cloud.url}/jetbridge/v1/hosts/{name}/devices/0000:17:00.0/clean"
-    answer: dict[str, Any] = bench.cloud.client.post(path).json()
-    return answer
+    response: dict[str, Any] = bench.cloud.client.post(path).json()
+    return response
 
 
 def shown_state(bench: Bench, name: str) -> tuple[str, str | None]:

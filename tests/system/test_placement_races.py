@@ -90,9 +90,7 @@ def test_two_schedulers_race_for_the_last_devices(launch: Launch, external: Exte
 
 
 @pytest.mark.parametrize("deployment", [ALL_IN_ONE], indirect=True)
-def test_a_placement_that_is_away_fails_builds_cleanly_and_hinders_no_delete(
-    launch: Launch, external: External
-) -> None:
+def test_an_unreachable_placement_fails_builds_cleanly_and_blocks_no_delete(launch: Launch, external: External) -> None:
     placement = external("postgresql")
     cloud = launch(in_placement(host("gpu1", [gpu(1), gpu(2)])), Settings(placement_endpoint_override=placement.url))
     flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})

@@ -112,7 +112,7 @@ def test_traits_reservations_and_aggregates_set_by_operators_are_kept(bench: Ben
 
 
 @pytest.mark.parametrize(
-    ("specs", "says"),
+    ("specs", "expected_text"),
     [
         ([PF, VF], ["0000:3b:00.1", "0000:3b:00.0", "exclude each other"]),
         ([{**VF, "address": "0000:3b:00.2", "resource_class": "b"}, VF], ["CUSTOM_B", VF_CLASS, "0000:3b:00.2"]),
@@ -121,12 +121,12 @@ def test_traits_reservations_and_aggregates_set_by_operators_are_kept(bench: Ben
         ([{"devname": "eth0"}], ["devname", "address"]),
     ],
 )
-def test_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], says: list[str]) -> None:
+def test_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], expected_text: list[str]) -> None:
     if "wrong" not in bench.hosts:
         bench.host("wrong", [nic(2)], [VF])
     message = bench.refused("wrong", specs)
     assert "Host wrong: " in message
-    for word in says:
+    for word in expected_text:
         assert word in message
     assert bench.totals("wrong") == {"wrong_0000:3B:00.0": {VF_CLASS: 2}}
 
@@ -236,7 +236,7 @@ def test_existing_servers_get_device_allocations_when_reporting_is_enabled(bench
 
 
 @pytest.mark.parametrize("reserved", [1, 3], ids=["beside-the-server", "more-than-is-left"])
-def test_what_an_operator_reserved_outlives_healing(bench: Bench, reserved: int) -> None:
+def test_an_operators_reservation_survives_healing(bench: Bench, reserved: int) -> None:
     name = f"heal-{reserved}"
     bench.host(name, [nic(4)], [VF])
     server = bench.boot(name, "VF", 2)
@@ -331,12 +331,12 @@ def test_the_audit_reports_an_allocation_that_was_changed_by_hand(bench: Bench) 
     bench.settle("changed")
     assert audit(bench, "changed") == []
     stored, root = stored_allocation(bench, server), bench.providers.tree("changed")["changed"]
-    right = dict(stored["allocations"][root]["resources"])
+    correct = dict(stored["allocations"][root]["resources"])
     stored["allocations"][root]["resources"] = {"VCPU": 7}
     write_allocation(bench, server, stored)
     (found,) = audit(bench, "changed")
     assert (found["ledger"], found["subject"]) == ("allocations", server)
-    wanted = ", ".join(f"{name}:{amount}" for name, amount in sorted(right.items()))
+    wanted = ", ".join(f"{name}:{amount}" for name, amount in sorted(correct.items()))
     assert found["text"] == f"takes {wanted} of the host and has VCPU:7 of it allocated"
     bench.providers.ok("resource", "provider", "allocation", "delete", server)
     bench.settle("changed")
@@ -369,8 +369,8 @@ def test_a_foreign_provider_with_the_hosts_name_is_left_alone(bench: Bench) -> N
     bench.providers.ok("resource", "provider", "create", "taken")
     bench.hosts["taken"] = host("taken", [gpu(0x17)])
     bench.cloud.reload(bench.content())
-    answer = bench.cloud.client.get(f"{bench.cloud.url}/jetbridge/v1/hosts").json()["hosts"]
-    (mine,) = [each for each in answer if each["host"] == "taken"]
+    response = bench.cloud.client.get(f"{bench.cloud.url}/jetbridge/v1/hosts").json()["hosts"]
+    (mine,) = [each for each in response if each["host"] == "taken"]
     assert not mine["reported"]
     expected = bench.cloud.until(lambda: "did not create" in bench.cloud.log(), "the agent says so")
     assert expected
@@ -417,6 +417,8 @@ def test_a_restart_with_nothing_changed_asks_once_for_each_host(tmp_path: Path) 
         assert cloud.service is not None
         assert cloud.service.agents is not None
         assert cloud.service.agents.settle_reports(60)
-        asked = [event for event in cloud.events if event.target == "placement" and event.source.startswith("compute:")]
-        assert sorted(event.source for event in asked) == ["compute:h1", "compute:h2", "compute:h3"]
-        assert {event.what.split("?")[0] for event in asked} == {"GET /resource_providers"}
+        requests = [
+            event for event in cloud.events if event.target == "placement" and event.source.startswith("compute:")
+        ]
+        assert sorted(event.source for event in requests) == ["compute:h1", "compute:h2", "compute:h3"]
+        assert {event.what.split("?")[0] for event in requests} == {"GET /resource_providers"}

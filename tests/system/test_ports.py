@@ -255,7 +255,7 @@ def test_a_port_and_a_flavor_device_in_one_server(openstack: OpenStack, cloud: C
     assert ports["spec"] == [{"physical_network": "n1", "remote_managed": "False"}]
 
 
-def test_trusted_ports_and_overlays_take_only_what_is_tagged_for_them(openstack: OpenStack, cloud: Cloud) -> None:
+def test_trusted_and_overlay_ports_get_only_devices_tagged_for_them(openstack: OpenStack, cloud: Cloud) -> None:
     trusted = make_port(openstack, "direct", "fast", "--binding-profile", "trusted=true")
     server = boot(openstack, cloud, "--port", trusted["id"])
     assert cloud.owned(server["id"]) == ["0000:d1:00.2"]
@@ -385,9 +385,7 @@ def test_a_failed_detach_keeps_the_port_and_can_be_retried(openstack: OpenStack,
 
 
 @pytest.mark.all_in_one  # a separate compute process keeps its hosts on reload
-def test_ports_of_a_server_that_was_deleted_while_its_host_was_away_are_released(
-    openstack: OpenStack, cloud: Cloud
-) -> None:
+def test_ports_of_a_server_deleted_while_its_host_was_down_are_released(openstack: OpenStack, cloud: Cloud) -> None:
     port = make_port(openstack, "direct")
     server = boot(openstack, cloud, "--port", port["id"])
     cloud.reload({**FLEET, "hosts": [host("net2", [])]})
@@ -438,9 +436,11 @@ def test_a_second_nic_of_one_mac_address_is_refused(openstack: OpenStack, cloud:
 
 def attached(sdk: Connection, server_id: str, port_id: str) -> bool:
     """Try to attach the port, and return False if no VF is left."""
-    answer = sdk.compute.post(f"/servers/{server_id}/os-interface", json={"interfaceAttachment": {"port_id": port_id}})
-    assert answer.status_code == 200 or "Failed to claim PCI device" in answer.text, answer.text
-    return bool(answer.status_code == 200)
+    response = sdk.compute.post(
+        f"/servers/{server_id}/os-interface", json={"interfaceAttachment": {"port_id": port_id}}
+    )
+    assert response.status_code == 200 or "Failed to claim PCI device" in response.text, response.text
+    return bool(response.status_code == 200)
 
 
 def test_an_attach_that_races_a_boot_for_the_last_vf(openstack: OpenStack, cloud: Cloud, sdk: Connection) -> None:

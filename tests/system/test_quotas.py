@@ -59,9 +59,9 @@ def teams(started):
         started.cloud.change(f"DELETE FROM {table}")
 
 
-def refusal(answer):
-    assert answer.status_code == 403, answer.text
-    return answer.text
+def refusal(response):
+    assert response.status_code == 403, response.text
+    return response.text
 
 
 @pytest.mark.parametrize(("name", "resource"), [("GPU", T4_CLASS), ("VGPU", "VGPU"), ("PGPU", "PGPU")])
@@ -127,8 +127,10 @@ def test_concurrent_port_attachments_share_the_limit(teams):
     teams.limit(CUSTOM_PCI_15B3_101E=1)
     path = f"/servers/{teams.boot('plain')['id']}/os-interface"
     with ThreadPoolExecutor(2) as pool:
-        answers = pool.map(lambda port: teams.send("POST", path, {"interfaceAttachment": {"port_id": port}}), ports[:2])
-    assert sorted(answer.status_code for answer in answers) == [200, 403]
+        responses = pool.map(
+            lambda port: teams.send("POST", path, {"interfaceAttachment": {"port_id": port}}), ports[:2]
+        )
+    assert sorted(response.status_code for response in responses) == [200, 403]
     assert "CUSTOM_PCI_15B3_101E" in refusal(teams.create("plain", networks=[{"port": ports[2]}]))
 
 
@@ -169,7 +171,7 @@ def test_image_storage_is_limited_also_without_a_content_length(teams):
 
     teams.limit(image_size_total=1)
     with ThreadPoolExecutor(3) as pool:
-        assert sorted(answer.status_code for answer in pool.map(upload, [bytes(4096)] * 3)) == [204, 403, 403]
+        assert sorted(response.status_code for response in pool.map(upload, [bytes(4096)] * 3)) == [204, 403, 403]
     assert "uses 1 MiB of its limit of 1 MiB" in refusal(upload(iter([bytes(4096)])))
 
 
@@ -196,8 +198,10 @@ def test_commands(teams, capsys, user, words, code, text):
 
 def check_fifty_requests(teams, urls):
     with ThreadPoolExecutor(50) as pool:
-        answers = pool.map(lambda n: teams.create("GPU", url=f"{urls[n % len(urls)]}/compute/v2.1/servers"), range(50))
-    assert Counter(answer.status_code for answer in answers) == {202: 4, 403: 46}
+        responses = pool.map(
+            lambda n: teams.create("GPU", url=f"{urls[n % len(urls)]}/compute/v2.1/servers"), range(50)
+        )
+    assert Counter(response.status_code for response in responses) == {202: 4, 403: 46}
     assert [server["status"] for server in teams.servers()] == ["ACTIVE"] * 4
     assert teams.cloud.statuses().count("allocated") == teams.used()[T4_CLASS] == 4
 

@@ -38,9 +38,9 @@ def test_a_reload_of_host_options_neither_waits_for_nor_fails_queued_builds(laun
     cloud = launch(content(T4), Settings(workers=2))
     ids = six_builds(cloud)
     began = time.monotonic()
-    answer = cloud.reload(content(T4, {"vendor_id": "8086", "product_id": "1572"}))
+    response = cloud.reload(content(T4, {"vendor_id": "8086", "product_id": "1572"}))
     took = time.monotonic() - began
-    assert answer["changed"] == ["h1"]
+    assert response["changed"] == ["h1"]
     assert in_build(cloud, ids) > 1, f"a reload waits for no build that waits for a worker: {took} s"
     ends = [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in ids]
     assert [server.get("fault") for server in ends] == [None] * 6

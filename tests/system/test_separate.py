@@ -92,12 +92,12 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: R
     def boot(number: int) -> str | None:
         if number >= 4:
             assert restarting.wait(60)
-        answer = cloud.client.post(
+        response = cloud.client.post(
             "/servers",
             json={"server": {"name": f"s{number}", "flavorRef": flavor, "imageRef": image, "networks": "none"}},
         )
-        assert answer.status_code in (202, 503), answer.text
-        return answer.json()["server"]["id"] if answer.status_code == 202 else None
+        assert response.status_code in (202, 503), response.text
+        return response.json()["server"]["id"] if response.status_code == 202 else None
 
     image = cloud.image()
     restarting = threading.Event()

@@ -55,10 +55,10 @@ def cloud(tmp_path: Path, rabbit: RabbitNode, users: Users) -> Iterator[Separate
         made.stop()
 
 
-def arqs(cloud: SeparateCloud, who: Headers) -> list[dict[str, Any]]:
-    answer = cloud.client.get(f"{cloud.url}/accelerator/v2/accelerator_requests", headers=who)
-    assert answer.status_code == 200, answer.text
-    found: list[dict[str, Any]] = answer.json()["arqs"]
+def arqs(cloud: SeparateCloud, headers: Headers) -> list[dict[str, Any]]:
+    response = cloud.client.get(f"{cloud.url}/accelerator/v2/accelerator_requests", headers=headers)
+    assert response.status_code == 200, response.text
+    found: list[dict[str, Any]] = response.json()["arqs"]
     return found
 
 

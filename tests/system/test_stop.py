@@ -56,9 +56,9 @@ def test_a_stop_says_which_builds_it_waits_for(tmp_path: Path) -> None:
             image_id = client.get(f"{url}/image/v2/images").json()["images"][0]["id"]
             server = {"name": "s", "flavorRef": flavor_id, "imageRef": image_id, "networks": "none"}
             headers = {"OpenStack-API-Version": "compute 2.96"}
-            answer = client.post("/servers", json={"server": server}, headers=headers)
-            assert answer.status_code == 202, answer.text
-            path, deadline = f"/servers/{answer.json()['server']['id']}", time.monotonic() + 30
+            response = client.post("/servers", json={"server": server}, headers=headers)
+            assert response.status_code == 202, response.text
+            path, deadline = f"/servers/{response.json()['server']['id']}", time.monotonic() + 30
             while client.get(path).json()["server"]["OS-EXT-STS:task_state"] != "spawning":
                 assert time.monotonic() < deadline, json.dumps(client.get(path).json())
                 time.sleep(0.05)

@@ -88,8 +88,8 @@ def attempt(cloud, config, specs):
         flavor = known[0][0] if known else cloud.flavor("wanted", specs)
         findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/dry-run?flavor=wanted").json()["dry_run"]["findings"]
         body = {"name": "s", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}
-        answer = cloud.client.post("/servers", json={"server": body})
-        server = cloud.wait(answer.json()["server"]["id"], "ACTIVE", "ERROR") if answer.is_success else {}
+        response = cloud.client.post("/servers", json={"server": body})
+        server = cloud.wait(response.json()["server"]["id"], "ACTIVE", "ERROR") if response.is_success else {}
         return server.get("status"), [each["fix"] for each in findings]
     finally:
         cloud.stop()

@@ -83,7 +83,7 @@ def profile(cloud, resource="PGPU"):
 @pytest.mark.parametrize(
     "meanwhile", [host("h1", [gpu(1)], simulate={"discovery": "raise"}), host("h1", [])], ids=["unknown", "lost"]
 )
-def test_a_device_that_is_released_while_it_cannot_be_seen_is_withheld(launch, cleaner, meanwhile):
+def test_a_device_released_while_undiscoverable_is_withheld(launch, cleaner, meanwhile):
     options = {"cleaner": cleaner.command}
     cloud = launch(fleet(host("h1", [gpu(1)]), pci=options))
     server = boot(cloud, GPU)

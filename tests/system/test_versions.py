@@ -38,8 +38,8 @@ def test_each_commit_has_a_higher_version_that_names_it(tmp_path):
 def test_status_counts_services_by_version_and_names_those_that_differ(tmp_path, capsys):
     with running(tmp_path, fleet(host("h1", []), host("h2", []))) as cloud:
         cloud.change("UPDATE services SET version = '0.2.1' WHERE host = 'h2'")
-        answer = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
+        response = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
         status(url=cloud.url)
-    assert answer["versions"] == {__version__: 4, "0.2.1": 1}
-    assert answer["other_versions"] == [{"binary": "nova-compute", "host": "h2", "version": "0.2.1"}]
+    assert response["versions"] == {__version__: 4, "0.2.1": 1}
+    assert response["other_versions"] == [{"binary": "nova-compute", "host": "h2", "version": "0.2.1"}]
     assert "version  0.2.1: 1 service, unlike the API: nova-compute on h2." in capsys.readouterr().out

@@ -177,7 +177,7 @@ def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(clean: Clo
             assert mdevs_of(guest(clean, server)) == (uuid,)
 
 
-def test_cards_of_two_types_are_asked_for_by_class(clean: Cloud) -> None:
+def test_cards_of_two_types_are_requested_by_class(clean: Cloud) -> None:
     small, big = boot(clean, "two", ONE, 5), boot(clean, "two", {"resources:CUSTOM_BIG": "1"}, 3)
     assert statuses(small) == ["ACTIVE"] * 4 + ["ERROR"]
     assert statuses(big) == ["ACTIVE"] * 2 + ["ERROR"]
@@ -298,7 +298,7 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
     monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(clean.state))
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
 
-    def answer(*arguments: str) -> list[dict[str, Any]]:
+    def json_output(*arguments: str) -> list[dict[str, Any]]:
         assert run([*arguments, "--json"]) == 0
         found: list[dict[str, Any]] = json.loads(capsys.readouterr().out)
         return found
@@ -306,22 +306,22 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
     [server] = boot(clean, "two", {"resources:CUSTOM_BIG": "1"})
     offered = {
         (one["parent"], one["type"]): (one["resource_class"], one["used"], one["total"])
-        for one in answer("vgpu", "types", "--host", "two")
+        for one in json_output("vgpu", "types", "--host", "two")
     }
     assert offered == {
         ("pci_0000_3b_00_0", "nvidia-222"): ("VGPU", 0, 4),
         ("pci_0000_5e_00_0", "nvidia-223"): ("CUSTOM_BIG", 1, 2),
     }
-    assert {one["host"] for one in answer("vgpu", "types")} == {each["name"] for each in HOSTS}
+    assert {one["host"] for one in json_output("vgpu", "types")} == {each["name"] for each in HOSTS}
     [(card, kind, uuid)] = held(clean, server["id"])
-    [mine] = [one for one in answer("vgpu", "list", "--host", "two") if one["instance_uuid"]]
+    [mine] = [one for one in json_output("vgpu", "list", "--host", "two") if one["instance_uuid"]]
     assert (mine["uuid"], mine["parent"], mine["type"], mine["instance_uuid"]) == (uuid, card, kind, server["id"])
     assert run(["vgpu", "list", "--host", "two"]) == 0
     [line] = [line for line in capsys.readouterr().out.splitlines() if uuid in line]
     assert line.split() == [uuid, "two", card, kind, "ready", "s"]
     assert run(["vgpu", "types", "--host", "nowhere"]) == 3
     capsys.readouterr()
-    [[shown]] = [one["vgpus"] for one in answer("servers") if one["id"] == server["id"]]
+    [[shown]] = [one["vgpus"] for one in json_output("servers") if one["id"] == server["id"]]
     assert shown == {"uuid": uuid, "type": kind, "held_as": uuid}
     assert run(["servers"]) == 0
     assert uuid in next(line for line in capsys.readouterr().out.splitlines() if server["id"] in line)
@@ -329,9 +329,9 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
 
 def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> None:
     def found() -> list[tuple[str, str, str]]:
-        answer = clean.client.get(f"{clean.url}/jetbridge/v1/audit", params={"host": "two"}).json()
-        assert answer["unseen"] == {}
-        return [(each["ledger"], each["subject"], each["text"]) for each in answer["findings"]]
+        response = clean.client.get(f"{clean.url}/jetbridge/v1/audit", params={"host": "two"}).json()
+        assert response["unseen"] == {}
+        return [(each["ledger"], each["subject"], each["text"]) for each in response["findings"]]
 
     [server] = boot(clean, "two", ONE)
     name, mine = server["OS-EXT-SRV-ATTR:instance_name"], server["id"]
@@ -364,9 +364,9 @@ def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running
     [server] = boot(clean, "whole", ONE)
     kept = held(clean, server["id"])
     for action in ("suspend", "os-migrateLive", "rescue"):
-        answer = clean.client.post(f"/servers/{server['id']}/action", json={action: None})
-        assert answer.status_code == 400, action
-        assert "is not supported" in answer.json()["badRequest"]["message"]
+        response = clean.client.post(f"/servers/{server['id']}/action", json={action: None})
+        assert response.status_code == 400, action
+        assert "is not supported" in response.json()["badRequest"]["message"]
     [(_, _, uuid)] = kept
     assert mdevs_of(guest(clean, server)) == (uuid,)
     assert (clean.show(server["id"])["status"], held(clean, server["id"])) == ("ACTIVE", kept)
@@ -386,14 +386,14 @@ def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
     before = made_on(clean, "busy")
     flavor_id = flavor(clean, ONE)
 
-    def life(_: int) -> None:
+    def boot_and_delete(_: int) -> None:
         server_id = clean.boot(flavor_id, availability_zone="nova:busy")
         assert clean.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
         clean.delete(server_id)
         clean.wait_gone(server_id)
 
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(life, range(100 if request.config.getoption("--long") else 20)))
+        list(pool.map(boot_and_delete, range(100 if request.config.getoption("--long") else 20)))
     made = made_on(clean, "busy")
     assert made >= before
     assert len(made - before) <= 4

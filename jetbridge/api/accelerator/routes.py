@@ -75,12 +75,12 @@ async def _version(request: Request, response: Response) -> None:
     """Validate the requested microversion and echo it. No difference between versions can break an older client."""
     minor = OLDEST
     for part in request.headers.get(HEADER, "").split(","):
-        service, _, asked = part.strip().partition(" ")
-        if service == "accelerator" and asked:
-            match = re.fullmatch(r"2\.(\d{1,4})", asked)
-            minor = NEWEST if asked == "latest" else int(match[1]) if match else NEWEST + 1
+        service, _, requested = part.strip().partition(" ")
+        if service == "accelerator" and requested:
+            match = re.fullmatch(r"2\.(\d{1,4})", requested)
+            minor = NEWEST if requested == "latest" else int(match[1]) if match else NEWEST + 1
             if minor > NEWEST:
-                raise VersionOutOfRange(value=asked)
+                raise VersionOutOfRange(value=requested)
     response.headers[HEADER] = f"accelerator 2.{minor}"
     response.headers["Vary"] = HEADER
 

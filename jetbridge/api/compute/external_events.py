@@ -73,15 +73,15 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
         if event.name == arq_events.NAME and event.server_uuid in known and event.status != IN_PROGRESS
     ]
     unknown = set(arq_events.deliver(call.services.database, call.services.bus, call.context, bound, source="api"))
-    answers = []
+    results = []
     for event in body.events:
         code = 200
         if event.server_uuid not in known:
             code = 404
         elif event.name == arq_events.NAME and BoundEvent(event.server_uuid, event.tag or "", event.status) in unknown:
             code = 400
-        answers.append(
+        results.append(
             {**event.model_dump(exclude_none=True), "code": code, "status": event.status if code == 200 else "failed"}
         )
-    response.status_code = 200 if all(answer["code"] == 200 for answer in answers) else 207
-    return {"events": answers}
+    response.status_code = 200 if all(result["code"] == 200 for result in results) else 207
+    return {"events": results}

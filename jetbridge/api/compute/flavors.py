@@ -148,10 +148,10 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
             page=page,
         )
     shown, more = cut(rows, page)
-    answer: dict[str, Any] = {"flavors": [view(call, flavor) for flavor in shown]}
+    content: dict[str, Any] = {"flavors": [view(call, flavor) for flavor in shown]}
     if more:
-        answer["flavors_links"] = next_link(request, call, path, shown[-1].flavorid)
-    return answer
+        content["flavors_links"] = next_link(request, call, path, shown[-1].flavorid)
+    return content
 
 
 def _wanted_public(text: str | None) -> bool | None:

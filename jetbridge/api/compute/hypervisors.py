@@ -86,10 +86,10 @@ def _list(listing: HypervisorListing, request: Request, call: Call, path: str, v
             shown = nodes
         with_servers = "with_servers" in known and listing.with_servers
         hosts = _hosts(call, conn, shown, with_servers=with_servers)
-    answer: dict[str, Any] = {"hypervisors": [view(call, host) for host in hosts]}
+    content: dict[str, Any] = {"hypervisors": [view(call, host) for host in hosts]}
     if more:
-        answer["hypervisors_links"] = next_link(request, call, path, _key(call, shown[-1]))
-    return answer
+        content["hypervisors_links"] = next_link(request, call, path, _key(call, shown[-1]))
+    return content
 
 
 def _key(call: Call, node: ComputeNode) -> str:

@@ -58,11 +58,11 @@ def index(
     page = page_of(listing, {})
     rows = [action for action in _after(found, listing.marker) if _touched_within(action, since, before)]
     shown, more = cut(rows, page)
-    answer: dict[str, Any] = {"instanceActions": [_action(call, action) for action in shown]}
+    content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in shown]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
-        answer["links"] = next_link(request, call, path, shown[-1].request_id)
-    return answer
+        content["links"] = next_link(request, call, path, shown[-1].request_id)
+    return content
 
 
 def _visible(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:

@@ -115,10 +115,10 @@ def index(listing: Annotated[KeyPairListing, Query()], request: Request, call: C
     with call.services.database.read() as conn:
         rows = db.find(conn, _user(call, listing.user_id), page)
     shown, more = cut(rows, page)
-    answer: dict[str, Any] = {"keypairs": [{"keypair": call.shape("keypair", _brief(pair))} for pair in shown]}
+    content: dict[str, Any] = {"keypairs": [{"keypair": call.shape("keypair", _brief(pair))} for pair in shown]}
     if more and paged:
-        answer["keypairs_links"] = next_link(request, call, "/os-keypairs", shown[-1].name)
-    return answer
+        content["keypairs_links"] = next_link(request, call, "/os-keypairs", shown[-1].name)
+    return content
 
 
 @router.get("/os-keypairs/{name}", dependencies=[needs("os_compute_api:os-keypairs:show")])

@@ -52,10 +52,10 @@ def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeC
         and query.get("host") in (None, view["source_compute"], view["dest_compute"])
     ]
     shown, more = cut(matching, page_of(listing, {}))
-    answer: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in shown]}
+    content: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in shown]}
     if more:
-        answer["migrations_links"] = next_link(request, call, "/os-migrations", shown[-1]["uuid"])
-    return answer
+        content["migrations_links"] = next_link(request, call, "/os-migrations", shown[-1]["uuid"])
+    return content
 
 
 def _view(operation: Operation) -> dict[str, Any]:

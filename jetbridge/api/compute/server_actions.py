@@ -176,12 +176,12 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
     if server.host is None:
         raise Conflict(f"Instance {server.uuid} is not ready: it is on no host yet.")
     try:
-        answer = call_agent(
+        reply = call_agent(
             call, server, "console_output", {"server_uuid": server.uuid, "length": None if length == -1 else length}
         )
     except HypervisorError as error:
         raise ServiceUnavailable(reason=error.message) from error
-    return JSONResponse({"output": answer["output"]})
+    return JSONResponse({"output": reply["output"]})
 
 
 def _lock(call: Call, server_id: str, argument: Any) -> Response:
@@ -256,7 +256,7 @@ ALTERNATIVES: Mapping[str, str] = {
     "unrescue": "Use a hard reboot",
     "createBackup": "Take a snapshot: openstack server image create",
 }
-"""What to use instead of each action that is not supported."""
+"""The alternative to each unsupported action."""
 
 
 def _unsupported(server: Server, action: str) -> JetbridgeError:

@@ -142,9 +142,9 @@ def create(call: Call, planned: Plan) -> tuple[Server, ...]:
     _, sample = _draft(call, planned, 0, 1)
 
     def write(conn: Connection) -> tuple[Server, ...]:
-        least, most = counts(planned.new)
-        most = min(most, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, least))
-        count = quotas.admit(conn, sample, call.context.user, least, most)
+        minimum, maximum = counts(planned.new)
+        maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
+        count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
         if planned.new.metadata:
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         drafts = [_draft(call, planned, index, count) for index in range(count)]

@@ -105,11 +105,11 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
         "tag": wanted.tag,
     }
     try:
-        answer = call_agent(call, server, "attach_interface", payload, timeout=ATTACH_SECONDS)
+        reply = call_agent(call, server, "attach_interface", payload, timeout=ATTACH_SECONDS)
     except ServiceUnavailable as error:
         _record_failure(call, server, error)
         raise
-    port_id = answer["port_id"]
+    port_id = reply["port_id"]
     return {"interfaceAttachment": interface_view(call, _nic(find(call, server_id), port_id))}
 
 

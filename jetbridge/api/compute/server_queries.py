@@ -198,8 +198,8 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
         tasks = set(with_tasks)
     vm_state, task_state = filters.text("vm_state"), filters.text("task_state")
     if vm_state is not None:
-        asked = {state for state in VmState if state == vm_state}
-        vm_states = asked if vm_states is None else vm_states & asked
+        requested = {state for state in VmState if state == vm_state}
+        vm_states = requested if vm_states is None else vm_states & requested
     if task_state is not None:
         named: set[TaskState | None] = {state for state in TaskState if state == task_state}
         if task_state.lower() in ("none", ""):

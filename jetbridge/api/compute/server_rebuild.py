@@ -84,8 +84,8 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
 
 def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     wanted: Rebuild = parse_argument(Rebuild, "rebuild", argument)
-    given = wanted.model_fields_set
-    check_request("rebuild", given, call.version)
+    fields_set = wanted.model_fields_set
+    check_request("rebuild", fields_set, call.version)
     server, old = subject(call, server_id, "rebuild")
     image = boot_image(call, wanted.imageRef, server.flavor)
     spec = _with_image(call, server, old, image)
@@ -99,14 +99,14 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
         **wanted.access_changes(),
     }
     changes: dict[str, Any] = {name: value for name, value in values.items() if value is not None}
-    if "description" in given:
+    if "description" in fields_set:
         changes["display_description"] = wanted.description
-    if "user_data" in given:
+    if "user_data" in fields_set:
         changes["user_data"] = wanted.user_data
     if image.properties.get("img_config_drive") == "mandatory":
         changes["config_drive"] = True
     rebuilt = replace(server, task_state=states.REBUILD.task, image_ref=image.id, **changes)
-    if "key_name" in given:
+    if "key_name" in fields_set:
         changes["keypair"] = requested_keypair(call, wanted.key_name)
         rebuilt = replace(rebuilt, key_name=wanted.key_name)
     start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=wanted.preserve_ephemeral)

@@ -39,13 +39,13 @@ def subject(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]
     return server, spec
 
 
-def start(call: Call, seen: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Response:
-    """``spec`` was derived from ``seen``, so the server must not have changed since."""
+def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Response:
+    """``spec`` was derived from ``loaded``, so the server must not have changed since."""
 
     def write(conn: Connection) -> Operation:
-        server = find(call, seen.uuid, conn)
+        server = find(call, loaded.uuid, conn)
         _check(call, conn, server, kind)
-        if (server.folder, server.networks) != (seen.folder, seen.networks):
+        if (server.folder, server.networks) != (loaded.folder, loaded.networks):
             raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)

@@ -74,9 +74,9 @@ def create(body: CreateServer, call: ComputeCall) -> Response:
     _schedule(call, [server.uuid for server in made])
     if planned.new.return_reservation_id:
         return JSONResponse({"reservation_id": planned.reservation_id}, 202)
-    answer = JSONResponse({"server": server_views.created(call, made[0])}, 202)
-    answer.headers["Location"] = f"{call.url}/servers/{made[0].uuid}"
-    return answer
+    response = JSONResponse({"server": server_views.created(call, made[0])}, 202)
+    response.headers["Location"] = f"{call.url}/servers/{made[0].uuid}"
+    return response
 
 
 def _schedule(call: Call, uuids: list[str]) -> None:
@@ -122,10 +122,10 @@ def _list(
         return {"servers": []}
     with call.services.database.read() as conn:
         rows, more = cut(db.find(conn, wanted, page), page)
-        answer: dict[str, Any] = {"servers": views(conn, rows)}
+        content: dict[str, Any] = {"servers": views(conn, rows)}
     if more:
-        answer["servers_links"] = next_link(request, call, path, rows[-1].uuid)
-    return answer
+        content["servers_links"] = next_link(request, call, path, rows[-1].uuid)
+    return content
 
 
 @router.get("/servers/{server_id}", response_model=dict[str, Any], dependencies=[needs("os_compute_api:servers:show")])
@@ -144,16 +144,16 @@ def _shown(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> d
 @router.put("/servers/{server_id}", dependencies=[needs("os_compute_api:servers:update")])
 def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, Any]:
     change = body.server
-    given = change.model_fields_set
-    check_request("server", given, call.version)
-    if "name" in given and change.name is None:
+    fields_set = change.model_fields_set
+    check_request("server", fields_set, call.version)
+    if "name" in fields_set and change.name is None:
         raise Invalid("Invalid input for field/attribute name. Value: None. A name is a text.")
     if change.hostname is not None and "." in change.hostname and not call.at_least(94):
         raise Invalid(f"Invalid hostname={change.hostname!r}: a name with dots exists from 2.94; use one label.")
     changes = change.access_changes()
     if change.name is not None:
         changes["display_name"] = change.name
-    if "description" in given:
+    if "description" in fields_set:
         changes["display_description"] = change.description
     if change.hostname is not None:
         changes["hostname"] = change.hostname

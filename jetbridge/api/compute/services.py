@@ -75,9 +75,9 @@ def disable(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
 def disable_log_reason(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     if body.disabled_reason is None:
         raise Invalid("Missing disabled reason field: give disabled_reason.")
-    answer = _switch(call, body, disabled=True)
-    answer["service"]["disabled_reason"] = body.disabled_reason
-    return answer
+    content = _switch(call, body, disabled=True)
+    content["service"]["disabled_reason"] = body.disabled_reason
+    return content
 
 
 def _switch(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[str, Any]:
@@ -178,7 +178,7 @@ def _status(service: Service) -> str:
 
 
 def _view(call: Call, service: Service, zones: Mapping[str, str]) -> dict[str, Any]:
-    seen = service.last_seen_up or service.updated_at or service.created_at
+    updated = service.last_seen_up or service.updated_at or service.created_at
     return call.shape(
         "service",
         {
@@ -189,7 +189,7 @@ def _view(call: Call, service: Service, zones: Mapping[str, str]) -> dict[str, A
             "zone": zone_of(service, zones),
             "status": _status(service),
             "state": state_of(call, service)[0],
-            "updated_at": microseconds(seen),
+            "updated_at": microseconds(updated),
             "disabled_reason": service.disabled_reason,
             "forced_down": service.forced_down,
         },

@@ -41,9 +41,9 @@ class UnsupportedMediaType(JetbridgeError):
 
 async def patch_operations(request: Request) -> Any:
     """Parse the body of a PATCH, which has its own media type."""
-    given = request.headers.get("content-type", "").partition(";")[0].strip().lower()
-    if given not in PATCH_TYPES:
-        raise UnsupportedMediaType(given=given, wanted=PATCH_TYPES[0])
+    content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
+    if content_type not in PATCH_TYPES:
+        raise UnsupportedMediaType(given=content_type, wanted=PATCH_TYPES[0])
     try:
         return json.loads(await request.body())
     except (ValueError, RecursionError) as error:
@@ -148,14 +148,14 @@ def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], 
     def index(request: Request, context: ContextOf, query: Annotated[ImageQuery, Depends(image_query)]) -> Any:
         listing = select(images.list(), context, query)
         others = [(name, value) for name, value in request.query_params.multi_items() if name != "marker"]
-        answer: dict[str, Any] = {
+        content: dict[str, Any] = {
             "images": [views.image_view(image) for image in listing.images],
             "first": f"/v2/images{'?' + urlencode(others) if others else ''}",
             "schema": "/v2/schemas/images",
         }
         if listing.more:
-            answer["next"] = f"/v2/images?{urlencode([*others, ('marker', listing.images[-1].id)])}"
-        return answer
+            content["next"] = f"/v2/images?{urlencode([*others, ('marker', listing.images[-1].id)])}"
+        return content
 
     @routes.post("/v2/images", status_code=201, dependencies=[needs("add_image")])
     def create(
@@ -188,9 +188,9 @@ def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], 
 def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
     @routes.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image")])
     async def upload(image_id: str, request: Request, context: ContextOf) -> None:
-        given = request.headers.get("content-type", "").partition(";")[0].strip().lower()
-        if given != "application/octet-stream":
-            raise UnsupportedMediaType(given=given, wanted="application/octet-stream")
+        content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
+        if content_type != "application/octet-stream":
+            raise UnsupportedMediaType(given=content_type, wanted="application/octet-stream")
         length = request.headers.get("content-length", "")
         expected = int(length) if length.isdigit() else None
         await run_in_threadpool(lambda: require_change(context, images.get(image_id)))

@@ -44,16 +44,16 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
     def doctor(call: ComputeCall, host: str) -> Any:
-        return _ask_agent(call, host, "doctor")
+        return _call_agent(call, host, "doctor")
 
     @routes.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
     def record(call: ComputeCall, host: str) -> Any:
-        return _ask_agent(call, host, "record_host")
+        return _call_agent(call, host, "record_host")
 
     return routes
 
 
-def _ask_agent(call: Call, host: str, method: str) -> Any:
+def _call_agent(call: Call, host: str, method: str) -> Any:
     with call.services.database.read() as conn:
         compute_nodes.of_host(conn, host)
     return call.services.bus.call(call.context, "compute", method, {}, source="api", server=host, timeout=SCAN_SECONDS)

@@ -157,8 +157,8 @@ def _add_actions(routes: APIRouter, services: ApiServices) -> None:
     def scan(context: ContextOf, host: str) -> Any:
         with services.database.read() as conn:
             compute_nodes.of_host(conn, host)
-        answer = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
-        return {"host": host, **answer}
+        reply = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
+        return {"host": host, **reply}
 
     @routes.get("/audit", dependencies=[needs("jetbridge:audit")])
     def audit(context: ContextOf, host: str | None = None) -> Any:
@@ -180,13 +180,11 @@ def audit_hosts(context: RequestContext, services: ApiServices, hosts: Sequence[
     unseen: dict[str, str] = {}
     for host in hosts:
         try:
-            answer = services.bus.call(
-                context, "compute", "audit", {}, source="api", server=host, timeout=AUDIT_SECONDS
-            )
+            reply = services.bus.call(context, "compute", "audit", {}, source="api", server=host, timeout=AUDIT_SECONDS)
         except JetbridgeError as error:
             unseen[host] = error.message
             continue
-        findings += [{"host": host, **finding} for finding in answer["findings"]]
+        findings += [{"host": host, **finding} for finding in reply["findings"]]
     return {"hosts": len(hosts), "findings": findings, "unseen": unseen}
 
 
@@ -212,14 +210,14 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, li
         raise NotSupported(
             reason="no running compute service uses a fleet file, so there is none to reload (start it with --fleet FILE)"
         )
-    answers = [_reload_process(context, services, host, check_only=False) for host in checked.values()]
-    told = {
-        what: [name for answer in answers for name in answer.get(what, ())]
+    replies = [_reload_process(context, services, host, check_only=False) for host in checked.values()]
+    changes = {
+        what: [name for reply in replies for name in reply.get(what, ())]
         for what in ("added", "removed", "changed", "kept")
     }
-    left_out = [set(answer["left_out"]) for answer in answers]
-    waiting = dict.fromkeys(option for answer in answers for option in answer.get("waiting", ()))
-    return {**told, "unserved": sorted(set.intersection(*left_out)), "waiting": list(waiting)}
+    left_out = [set(reply["left_out"]) for reply in replies]
+    waiting = dict.fromkeys(option for reply in replies for option in reply.get("waiting", ()))
+    return {**changes, "unserved": sorted(set.intersection(*left_out)), "waiting": list(waiting)}
 
 
 def _reload_process(context: RequestContext, services: ApiServices, host: str, *, check_only: bool) -> Payload:

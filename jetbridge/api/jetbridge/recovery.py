@@ -66,7 +66,7 @@ def recover(call: Call, disk: UnusedDisk, wanted: Overrides) -> Server | None:
             disk_owner=disk.server,
             image_id=None if disk.host else disk.id,
             keep_image=disk.kind is DiskKind.IMAGE,
-            disk_left_behind=stored.host is not None,  # until its host says that there is no such disk
+            disk_left_behind=stored.host is not None,  # until its host reports that there is no such disk
         )
         call.services.quotas.reserve(conn, stored, spec, call.context.request_id)
         return operation

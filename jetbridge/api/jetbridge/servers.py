@@ -68,8 +68,8 @@ def router(services: ApiServices) -> APIRouter:
                 f"Server {server.uuid} is on no host, so no hypervisor holds it: `jetbridge explain {server.uuid}` tells why"
             )
         payload = {"server_uuid": server.uuid}
-        answer = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)
-        return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": answer["xml"]}
+        reply = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)
+        return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": reply["xml"]}
 
     @routes.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")])
     def explanations(key: str, context: ContextOf) -> Any:

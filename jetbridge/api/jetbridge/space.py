@@ -32,7 +32,7 @@ def own(services: ApiServices) -> list[FileSystem]:
 
 
 def of_hosts(conn: Connection) -> list[FileSystem]:
-    """Return the hosts' last reports, with the least room first."""
+    """Return the hosts' last reports, with the least free space first."""
     found = [FileSystem("guests", host, space) for host, space in host_space.by_host(conn).items()]
     return sorted(found, key=lambda each: (each.space.free - each.space.reserve, each.host))
 

@@ -120,7 +120,7 @@ class AuthenticationMiddleware:
         if (header := headers.get("authorization")) is not None:
             user, password = basic_credentials(header)
             client, throttle = client_of(request), authenticator.throttle
-            # The cache answers at once, so it would let an address test passwords without waiting.
+            # The cache responds at once, so it would let an address test passwords without waiting.
             if not throttle.has_failures(client, user) and (known := authenticator.remembered(user, password)):
                 throttle.succeeded(client, user)
                 return known

@@ -76,9 +76,9 @@ def refusal_reason(host: str | None, origins: Iterable[str], *, loopback: bool) 
 
 def _same_origin(origin: str, host: str) -> bool:
     try:
-        page, asked = urlsplit(origin), urlsplit(f"//{host}")
+        page, target = urlsplit(origin), urlsplit(f"//{host}")
         default = {"http": 80, "https": 443}[page.scheme]
-        return (page.hostname, page.port or default) == (asked.hostname, asked.port or default)
+        return (page.hostname, page.port or default) == (target.hostname, target.port or default)
     except (KeyError, ValueError):
         return False
 

@@ -79,7 +79,7 @@ class _Exchange:
         try:
             refusal = self._refusal()
             if refusal is not None:
-                await self._answer(*refusal)
+                await self._send_fault(*refusal)
                 return
             await self.app(self.scope, self._receive, self._send)
         except JetbridgeError as error:
@@ -95,7 +95,7 @@ class _Exchange:
             logger.exception("[%s] unexpected error in %s %s", self.request_id, self.scope["method"], self.path)
             if self.started:
                 raise
-            await self._answer(
+            await self._send_fault(
                 500, f"Unexpected API error. Please report it with the log lines of request {self.request_id}."
             )
 
@@ -124,7 +124,7 @@ class _Exchange:
                 raise HTTPException(413, self._too_large())
         return message
 
-    async def _answer(self, status: int, message: str) -> None:
+    async def _send_fault(self, status: int, message: str) -> None:
         await fault(self.path, status, message)(self.scope, self.receive, self._send)
 
     def _end_span(self, status: int) -> None:

@@ -99,23 +99,23 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
 
     @routes.post("/v2.0/ports", dependencies=[needs("create_port")])
     def create(body: NewPort, context: ContextOf) -> Any:
-        given = body.port
-        _check_rights(context, given)
-        project = given.project_id or given.tenant_id or context.project
+        fields = body.port
+        _check_rights(context, fields)
+        project = fields.project_id or fields.tenant_id or context.project
         if project != context.project:
             policy.require(context, "create_port:tenant_id")
-        network = visible_network(embedded, context, given.network_id)
+        network = visible_network(embedded, context, fields.network_id)
         made = embedded.create_port(
-            Port(id=new_id(), network_id=network.id, project_id=project, **_values(given, complete=True))
+            Port(id=new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
         )
         return JSONResponse({"port": port_view(made, context)}, status_code=201)
 
     @routes.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
     def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:
-        given = body.port
-        _check_rights(context, given)
+        fields = body.port
+        _check_rights(context, fields)
         port = visible_port(embedded, context, port_id)
-        changes = _values(given, complete=False)
+        changes = _values(fields, complete=False)
         if "profile" in changes:
             # Keep the keys that the host's binding wrote.
             changes["profile"] |= {name: value for name, value in port.profile.items() if name in UNBOUND_KEYS}
@@ -127,27 +127,27 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         return Response(status_code=204)
 
 
-def _check_rights(context: RequestContext, given: PortFields) -> None:
-    if given.profile:
+def _check_rights(context: RequestContext, fields: PortFields) -> None:
+    if fields.profile:
         policy.require(context, "create_port:binding:profile")
 
 
-def _values(given: PortFields, *, complete: bool) -> dict[str, Any]:
+def _values(fields: PortFields, *, complete: bool) -> dict[str, Any]:
     """Return the values for ``Port``: all of them if ``complete``, otherwise only those in the request."""
     values = {
-        "name": given.name,
-        "description": given.description,
-        "admin_state_up": given.admin_state_up,
-        "mac_address": given.mac_address or "",
-        "fixed_ips": tuple(fixed.ip_address for fixed in given.fixed_ips),
-        "vnic_type": given.vnic_type,
-        "profile": dict(given.profile or {}),
-        "numa_affinity_policy": given.numa_affinity_policy,
-        "device_profile": given.device_profile,
+        "name": fields.name,
+        "description": fields.description,
+        "admin_state_up": fields.admin_state_up,
+        "mac_address": fields.mac_address or "",
+        "fixed_ips": tuple(fixed.ip_address for fixed in fields.fixed_ips),
+        "vnic_type": fields.vnic_type,
+        "profile": dict(fields.profile or {}),
+        "numa_affinity_policy": fields.numa_affinity_policy,
+        "device_profile": fields.device_profile,
     }
-    if "mac_address" in given.model_fields_set and given.mac_address is None and not complete:
+    if "mac_address" in fields.model_fields_set and fields.mac_address is None and not complete:
         raise Invalid("Invalid input for field/attribute mac_address. Value: None. Write a MAC address.")
     names = {"mac_address": "mac", "numa_affinity_policy": "numa_policy"}
     return {
-        names.get(name, name): value for name, value in values.items() if complete or name in given.model_fields_set
+        names.get(name, name): value for name, value in values.items() if complete or name in fields.model_fields_set
     }

@@ -202,9 +202,9 @@ def _slice(run: DemoRun, printer: Printer) -> None:
     kind = offered(run)
     if kind is None:
         return
-    wish = f"resources:{kind['resource_class']}=1"
+    extra_spec = f"resources:{kind['resource_class']}=1"
     printer.chapter(
-        "A slice of a GPU", f"a flavor with {wish}: one {kind['type']} of card {kind['parent']} on {kind['host']}"
+        "A slice of a GPU", f"a flavor with {extra_spec}: one {kind['type']} of card {kind['parent']} on {kind['host']}"
     )
     found = run.results.vgpu = boot_and_delete(run, kind)
     vgpu = found["vgpu"]

@@ -249,15 +249,15 @@ class DemoRun:
         raise CliError(f"timed out waiting for server {self.results.server} after {BUILD_SECONDS:.0f} s")
 
     def _listen(self) -> None:
-        heard = []
+        received = []
         while not self.events.empty():
             event = self.events.get()
             if not (
                 event.seam is HopKind.REST and event.source == CLIENT and event.what.startswith("GET ")
             ):  # skip the demo's own polling
-                heard.append(event)
+                received.append(event)
         # A call's event arrives when it ends, after the events that it caused, so sort by start time.
-        for event in sorted(heard, key=lambda event: event.at):
+        for event in sorted(received, key=lambda event: event.at):
             self.results.events.append(event)
             self.print_event(event)
 

@@ -22,14 +22,14 @@ def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
     """Boot and delete a server with one vGPU of this type. Return the vGPU and its XML. Raises ``CliError``."""
     flavor = {"name": "demo-vgpu", "ram": 256, "vcpus": 1, "disk": 0, "id": "demo-vgpu"}
     run.client.post(f"{COMPUTE}/flavors", {"flavor": flavor})
-    wish = {f"resources:{kind['resource_class']}": "1"}
-    run.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": wish})
+    extra_specs = {f"resources:{kind['resource_class']}": "1"}
+    run.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": extra_specs})
     server = _boot(run, kind["host"])
     rows = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if not rows:
         raise CliError(f"server {server} is ACTIVE but has no vGPU")
     xml = run.client.get(f"{OURS}/servers/{server}/xml")["xml"]
-    found = {"wish": wish, "vgpu": rows[0], "hostdev": _hostdev(xml, rows[0])}
+    found = {"wish": extra_specs, "vgpu": rows[0], "hostdev": _hostdev(xml, rows[0])}
     run.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
     _until(run, server, None)
     left = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]

@@ -166,14 +166,14 @@ class DeviceDriver:
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
-        """Return the resource providers to report. ``seen`` is their state in Placement, or None before it is read.
+    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+        """Return the resource providers to report. ``observed`` is their state in Placement, or None before it is read.
 
         Providers that are left out get deleted, so raise ``JetbridgeError`` if the devices are unknown.
         """
         return Contribution()
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
         """Record the providers' UUIDs, given by name, after a report."""
 
     def started(self) -> None:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from jetbridge.compute import claims, domain, ownership, quarantine, store
 from jetbridge.compute.devices.base import DeviceDriver
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.record import recovery_context
 from jetbridge.compute.reporting.outdated import Renew, refresh_excludes_selection
 from jetbridge.db import actions, faults, operations, servers
@@ -189,18 +189,18 @@ def build_server(
     """Run the build under the server's lock. A failure is undone and returned to the conductor."""
     begun, server = _begin(host, context, build_id, uuid)
     if not begun:
-        logger.info("Ignoring a late or duplicate build message for server %s", uuid, extra=about(context, uuid))
+        logger.info("Ignoring a late or duplicate build message for server %s", uuid, extra=log_fields(context, uuid))
         return
     sent = Sent(build_id, uuid, selection)
     if server is None:
-        logger.info("Build %d of server %s has already ended", build_id, uuid, extra=about(context, uuid))
+        logger.info("Build %d of server %s has already ended", build_id, uuid, extra=log_fields(context, uuid))
         _return_to_conductor(host, context, sent, "aborted", "it was deleted", FIRST)
         return
     unwanted = _why_unwanted(server.vm_state, server.task_state)
     if unwanted is not None:
         _report_failure(host, context, sent, StepFailed(FIRST, BuildAborted(server=uuid, reason=unwanted), ()), renew)
         return
-    logger.info("Building server %s on host %s", uuid, host.name, extra=about(context, uuid))
+    logger.info("Building server %s on host %s", uuid, host.name, extra=log_fields(context, uuid))
     start = BuildContext(host, context, claims.draft(host, server, selection.compute_node_id), selection, build_id)
     try:
         run_steps(
@@ -213,7 +213,7 @@ def build_server(
     except StepFailed as failed:
         _report_failure(host, context, sent, failed, renew)
         return
-    logger.info("Server %s is active on host %s", uuid, host.name, extra=about(context, uuid))
+    logger.info("Server %s is active on host %s", uuid, host.name, extra=log_fields(context, uuid))
 
 
 def failure_kind(cause: Exception) -> str:
@@ -301,7 +301,7 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
         failed.step,
         kind,
         reason,
-        extra=about(context, uuid),
+        extra=log_fields(context, uuid),
         exc_info=None if isinstance(cause, JetbridgeError) else cause,
     )
     _return_to_conductor(host, context, sent, kind, reason, failed.step)
@@ -348,7 +348,7 @@ def end_build(host: AgentHost, context: RequestContext, build_id: int, uuid: str
 
     ended = host.database.write(write)
     if ended:
-        logger.warning("Server %s is in ERROR: %s", uuid, message, extra=about(context, uuid))
+        logger.warning("Server %s is in ERROR: %s", uuid, message, extra=log_fields(context, uuid))
     return ended
 
 
@@ -384,7 +384,7 @@ def recover_unrecorded(host: AgentHost, server: Server) -> None:
         _undo(host, server, START)
         message = f"The build on host {host.name} was lost. Delete the server and create it again."
     host.database.write(lambda conn: _set_error(host, conn, recovery_context(server), server.uuid, message))
-    logger.warning("Server %s is in ERROR: %s", server.uuid, message, extra=about(None, server.uuid))
+    logger.warning("Server %s is in ERROR: %s", server.uuid, message, extra=log_fields(None, server.uuid))
 
 
 def _ran_since_backup(host: AgentHost, server: Server) -> bool:

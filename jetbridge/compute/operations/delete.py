@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from jetbridge.compute import claims, ownership, store
 from jetbridge.compute.devices.base import DeviceDriver, FollowUp, HostTransaction
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.record import event_begins, event_failed, operation_failed, recovery_context
 from jetbridge.db import actions, consumers, operations, servers
 from jetbridge.db import claims as claim_rows
@@ -92,7 +92,7 @@ def _release_early(delete: DeleteContext) -> DeleteContext:
                 "Could not update Placement after freeing the devices of server %s; will retry: %s",
                 uuid,
                 error,
-                extra=about(delete.context, uuid),
+                extra=log_fields(delete.context, uuid),
             )
     return delete
 
@@ -109,7 +109,7 @@ def _deallocate(delete: DeleteContext) -> DeleteContext:
             "Could not delete the allocation of server %s; will retry: %s",
             uuid,
             error,
-            extra=about(delete.context, uuid),
+            extra=log_fields(delete.context, uuid),
         )
         return delete
     return replace(delete, deallocated=True)
@@ -162,7 +162,7 @@ def begin_delete(conn: Connection, host: AgentHost, context: RequestContext, ser
 def finish_delete(start: DeleteContext) -> None:
     """Run the steps under the server's lock. A failure leaves the server in ERROR, to be deleted again."""
     host, context, uuid = start.host, start.context, start.server.uuid
-    logger.info("Deleting server %s from host %s", uuid, host.name, extra=about(context, uuid))
+    logger.info("Deleting server %s from host %s", uuid, host.name, extra=log_fields(context, uuid))
     drivers = host.drivers_of(start.claim) if start.claim else ()
     try:
         run_steps(
@@ -178,7 +178,7 @@ def finish_delete(start: DeleteContext) -> None:
         host.database.write(fail)
         operation_failed(host, context, uuid, failed.cause, to_error=True, of_delete=True)
         return
-    logger.info("Server %s is gone from host %s", uuid, host.name, extra=about(context, uuid))
+    logger.info("Server %s is gone from host %s", uuid, host.name, extra=log_fields(context, uuid))
     for other in sorted({claim.host for claim in start.other_claims}):
         with suppress(JetbridgeError):  # the other host's next periodic pass also removes the claim
             host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)

@@ -15,7 +15,7 @@ from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import HostTransaction, HostView
 from jetbridge.compute.devices.pci import assignment
 from jetbridge.compute.devices.port import binding
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import actions, claims, interfaces, operations, pci_devices, request_specs, servers
 from jetbridge.db.connection import Connection
@@ -234,7 +234,7 @@ def attach_interface(
         row.port_id,
         server.uuid,
         host.name,
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
     return row
 
@@ -267,7 +267,7 @@ def detach_interface(host: AgentHost, context: RequestContext, server: Server, p
         port_id,
         server.uuid,
         host.name,
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
 
 
@@ -295,7 +295,7 @@ def finish_interrupted(host: AgentHost, view: HostView) -> bool:
             try:
                 found |= take_out_lost(host, server)
             except JetbridgeError as error:
-                logger.error("A NIC of server %s can't be detached yet: %s", uuid, error, extra=about(None, uuid))
+                logger.error("A NIC of server %s can't be detached yet: %s", uuid, error, extra=log_fields(None, uuid))
     return found
 
 
@@ -310,7 +310,7 @@ def take_out_lost(host: AgentHost, server: Server) -> bool:
             nic.mac,
             nic.port_id,
             server.uuid,
-            extra=about(None, server.uuid),
+            extra=log_fields(None, server.uuid),
         )
         work = NicContext(host, None, server, nic)
         for step in DETACH_STEPS:

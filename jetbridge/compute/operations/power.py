@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations.regenerate import regenerate_and_start
 from jetbridge.compute.record import action_event, operation_failed
 from jetbridge.db import request_specs, servers
@@ -139,7 +139,7 @@ def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> Non
         "The domain of server %s was gone from host %s: it is defined again",
         server.uuid,
         host.name,
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
 
 
@@ -173,7 +173,7 @@ def info_of(host: AgentHost, server: Server) -> DomainInfo | None:
 
 
 def _run(host: AgentHost, context: RequestContext, server: Server, event: str, operation: Callable[[], None]) -> None:
-    logger.info("%s of server %s on host %s", event, server.uuid, host.name, extra=about(context, server.uuid))
+    logger.info("%s of server %s on host %s", event, server.uuid, host.name, extra=log_fields(context, server.uuid))
     try:
         with action_event(host, context, server.uuid, event):
             operation()
@@ -185,7 +185,9 @@ def _run(host: AgentHost, context: RequestContext, server: Server, event: str, o
         operation_failed(host, context, server.uuid, error, to_error=isinstance(error, DeviceIdentityMismatch))
         return
     _settle(host, server)
-    logger.info("%s of server %s on host %s is done", event, server.uuid, host.name, extra=about(context, server.uuid))
+    logger.info(
+        "%s of server %s on host %s is done", event, server.uuid, host.name, extra=log_fields(context, server.uuid)
+    )
 
 
 def _settle(host: AgentHost, server: Server) -> None:
@@ -213,7 +215,10 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
                 host.connection.shutdown_domain(info.name)
             if running() and not stopped.wait(seconds):
                 logger.info(
-                    "Server %s did not power off within %g s; forcing it off", uuid, seconds, extra=about(context, uuid)
+                    "Server %s did not power off within %g s; forcing it off",
+                    uuid,
+                    seconds,
+                    extra=log_fields(context, uuid),
                 )
         finally:
             waits.forget(info.name)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 
 from jetbridge.compute import domain, ownership
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -38,5 +38,5 @@ def regenerate_and_start(host: AgentHost, context: RequestContext, claim: Claim,
 def _warn(context: RequestContext, claim: Claim, error: JetbridgeError) -> None:
     uuid = claim.server.uuid
     logger.warning(
-        "Server %s keeps its previous definition; the new one failed: %s", uuid, error, extra=about(context, uuid)
+        "Server %s keeps its previous definition; the new one failed: %s", uuid, error, extra=log_fields(context, uuid)
     )

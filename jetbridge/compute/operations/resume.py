@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from functools import partial
 
 from jetbridge.compute.holders import RUNNING
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import power
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
@@ -56,12 +56,12 @@ def _attempt(host: AgentHost, uuid: str, previous: str | None) -> str | None:
             if server is None:
                 return None
             previous = context.request_id
-            logger.info("Resuming server %s on host %s", uuid, host.name, extra=about(context, uuid))
+            logger.info("Resuming server %s on host %s", uuid, host.name, extra=log_fields(context, uuid))
             power.start_server(host, context, server)
             info = power.info_of(host, server)
         except JetbridgeError as error:
             logger.error(
-                "Could not resume server %s on host %s: %s", uuid, host.name, error, extra=about(context, uuid)
+                "Could not resume server %s on host %s: %s", uuid, host.name, error, extra=log_fields(context, uuid)
             )
             return previous
     return None if info is None or info.state in RUNNING else previous

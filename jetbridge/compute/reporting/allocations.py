@@ -6,7 +6,7 @@ import logging
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.reporting.server_allocations import complete_allocations
 from jetbridge.db import claims, compute_nodes, operations, providers, servers
 from jetbridge.db import consumers as noted_consumers
@@ -142,7 +142,7 @@ def _remove_allocation(host: AgentHost, client: PlacementClient, host_providers:
         "Server %s has an orphaned allocation on host %s: deleting it",
         uuid,
         host.name,
-        extra=about(None, uuid),
+        extra=log_fields(None, uuid),
     )
     if not elsewhere:
         client.delete_allocations(uuid)
@@ -169,7 +169,9 @@ def _restore_allocation(host: AgentHost, client: PlacementClient, node: ComputeN
             uuid,
             host.name,
             error,
-            extra=about(None, uuid),
+            extra=log_fields(None, uuid),
         )
         return
-    logger.warning("Server %s on host %s had no allocation; it was restored", uuid, host.name, extra=about(None, uuid))
+    logger.warning(
+        "Server %s on host %s had no allocation; it was restored", uuid, host.name, extra=log_fields(None, uuid)
+    )

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.verdict import Selection
@@ -33,7 +33,10 @@ def refresh_excludes_selection(
         return any(_is_over_capacity(client.inventories(uuid)[1], client.usages(uuid)) for uuid in chosen)
     except JetbridgeError as error:
         logger.warning(
-            "Could not report host %s to Placement; will retry: %s", host.name, error, extra=about(context, server_uuid)
+            "Could not report host %s to Placement; will retry: %s",
+            host.name,
+            error,
+            extra=log_fields(context, server_uuid),
         )
         return False
 

@@ -74,12 +74,12 @@ class ProviderWriter:
             return ExistingProvider(record, allocations)
         _, traits = self._client.traits(record.uuid)
         generation, inventories = self._client.inventories(record.uuid)
-        seen = replace(
+        observed = replace(
             record,
             generation=generation,
             inventories={name: _without_generation(each) for name, each in inventories.items()},
         )
-        return ExistingProvider(seen, allocations, traits)
+        return ExistingProvider(observed, allocations, traits)
 
     def write(
         self,

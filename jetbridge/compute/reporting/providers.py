@@ -247,10 +247,10 @@ class ProviderReport:
         return _StoredState(node, records, last_report, desired, _digest(desired.tree, self._unsupported))
 
     def _desired_tree(
-        self, node: ComputeNode, seen: Mapping[str, Mapping[str, ObservedProvider]] | None
+        self, node: ComputeNode, observed: Mapping[str, Mapping[str, ObservedProvider]] | None
     ) -> _DesiredTree:
         parts: dict[str, Contribution] = {
-            driver.kind: driver.providers(node, None if seen is None else seen.get(driver.kind, {}))
+            driver.kind: driver.providers(node, None if observed is None else observed.get(driver.kind, {}))
             for driver in self._host.drivers
         }
         root = root_provider(
@@ -275,7 +275,7 @@ class ProviderReport:
                     heal
                     for kind, part in parts.items()
                     for heal in part.heal
-                    if seen is None or not _has_allocation(seen.get(kind, {}), *heal)
+                    if observed is None or not _has_allocation(observed.get(kind, {}), *heal)
                 ),
             ),
             kinds={child.name: kind for kind, part in parts.items() for child in part.children},
@@ -463,9 +463,9 @@ def _index_by_kind(placed: Iterable[ExistingProvider]) -> dict[str, dict[str, Ob
 
 
 def _has_allocation(
-    seen: Mapping[str, ObservedProvider], consumer: str, name: str, resource_class: str, amount: int
+    observed: Mapping[str, ObservedProvider], consumer: str, name: str, resource_class: str, amount: int
 ) -> bool:
-    return name in seen and seen[name].allocations.get(consumer, {}).get(resource_class) == amount
+    return name in observed and observed[name].allocations.get(consumer, {}).get(resource_class) == amount
 
 
 def _digest(tree: ProviderTree, unsupported: frozenset[str]) -> str:

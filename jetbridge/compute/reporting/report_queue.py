@@ -35,7 +35,7 @@ class ReportQueue:
         self._requested = 0
         self._done = 0
 
-    def ask(self, key: str, work: Callable[[], None]) -> None:
+    def submit(self, key: str, work: Callable[[], None]) -> None:
         """Queue ``work``. It replaces waiting work of the same key. If the key is running, it runs again afterwards."""
         with self._guard:
             if key in self._running:

@@ -77,11 +77,11 @@ class Candidates:
             "member_of": f"in:{','.join(zone)}" if zone else "",
         }
         query = {name: value for name, value in query.items() if value}
-        answer = self._client.transport.request(self._client.caller, "GET", "/allocation_candidates", query=query)
-        if answer.status_code == 400:
-            self._rejection = f"Placement rejects the query: {detail_of(answer).rpartition('incorrect. ')[2]}"
+        response = self._client.transport.request(self._client.caller, "GET", "/allocation_candidates", query=query)
+        if response.status_code == 400:
+            self._rejection = f"Placement rejects the query: {detail_of(response).rpartition('incorrect. ')[2]}"
             return set()
-        return answer.read(lambda body: {each["root_provider_uuid"] for each in body["provider_summaries"].values()})
+        return response.read(lambda body: {each["root_provider_uuid"] for each in body["provider_summaries"].values()})
 
     def _providers(self, group: RequestGroup) -> frozenset[str]:
         try:

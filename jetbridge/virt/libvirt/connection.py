@@ -83,24 +83,24 @@ class LibvirtConnection:
     # --- the host ---
 
     def version(self) -> HypervisorVersion:
-        def ask(virt: Any) -> HypervisorVersion:
+        def query(virt: Any) -> HypervisorVersion:
             return HypervisorVersion(virt.getLibVersion(), virt.getVersion(), virt.getType())
 
-        return self._session.call("version", ask, repeatable=True)
+        return self._session.call("version", query, repeatable=True)
 
     def capabilities(self) -> str:
         return self._session.call("capabilities", lambda virt: str(virt.getCapabilities()), repeatable=True)
 
     def domain_capabilities(self, virt_type: str | None = None) -> str | None:
-        ask = partial(guest_support.domain_capabilities, self._libvirt, virt_type=virt_type)
-        return self._session.call("domain_capabilities", ask, repeatable=True)
+        query = partial(guest_support.domain_capabilities, self._libvirt, virt_type=virt_type)
+        return self._session.call("domain_capabilities", query, repeatable=True)
 
     def guest_cpu_features(self, virt_type: str) -> Sequence[str]:
-        ask = partial(guest_support.cpu_features, self._libvirt, virt_type=virt_type)
-        return self._session.call("guest_cpu_features", ask, repeatable=True)
+        query = partial(guest_support.cpu_features, self._libvirt, virt_type=virt_type)
+        return self._session.call("guest_cpu_features", query, repeatable=True)
 
     def node_devices(self) -> Sequence[str]:
-        def ask(virt: Any) -> tuple[int, list[str]]:
+        def query(virt: Any) -> tuple[int, list[str]]:
             devices = virt.listAllDevices(0)
             return len(devices), [
                 xml
@@ -109,7 +109,7 @@ class LibvirtConnection:
             ]
 
         try:
-            listed, documents = self._session.call("node_devices", ask, repeatable=True)
+            listed, documents = self._session.call("node_devices", query, repeatable=True)
         except HypervisorUnavailable:
             raise
         except HypervisorError as error:
@@ -124,14 +124,14 @@ class LibvirtConnection:
     def networks(self) -> Sequence[NetworkInfo]:
         """Return libvirt's networks, and the host bridges that belong to none of them."""
 
-        def ask(virt: Any) -> list[tuple[NetworkInfo, str | None]]:
+        def query(virt: Any) -> list[tuple[NetworkInfo, str | None]]:
             listed = (
                 self._session.unless_gone(self._describe(network), "NETWORK")
                 for network in self._session.networks(virt)
             )
             return [network for network in listed if network is not None]
 
-        known = self._session.call("networks", ask, repeatable=True)
+        known = self._session.call("networks", query, repeatable=True)
         taken = {bridge for _, bridge in known} | {network.name for network, _ in known}
         bridges = [
             NetworkInfo(name, "bridge", mac=(self._files.read_text(f"{_NET}/{name}/address") or "").strip() or None)
@@ -141,7 +141,7 @@ class LibvirtConnection:
         return (*(network for network, _ in known), *bridges)
 
     def _describe(self, network: Any) -> Callable[[int], tuple[NetworkInfo, str | None]]:
-        def ask(_flags: int) -> tuple[NetworkInfo, str | None]:
+        def query(_flags: int) -> tuple[NetworkInfo, str | None]:
             info = NetworkInfo(network.name(), "network", bool(network.isActive()))
             try:
                 return info, network.bridgeName()
@@ -150,7 +150,7 @@ class LibvirtConnection:
                     raise
                 return info, None  # networks that forward directly to an interface have no bridge
 
-        return ask
+        return query
 
     # --- domains ---
 
@@ -218,10 +218,10 @@ class LibvirtConnection:
         def describe(domain: Any) -> DomainInfo | None:
             return self._session.unless_gone(lambda _flags: self._info(domain), "DOMAIN")
 
-        def ask(virt: Any) -> tuple[DomainInfo, ...]:
+        def query(virt: Any) -> tuple[DomainInfo, ...]:
             return tuple(info for domain in virt.listAllDomains(0) if (info := describe(domain)) is not None)
 
-        return self._session.call("domains", ask, repeatable=True)
+        return self._session.call("domains", query, repeatable=True)
 
     def domain_by_uuid(self, uuid: str) -> DomainInfo | None:
         return self._find(lambda virt: virt.lookupByUUIDString(uuid))
@@ -230,10 +230,10 @@ class LibvirtConnection:
         return self._find(lambda virt: virt.lookupByName(name))
 
     def _find(self, lookup: Callable[[Any], Any]) -> DomainInfo | None:
-        def ask(virt: Any) -> DomainInfo | None:
+        def query(virt: Any) -> DomainInfo | None:
             return self._session.unless_gone(lambda _flags: self._info(lookup(virt)), "DOMAIN")
 
-        return self._session.call("domains", ask, repeatable=True)
+        return self._session.call("domains", query, repeatable=True)
 
     def _info(self, domain: Any) -> DomainInfo:
         state, reason = domain.state(0)

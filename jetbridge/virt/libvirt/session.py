@@ -101,10 +101,10 @@ class Session:
         except self.libvirt.libvirtError as error:
             raise self._translated(error, operation, subject) from error
 
-    def unless_gone(self, ask: Callable[[int], T], noun: str) -> T | None:
+    def unless_gone(self, query: Callable[[int], T], noun: str) -> T | None:
         """Return ``ask(0)``, or None if the object (DOMAIN, NETWORK, NODE_DEVICE) vanished since it was listed."""
         try:
-            return ask(0)
+            return query(0)
         except self.libvirt.libvirtError as error:
             if error.get_error_code() == getattr(self.libvirt, f"VIR_ERR_NO_{noun}"):
                 return None

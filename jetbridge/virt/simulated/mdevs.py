@@ -22,7 +22,7 @@ def new(machine: SimulatedMachine, memory: Memory, xml: str) -> MdevRecord:
         raise Refused(f"XML error: (node_device_definition) {error}") from error
     kind = root.find("capability[@type='mdev']/type")
     parent_name, type_id = child_text(root, "parent"), str(kind.get("id", "")) if kind is not None else ""
-    parent = _parent_with_room(machine, parent_name or "", type_id)
+    parent = _parent_with_capacity(machine, parent_name or "", type_id)
     text = child_text(root, "capability[@type='mdev']/uuid") or str(uuids.uuid4())
     try:
         uuid = str(uuids.UUID(text))
@@ -42,7 +42,7 @@ def start(machine: SimulatedMachine, memory: Memory, name: str) -> None:
     record = _record(memory, name)
     if record.active:
         raise Refused("Requested operation is not valid: Device is already active")
-    _parent_with_room(machine, record.parent, record.type)
+    _parent_with_capacity(machine, record.parent, record.type)
     record.active = True
 
 
@@ -86,7 +86,7 @@ def _record(memory: Memory, name: str) -> MdevRecord:
     return memory.mdevs[name]
 
 
-def _parent_with_room(machine: SimulatedMachine, name: str, type_id: str) -> NodeDevice:
+def _parent_with_capacity(machine: SimulatedMachine, name: str, type_id: str) -> NodeDevice:
     nodes = {node.name: node for node in map(parse_node_device, machine.documents())}
     parent = nodes.get(name)
     if parent is None:

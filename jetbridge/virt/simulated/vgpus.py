@@ -67,10 +67,10 @@ def _left(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[
     left = []
     for kind in part.mdev_types:
         exclusive = on_card if part.equal_size else here
-        room = 0 if exclusive.total() > exclusive[kind.id] else max(0, kind.available - here[kind.id])
+        available = 0 if exclusive.total() > exclusive[kind.id] else max(0, kind.available - here[kind.id])
         if kind.max_instance is not None:
-            room = min(room, max(0, kind.max_instance - on_card[kind.id]))
-        left.append((kind.id, room))
+            available = min(available, max(0, kind.max_instance - on_card[kind.id]))
+        left.append((kind.id, available))
     return tuple(left)
 
 

@@ -59,7 +59,7 @@ def arq(project: str = "p", group: Mapping[str, str] | None = None) -> Arq:
     return Arq(new(), ArqState.INITIAL, project, "infer", 0, group or {"resources:PGPU": "1"})
 
 
-def test_an_accelerator_keeps_what_was_written(database: Database) -> None:
+def test_an_accelerator_is_read_as_it_was_stored(database: Database) -> None:
     card = stored(database)
     assert (card.traits, card.enabled, [each.address for each in card.handles]) == (
         {"CUSTOM_A", "CUSTOM_B"},
@@ -104,7 +104,7 @@ def test_a_lost_handle_is_forgotten_when_it_is_released(database: Database) -> N
         assert accelerators.get(conn, card.uuid).handles == ()
 
 
-def test_requests_are_seen_by_their_project_only(database: Database) -> None:
+def test_requests_are_visible_only_to_their_project(database: Database) -> None:
     mine, theirs = arq("mine"), arq("theirs")
     database.write(lambda conn: arqs.create(conn, [mine, theirs]))
     with database.read() as conn:

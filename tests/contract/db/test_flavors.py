@@ -57,7 +57,7 @@ def test_extra_specs_are_set_one_by_one(database: Database) -> None:
         database.write(lambda conn: flavors.delete_extra_spec(conn, "a", "x"))
 
 
-def test_a_private_flavor_is_seen_by_its_projects(database: Database) -> None:
+def test_a_private_flavor_is_visible_to_its_projects(database: Database) -> None:
     created(database, flavor("open"), flavor("closed", is_public=False))
     database.write(lambda conn: flavors.add_project(conn, "closed", "p1"))
     assert names(database, is_public=None, project_id="p1") == ["closed", "open"]
@@ -102,7 +102,7 @@ def test_lists_are_paged_sorted_and_filtered(database: Database) -> None:
         names(database, page=Page(sort=(("x", "asc"),)))
 
 
-def test_the_description_can_be_changed_and_taken_away(database: Database) -> None:
+def test_the_description_can_be_changed_and_cleared(database: Database) -> None:
     created(database, flavor("a", description="old"))
     for text in ("new", None):
         changed = database.write(lambda conn, text=text: flavors.set_description(conn, "a", text))

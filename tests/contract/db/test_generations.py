@@ -8,7 +8,7 @@ from jetbridge.db.generations import Generations
 from tests.contract.db.rows import node
 
 
-def look(database: Database, since: Generations = Generations()) -> Generations:
+def read_generations(database: Database, since: Generations = Generations()) -> Generations:
     with database.read() as conn:
         return generations.read(conn, since)
 
@@ -17,15 +17,15 @@ def test_changed_and_new_hosts_are_found_since_the_last_check(database: Database
     def write(function: Any, *given: Any) -> Any:
         return database.write(lambda conn: function(conn, *given))
 
-    empty = look(database)
+    empty = read_generations(database)
     assert (empty.ids, empty.moved(Generations())) == ((), frozenset())
     hosts = [write(compute_nodes.upsert, node(f"gpu{number:03}")).id for number in range(12)]
-    first = look(database, empty)
+    first = read_generations(database, empty)
     assert (first.ids, first.moved(empty)) == (tuple(hosts), frozenset(hosts))
-    assert look(database, first) is first
+    assert read_generations(database, first) is first
     for host in hosts[3], hosts[-1], hosts[3]:
         write(compute_nodes.lock, host)
-    second = look(database, first)
+    second = read_generations(database, first)
     assert second.moved(first) == {hosts[3], hosts[-1]}
     assert second.moved(Generations()) == frozenset(hosts)
 
@@ -33,7 +33,7 @@ def test_changed_and_new_hosts_are_found_since_the_last_check(database: Database
     write(compute_nodes.delete, hosts[0])
     write(compute_nodes.lock, hosts[5])
     new = write(compute_nodes.upsert, node("new")).id
-    third = look(database, second)
+    third = read_generations(database, second)
     assert third.ids == (*hosts[1:-1], new)
     assert third.moved(second) == {hosts[5], new}
 
@@ -41,8 +41,8 @@ def test_changed_and_new_hosts_are_found_since_the_last_check(database: Database
 def test_a_host_that_replaces_a_deleted_one_is_detected(database: Database) -> None:
     """The number of hosts and the sum of their generations are unchanged."""
     hosts = [database.write(lambda conn, name=name: compute_nodes.upsert(conn, node(name))).id for name in "abc"]
-    before = look(database)
+    before = read_generations(database)
     database.write(lambda conn: compute_nodes.delete(conn, hosts[0]))
     new = database.write(lambda conn: compute_nodes.upsert(conn, node("new"))).id
-    now = look(database, before)
+    now = read_generations(database, before)
     assert (len(now.ids), now.moved(before)) == (3, {new})

@@ -70,7 +70,7 @@ def test_saving_again_updates_by_id(database: Database, host: int) -> None:
     assert first in of_host(database, host)
 
 
-def test_only_what_differs_from_before_is_written(database: Database, host: int) -> None:
+def test_only_changed_rows_are_written(database: Database, host: int) -> None:
     first, second, third = stored(database, *(device(host, f"0000:0{bus}:00.0") for bus in (1, 2, 3)))
     owner = new_id()
     changed = [
@@ -101,9 +101,9 @@ def test_a_removed_row_stays_for_history_and_leaves_its_address_free(database: D
     (old,) = stored(database, device(host))
     new = device(host, product_id="1eb9")
     # One save, with the new device first, as an inventory sync may order them.
-    answers = stored(database, new, replace(old, status=Status.REMOVED))
+    results = stored(database, new, replace(old, status=Status.REMOVED))
     assert [found.product_id for found in of_host(database, host)] == ["1eb9"]
-    assert {each.id for each in answers} >= {old.id}
+    assert {each.id for each in results} >= {old.id}
     with database.read() as conn:
         query = f"SELECT deleted, deleted_at IS NOT NULL FROM pci_devices WHERE id = {old.id}"
         assert tuple(conn.exec_driver_sql(query).one()) == (old.id, 1)
@@ -111,7 +111,7 @@ def test_a_removed_row_stays_for_history_and_leaves_its_address_free(database: D
 
 def test_the_devices_of_a_server_come_with_all_that_share_their_cards(database: Database, host: int) -> None:
     other = database.write(lambda conn: compute_nodes.upsert(conn, node("other"))).id
-    mine, somebody = new_id(), new_id()
+    mine, other_server = new_id(), new_id()
     card, sibling = "0000:3b:00.0", "0000:3b:00.5"
     virtual: dict[str, Any] = {"dev_type": DeviceType.VF, "parent_addr": card}
     stored(
@@ -119,14 +119,14 @@ def test_the_devices_of_a_server_come_with_all_that_share_their_cards(database: 
         device(host, card, dev_type=DeviceType.PF),
         device(host, "0000:3b:00.4", instance_uuid=mine, **virtual),
         device(host, sibling, **virtual),
-        device(host, "0000:5e:00.0", instance_uuid=somebody),
+        device(host, "0000:5e:00.0", instance_uuid=other_server),
         device(host, "0000:af:00.0"),
         device(other, card, instance_uuid=mine),
     )
     with database.read() as conn:
         found = pci_devices.with_relatives(conn, host, mine)
         assert [each.address for each in found] == [card, "0000:3b:00.4", sibling]
-        assert [each.address for each in pci_devices.with_relatives(conn, host, somebody)] == ["0000:5e:00.0"]
+        assert [each.address for each in pci_devices.with_relatives(conn, host, other_server)] == ["0000:5e:00.0"]
         assert pci_devices.with_relatives(conn, host, new_id()) == []
 
 

@@ -150,7 +150,7 @@ def test_unfinished_actions_of_idle_servers_are_found(database: Database) -> Non
     later = NOW + timedelta(hours=1)
     idle, busy, elsewhere, gone = (server(name, task_state=None) for name in ("idle", "busy", "elsewhere", "gone"))
 
-    def ask(conn: Any) -> None:
+    def write_records(conn: Any) -> None:
         for each, node_id in ((idle, 1), (busy, 1), (elsewhere, 2), (gone, 1)):
             servers.create(conn, each)
             servers.place(conn, each.uuid, f"gpu{node_id}", f"gpu{node_id}", node_id)
@@ -161,7 +161,7 @@ def test_unfinished_actions_of_idle_servers_are_found(database: Database) -> Non
             actions.start(conn, each.uuid, "stop", "req-2", now=NOW)
             actions.finish(conn, each.uuid, "req-1", now=NOW)
 
-    database.write(ask)
+    database.write(write_records)
     with database.read() as conn:
         assert actions.abandoned(conn) == {idle.uuid: "gpu1", elsewhere.uuid: "gpu2"}
         assert actions.abandoned(conn, compute_node_id=1) == {idle.uuid: "gpu1"}

@@ -57,7 +57,7 @@ def test_a_restart_keeps_id_and_being_disabled(database: Database) -> None:
     assert list(reading(database, services.computes)) == HOSTS
 
 
-def test_enabling_takes_the_reason_away(database: Database) -> None:
+def test_enabling_clears_the_disabled_reason(database: Database) -> None:
     register(database, "gpu001")
     (service,) = reading(database, services.listing)
     for key in (service.id, service.uuid):

@@ -96,17 +96,17 @@ def place(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> Selec
 
 def placed(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> dict[str, dict[str, int]]:
     """Place a server and return its allocations by provider name."""
-    answer = place(placement, host, wanted)
-    assert isinstance(answer, Selection), answer
+    result = place(placement, host, wanted)
+    assert isinstance(result, Selection), result
     held = placement.client.allocations(wanted.instance_uuid).by_provider
     return {host.name_of(uuid): dict(amounts) for uuid, amounts in held.items()}
 
 
 def refused(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> str:
-    answer = place(placement, host, wanted)
-    assert isinstance(answer, Reason), answer
+    result = place(placement, host, wanted)
+    assert isinstance(result, Reason), result
     assert placement.client.allocations(wanted.instance_uuid).by_provider == {}
-    return answer.text
+    return result.text
 
 
 def requests_sent(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> list[str]:
@@ -163,9 +163,9 @@ def test_a_refusal_counts_reserved_devices_and_names_the_alias(placement: Runnin
     for device in host.devices:
         generation, _ = placement.client.inventories(device.uuid)
         placement.client.set_inventories(device.uuid, generation, {GPU: {"total": 1, "reserved": 1}})
-    answer = place(placement, host, request_spec(request(name="GPU")))
-    assert isinstance(answer, Reason)
-    assert (answer.request, answer.text) == ("GPU", f"Placement has no free {GPU}: 2 are reserved there")
+    result = place(placement, host, request_spec(request(name="GPU")))
+    assert isinstance(result, Reason)
+    assert (result.request, result.text) == ("GPU", f"Placement has no free {GPU}: 2 are reserved there")
 
 
 @pytest.mark.parametrize(("product_id", "known"), [("1eb8", "has no free"), ("101e", "knows no")])
@@ -179,7 +179,7 @@ def test_a_refusal_explains_devices_left_out_of_placement_for_their_physical_net
         placement.client, CONTEXT, request_spec(request(name="GPU", product_id=product_id)), packing=False
     )
     results = {placing.place(host_state(host.root, (wired,))) for host in hosts}
-    assert {(answer.text, answer.hint) for answer in results if isinstance(answer, Reason)} == {
+    assert {(result.text, result.hint) for result in results if isinstance(result, Reason)} == {
         (
             f"Placement {known} CUSTOM_PCI_10DE_{product_id.upper()}: 1 device of GPU has a physical_network, so that only ports get it",
             "take physical_network out of their line in [pci]device_spec if aliases are to get them",
@@ -309,8 +309,8 @@ def test_after_three_refused_hosts_one_query_covers_the_fleet(placement: Running
         placement.client.put_allocations(new_id(), {host.devices[0].uuid: {GPU: 1}}, "p", "u")
     placing = Placing(placement.client, CONTEXT, request_spec(request()), packing=False)
     placement.events.clear()
-    answers = [placing.place(host.state) for host in hosts]
-    assert [isinstance(answer, Selection) for answer in answers] == [False] * 5 + [True]
+    results = [placing.place(host.state) for host in hosts]
+    assert [isinstance(result, Selection) for result in results] == [False] * 5 + [True]
     # Two requests per host (free and reserved devices), and one for the server's own allocations. Then two fleet-wide
     # queries (devices and sizes), none for the hosts that they exclude, and two for the last host.
     assert len(placement.events) == 2 * HOSTS_ASKED_ONE_BY_ONE + 1 + 2 + 2
@@ -321,14 +321,14 @@ def test_a_host_in_the_aggregate_is_found_among_all(placement: RunningPlacement)
     set_aggregates(placement, hosts[4].root, AGGREGATE)
     wanted = request_spec(request(), **{f"member_of__{AGGREGATE}": "required"})
     placing = Placing(placement.client, CONTEXT, wanted, packing=False)
-    answers = [placing.place(host.state) for host in hosts]
-    assert [isinstance(answer, Selection) for answer in answers] == [False] * 4 + [True]
+    results = [placing.place(host.state) for host in hosts]
+    assert [isinstance(result, Selection) for result in results] == [False] * 4 + [True]
 
 
 def test_a_dry_run_records_nothing(placement: RunningPlacement) -> None:
     host, wanted = make_host(placement.client), request_spec(request())
-    answer = Placing(placement.client, CONTEXT, wanted, packing=False, write=False).place(host.state)
-    assert isinstance(answer, Selection)
+    result = Placing(placement.client, CONTEXT, wanted, packing=False, write=False).place(host.state)
+    assert isinstance(result, Selection)
     assert placement.client.allocations(wanted.instance_uuid).by_provider == {}
 
 
@@ -350,9 +350,9 @@ def cards_of_host(host: Host) -> tuple[Card, ...]:
 
 def not_placed(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> str:
     placing = Placing(placement.client, CONTEXT, wanted, packing=False, cards=lambda state: cards_of_host(host))
-    answer = placing.place(host.state)
-    assert isinstance(answer, Reason), answer
-    return answer.text
+    result = placing.place(host.state)
+    assert isinstance(result, Reason), result
+    return result.text
 
 
 def test_the_cards_that_are_too_small_or_full_are_named(placement: RunningPlacement) -> None:
@@ -383,7 +383,7 @@ def test_a_refusal_names_each_cards_missing_and_forbidden_traits(placement: Runn
     )
 
 
-def test_what_an_operator_reserved_of_a_card_is_not_free(placement: RunningPlacement) -> None:
+def test_capacity_that_an_operator_reserved_on_a_card_is_not_free(placement: RunningPlacement) -> None:
     host = make_vgpu_host(placement, 4)
     generation, _ = placement.client.inventories(host.devices[0].uuid)
     placement.client.set_inventories(host.devices[0].uuid, generation, {"VGPU": {"total": 4, "reserved": 3}})
@@ -439,8 +439,8 @@ def test_the_fleet_wide_query_also_excludes_the_accelerator_services_providers(p
         placement.client.set_traits(host.devices[0].uuid, generation, frozenset({"OWNER_CYBORG"}))
     for key in ("resources__VGPU", "resources1__VGPU"):
         placing = Placing(placement.client, CONTEXT, request_spec(**{key: "1"}), packing=False)
-        answers = {str(placing.place(host.state)) for host in hosts}
-        assert len(answers) == 1
+        results = {str(placing.place(host.state)) for host in hosts}
+        assert len(results) == 1
         placement.events.clear()
         placing.place(hosts[4].state)
         assert placement.events == []  # cached from the fleet-wide query

@@ -105,9 +105,7 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
     assert sorted(chosen) == ["h1", "h2"]
 
 
-def test_one_server_that_is_asked_for_twice_at_once_gets_a_host_both_times(
-    cloud: Cloud, placement: RunningPlacement
-) -> None:
+def test_two_concurrent_requests_for_one_server_both_get_a_host(cloud: Cloud, placement: RunningPlacement) -> None:
     """The message bus can redeliver a request while the first delivery is being handled."""
     reported(cloud, placement, "h1", gpus=2)
     meeting = threading.Barrier(2)

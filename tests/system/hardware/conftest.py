@@ -98,7 +98,7 @@ class Rig:
     def guest(self, server):
         return parse_domain(self.connection.domain_xml(self.connection.domain_by_uuid(server).name))
 
-    def given(self, server):
+    def attached(self, server):
         """Return the addresses in the guest, without their domain. They are the ones that the server owns."""
         addresses = sorted(self.guest(server).vfio_devices)
         assert addresses == self.cloud.owned(server)

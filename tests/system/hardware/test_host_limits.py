@@ -12,7 +12,7 @@ CHIPSET = {"address": "0000:00:1f.3", "vendor_id": "8086", "product_id": "a1f0"}
 
 def test_a_dead_chipset_function_holds_nothing_back(rig):
     rig.set(devices=[gpu(1), {**CHIPSET, "off_bus": True}])
-    assert (rig.given(rig.boot("gpu:1")), rig.health(), rig.audit()) == (["01:00.0"], {}, [])
+    assert (rig.attached(rig.boot("gpu:1")), rig.health(), rig.audit()) == (["01:00.0"], {}, [])
     assert "0000:00:1f.3" in str(rig.get(f"scan?host={rig.name}"))
 
 
@@ -20,8 +20,8 @@ def test_a_card_that_dies_keeps_its_owner_and_the_others_work(rig):
     rig.set(devices=[gpu(1), gpu(2), gpu(3)])
     server = rig.boot("gpu:1")
     rig.set(devices=[gpu(1, off_bus=True), gpu(2), gpu(3)])
-    assert (rig.given(server), rig.health()) == (["01:00.0"], {"01:00.0": "off_bus"})
-    assert rig.given(rig.boot("gpu:2")) == ["02:00.0", "03:00.0"]
+    assert (rig.attached(server), rig.health()) == (["01:00.0"], {"01:00.0": "off_bus"})
+    assert rig.attached(rig.boot("gpu:2")) == ["02:00.0", "03:00.0"]
     rig.delete(server)
     assert "fallen off the bus" in rig.refused("gpu:1")
     rig.set(devices=[gpu(1), gpu(2), gpu(3)])
@@ -43,7 +43,7 @@ def test_a_fault_of_the_flavor_quarantines_nothing(rig):
     error = "vfio 0000:01:00.0: Failed to set vIOMMU: aw-bits 48 > host aw-bits 39"
     rig.set(devices=[gpu(1)], simulate={"fail": {"start_domain": {"error": error, "times": 1}}})
     assert "aw-bits" in rig.refused("gpu:1")
-    assert (rig.audit(), rig.health(), rig.given(rig.boot("gpu:1"))) == ([], {}, ["01:00.0"])
+    assert (rig.audit(), rig.health(), rig.attached(rig.boot("gpu:1"))) == ([], {}, ["01:00.0"])
 
 
 def test_a_guest_is_no_wider_than_the_iommu(rig):

@@ -30,17 +30,17 @@ def faults(rig, server):
 @in_both_modes
 def test_an_open_gpu_is_withheld_until_it_is_closed(rig):
     rig.set(devices=[gpu(1, **HELD), gpu(2)])
-    assert (rig.given(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
+    assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
     assert "nvidia-persiste (pid" in str(rig.get("device-health"))
     rig.set(devices=[gpu(1, driver="nvidia"), gpu(2)])
-    assert rig.given(rig.boot("gpu:1")) == ["01:00.0"]
+    assert rig.attached(rig.boot("gpu:1")) == ["01:00.0"]
 
 
 @pytest.mark.slow
 def test_a_boot_takes_another_gpu_if_one_was_opened_since_the_inventory(rig):
     rig.set(devices=[gpu(1, driver="nvidia"), gpu(2)])
     open_unnoticed(rig, [gpu(1, **HELD), gpu(2)])
-    assert (rig.given(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
+    assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
 
 
 @pytest.mark.slow
@@ -63,7 +63,7 @@ def test_a_resize_to_an_open_gpu_returns_to_the_old_flavor(rig):
     rig.cloud.client.post(f"/servers/{server}/action", json={"resize": {"flavorRef": flavor}}).raise_for_status()
     rig.cloud.until(lambda: "nvidia-persiste (pid" in faults(rig, server), "the resize has failed")
     assert rig.cloud.wait(server, "ACTIVE", "ERROR", "VERIFY_RESIZE")["status"] == "ACTIVE"
-    assert rig.given(server) == []
+    assert rig.attached(server) == []
 
 
 @pytest.mark.slow

@@ -43,16 +43,16 @@ def test_servers_get_whole_partitions_that_are_active_while_they_run(rig, board)
     assert "request 1 or 2 or 4 or 8 GPUs" in rig.refused("h100:3")
     board.set(errors={"-a": [fmpm.NOT_CONFIGURED]})
     servers = [rig.boot(f"h100:{count}") for count in (1, 2, 1, 4)]
-    assert board.active == [rig.given(server) for server in servers]
+    assert board.active == [rig.attached(server) for server in servers]
     rig.act(servers[0], "os-stop")
     rig.delete(servers[1])
     rig.connection.guest_poweroff(rig.guest(servers[2]).name)
     rig.cloud.wait(servers[2], "SHUTOFF")
-    assert board.active == [rig.given(servers[3])]
+    assert board.active == [rig.attached(servers[3])]
     states = {each["instance_uuid"]: each["state"] for each in rig.get("partitions")["partitions"]}
     assert (states[servers[0]], states[servers[3]]) == ("assigned", "active")
     rig.act(servers[0], "os-start")
-    assert board.active[1] == rig.given(servers[0])
+    assert board.active[1] == rig.attached(servers[0])
 
 
 def test_a_failed_activation_or_start_leaves_nothing_active(rig, board):
@@ -80,7 +80,7 @@ def test_a_running_guest_that_lost_its_partition_is_reported(rig, board):
     assert "Reboot the server hard" in rig.audit()[0]["text"]
     rig.cloud.act(server, "reboot", {"type": "HARD"})
     rig.cloud.wait(server, "ACTIVE")
-    assert board.active == [rig.given(server)]
+    assert board.active == [rig.attached(server)]
 
 
 def test_a_foreign_partition_is_left_alone(rig, board):
@@ -95,12 +95,12 @@ def test_a_foreign_partition_is_left_alone(rig, board):
 
 def test_a_partition_with_a_failed_gpu_is_replaced_whole(rig, board):
     rig.act(server := rig.boot("h100:2"), "os-stop")
-    old = rig.given(server)
+    old = rig.attached(server)
     board.set(failed=[module for module, address in MODULES.items() if address == old[0]])
     assert rig.act(server, "os-start") == "SHUTOFF"
     rig.post(f"servers/{server}/replace-devices").raise_for_status()
     assert rig.act(server, "os-start") == "ACTIVE"
-    assert board.active == [rig.given(server)]
+    assert board.active == [rig.attached(server)]
     assert set(old).isdisjoint(board.active[0])
 
 
@@ -112,7 +112,7 @@ def test_all_gpus_come_with_their_nvswitches(rig):
     assert "request 1 or 8 GPUs" in rig.refused("h100:4")
     for count, devices in ((1, 1), (8, 12)):
         server = rig.boot(f"h100:{count}")
-        assert len(rig.given(server)) == devices
+        assert len(rig.attached(server)) == devices
         rig.delete(server)
     rig.set(config={"pci": {"nvlink_group": [group], "device_spec": [{"product_id": "2330"}]}})
     assert "allow the NVSwitches" in rig.refused("h100:8")

@@ -19,17 +19,17 @@ def card(bus, product="2204", audio_driver="snd_hda_intel", **more):
 
 def test_a_group_has_one_owner_running_or_stopped(rig):
     rig.set(devices=[gpu(1, iommu_group=101), gpu(2, iommu_group=101), gpu(0x41), gpu(0x42)])
-    servers = {rig.given(server)[0]: server for server in [rig.boot("gpu:1") for _ in range(3)]}
+    servers = {rig.attached(server)[0]: server for server in [rig.boot("gpu:1") for _ in range(3)]}
     rig.act(servers["01:00.0"], "os-stop")
     assert "IOMMU group 101" in rig.refused("gpu:1")
     assert rig.act(servers["01:00.0"], "os-start") == "ACTIVE"
     assert "shares IOMMU group 101" in str(rig.get(f"scan?host={rig.name}"))
 
 
-def test_a_group_on_host_drivers_is_given_only_whole(rig):
+def test_a_group_on_host_drivers_is_assigned_only_whole(rig):
     rig.set(devices=[gpu(bus, iommu_group=101, driver="nouveau") for bus in (1, 2)])
     assert "bind 0000:02:00.0 to vfio-pci, or request the whole group" in rig.refused("gpu:1")
-    assert rig.given(rig.boot("gpu:2")) == ["01:00.0", "02:00.0"]
+    assert rig.attached(rig.boot("gpu:2")) == ["01:00.0", "02:00.0"]
 
 
 @pytest.mark.parametrize("request_", ["{}:1,sound:1", "sound:1,{}:1", "{}:1"])
@@ -37,7 +37,7 @@ def test_companions_come_from_the_same_card_in_one_slot(rig, request_):
     rig.set(devices=[*card(1, "2206"), *card(0x25)])
     for alias, bus in (("large", "25"), ("small", "01")):
         server = rig.boot(request_.format(alias))
-        assert rig.given(server) == [f"{bus}:00.0", f"{bus}:00.1"]
+        assert rig.attached(server) == [f"{bus}:00.0", f"{bus}:00.1"]
         slots = {each.guest_address.function: each.guest_address.bus for each in rig.guest(server).hostdevs}
         assert slots[0] == slots[1]
     assert rig.get("audit")["findings"] == []
@@ -46,16 +46,16 @@ def test_companions_come_from_the_same_card_in_one_slot(rig, request_):
 def test_a_companion_that_is_not_allowed_is_never_taken(rig):
     only_gpus = {"pci": {"device_spec": [{"product_id": "2204"}]}}
     rig.set(devices=[*card(1), *card(2, audio_driver="vfio-pci")], config=only_gpus)
-    assert rig.given(rig.boot("large:1")) == ["02:00.0"]
+    assert rig.attached(rig.boot("large:1")) == ["02:00.0"]
     assert "0000:01:00.1 [10de:1aef] on driver snd_hda_intel" in rig.refused("large:1")
 
 
 @pytest.mark.parametrize(("fault", "code"), [({"driver": "nouveau"}, "wrong_driver"), ({"off_bus": True}, "off_bus")])
 def test_an_unusable_card_is_withheld_until_it_recovers(rig, fault, code):
     rig.set(devices=[gpu(0x10, **fault), gpu(0x11)], config=UNMANAGED)
-    assert (rig.given(rig.boot("gpu:1")), rig.health()) == (["11:00.0"], {"10:00.0": code})
+    assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["11:00.0"], {"10:00.0": code})
     rig.set(devices=[gpu(0x10), gpu(0x11)])
-    assert rig.given(rig.boot("gpu:1")) == ["10:00.0"]
+    assert rig.attached(rig.boot("gpu:1")) == ["10:00.0"]
 
 
 def test_only_new_fatal_errors_quarantine(rig):
@@ -70,7 +70,7 @@ def test_only_new_fatal_errors_quarantine(rig):
 
 def test_a_failed_start_quarantines_its_device_and_the_boot_takes_another(rig):
     rig.set(devices=[gpu(0x10), gpu(0x11), gpu(0x12)], simulate=RESET_FAILED)
-    assert [rig.given(rig.boot("gpu:1")) for _ in range(2)] == [["11:00.0"], ["12:00.0"]]
+    assert [rig.attached(rig.boot("gpu:1")) for _ in range(2)] == [["11:00.0"], ["12:00.0"]]
     (device,) = rig.get("devices?status=quarantined")["devices"]
     assert "Unable to reset PCI device 0000:10:00.0" in device["health"]["reason"]
 
@@ -98,14 +98,14 @@ def test_replace_exchanges_only_the_bad_card(rig):
     assert "Stop it first" in rig.post(f"servers/{server}/replace-devices").text
     rig.act(server, "os-stop")
     assert "no healthy equivalent" in rig.post(f"servers/{server}/replace-devices").text
-    assert rig.given(server)[0] == "01:00.0"
+    assert rig.attached(server)[0] == "01:00.0"
     rig.delete(other)
     assert rig.post(f"servers/{server}/replace-devices").json()["replaced"][0] == {
         "old": "0000:01:00.0",
         "new": "0000:03:00.0",
     }
     assert rig.act(server, "os-start") == "ACTIVE"
-    assert rig.given(server) == ["02:00.0", "02:00.1", "03:00.0", "03:00.1"]
+    assert rig.attached(server) == ["02:00.0", "02:00.1", "03:00.0", "03:00.1"]
     assert {each.guest_address for each in rig.guest(server).hostdevs} == slots
     assert rig.audit() == []
 
@@ -121,7 +121,7 @@ def test_ownership_and_health_follow_the_serial(rig, buses):
     rig.reboot(devices=cards(*buses))
     assert "none of them free" in rig.refused("large:1")
     assert rig.act(server, "os-start") == "ACTIVE"
-    assert rig.given(server) == [f"0{buses[0]}:00.0", f"0{buses[0]}:00.1"]
+    assert rig.attached(server) == [f"0{buses[0]}:00.0", f"0{buses[0]}:00.1"]
     assert (rig.health(), rig.audit()) == ({f"0{buses[1]}:00.0": "disabled"}, [])
 
 
@@ -148,7 +148,7 @@ def test_gpu_and_nic_share_a_switch_on_the_host_and_in_the_guest(rig, aliases):
     rig.set(devices=devices, numa=TWO_NODES)
     rig.boot("gpu:1")
     server = rig.boot(aliases)
-    assert rig.given(server) == ["21:00.0", "22:00.0"]
+    assert rig.attached(server) == ["21:00.0", "22:00.0"]
     guest = rig.guest(server)
     (switch,) = {above(guest, each)[1] for each in guest.hostdevs}
     assert switch.model == "pcie-switch-upstream-port"
@@ -167,11 +167,11 @@ def test_a_port_takes_a_vf_below_the_switch_of_the_gpu(rig):
     network = create("network", {"name": "n", "provider:network_type": "flat", "provider:physical_network": "n1"})
     port = create("port", {"network_id": network, "binding:vnic_type": "direct"})
     server = rig.boot("gpu:1", networks=[{"port": port}])
-    assert rig.given(server) == ["21:00.0", "22:00.1"]
+    assert rig.attached(server) == ["21:00.0", "22:00.1"]
     rig.delete(server)
     server = rig.boot("gpu:1")
     rig.cloud.client.post(f"/servers/{server}/os-interface", json={"interfaceAttachment": {"port_id": port}})
-    assert rig.given(server) == ["21:00.0", "22:00.1"]
+    assert rig.attached(server) == ["21:00.0", "22:00.1"]
 
 
 def test_large_bars_get_a_window_and_a_warning_about_bios(rig):

@@ -182,10 +182,10 @@ def test_orphans_are_deleted_only_if_credentials_identify_our_project(
     server = HttpServer("127.0.0.1", 0)
     server.start(create_accelerator_app(harness.service, Authenticator.from_settings(settings)))
     ours = {"cyborg_auth_type": "http_basic", "cyborg_username": "jetbridge", "cyborg_password": "s"}
-    asks = Settings(
+    with_credentials = Settings(
         cyborg_endpoint_override=f"{server.base_url}/accelerator/v2", **(ours if strategy == "http_basic" else {})
     )
-    bindings = replace(harness.bindings, client=AcceleratorClient(external_adapter(asks)))
+    bindings = replace(harness.bindings, client=AcceleratorClient(external_adapter(with_credentials)))
     try:
         harness.service.create(OWNER, "infer")
         elsewhere = replace(harness, bindings=bindings)
@@ -214,10 +214,10 @@ def test_drop_waits_while_another_conductor_is_creating_requests(harness: Harnes
 def test_records_are_kept_while_no_service_is_configured(harness: Harness) -> None:
     server = new_id()
     harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
-    away = replace(harness.bindings, client=None, why_none="set [cyborg]endpoint_override")
-    assert not away.drop(server)
+    unconfigured = replace(harness.bindings, client=None, why_none="set [cyborg]endpoint_override")
+    assert not unconfigured.drop(server)
     with pytest.raises(AcceleratorRequestOpFailed, match="endpoint_override"):
-        away.create(new_id(), 1, "physics", [RequestedProfile("infer")])
+        unconfigured.create(new_id(), 1, "physics", [RequestedProfile("infer")])
     assert harness.bindings.drop(server)
     assert harness.nothing_left()
 

@@ -118,9 +118,9 @@ def test_failed_delete_by_uuid_is_only_logged(cyborg: FakeCyborg, caplog: pytest
     assert "a3" in caplog.text
 
 
-@pytest.mark.parametrize("answer", ["not json", {"arqs": [{"uuid": "a"}]}, {"arqs": [arq("a", "s", "Sideways")]}])
-def test_malformed_response_is_an_error(cyborg: FakeCyborg, answer: Any) -> None:
-    cyborg.answer = lambda request: (200, answer)
+@pytest.mark.parametrize("response", ["not json", {"arqs": [{"uuid": "a"}]}, {"arqs": [arq("a", "s", "Sideways")]}])
+def test_malformed_response_is_an_error(cyborg: FakeCyborg, response: Any) -> None:
+    cyborg.answer = lambda request: (200, response)
     with pytest.raises(AcceleratorRequestOpFailed):
         cyborg.client.of_server("server")
 

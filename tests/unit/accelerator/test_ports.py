@@ -26,15 +26,15 @@ def test_port_group_has_the_port_id_in_its_requester_id() -> None:
 
 
 @pytest.mark.parametrize(
-    ("groups", "asked"),
+    ("groups", "requested"),
     [
         (({"resources:FPGA": "2"},), 2),
         (({"resources:FPGA": "1"}, {"resources:PGPU": "1"}), 2),
         (({"resources:FPGA": "some", "resources:nonsense": "1"},), 0),
     ],
 )
-def test_port_profile_without_exactly_one_device_is_refused(groups: tuple[dict[str, str], ...], asked: int) -> None:
-    with pytest.raises(DeviceProfileError, match=f"asks for {asked} devices, and port p1 is one"):
+def test_port_profile_without_exactly_one_device_is_refused(groups: tuple[dict[str, str], ...], requested: int) -> None:
+    with pytest.raises(DeviceProfileError, match=f"asks for {requested} devices, and port p1 is one"):
         port_groups(DeviceProfile("u", "nic", groups), "p1")
 
 

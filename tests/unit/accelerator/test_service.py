@@ -19,7 +19,7 @@ from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
 from jetbridge.model.accelerator import Accelerator, Arq, ServerArq
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import TaskState
-from jetbridge.pci import device as life
+from jetbridge.pci import device as device_states
 from jetbridge.pci.device import Condition, Status
 from tests.contract.db.rows import device, node, server
 from tests.schema import new_database
@@ -178,7 +178,7 @@ def pci_row(harness: Harness, address: str, **values: object) -> None:
 
 
 def test_pf_is_withheld_while_its_vf_is_bound(harness: Harness) -> None:
-    pci_row(harness, PF, dev_type=life.DeviceType.PF)
+    pci_row(harness, PF, dev_type=device_states.DeviceType.PF)
     (card,) = harness.declare(report(VF, PF))
     (arq,) = harness.arqs()
     assert harness.bind([arq], [card.rp_uuid]) == ["Bound"]
@@ -191,14 +191,16 @@ def test_pf_is_withheld_while_its_vf_is_bound(harness: Harness) -> None:
 
 def test_vf_binding_fails_while_its_pf_is_allocated(harness: Harness) -> None:
     owner = new_id()
-    pci_row(harness, PF, dev_type=life.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r")
+    pci_row(
+        harness, PF, dev_type=device_states.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r"
+    )
     (card,) = harness.declare(report(VF, PF))
     assert harness.bind(harness.arqs(), [card.rp_uuid]) == ["BindFailed"]
     assert harness.conditions() == [Condition.OK]
 
 
 def test_bound_pf_withholds_its_vfs_from_pci_passthrough(harness: Harness) -> None:
-    pci_row(harness, VF, dev_type=life.DeviceType.VF, parent_addr=PF)
+    pci_row(harness, VF, dev_type=device_states.DeviceType.VF, parent_addr=PF)
     pci_row(harness, "0000:5e:00.0")
     (card,) = harness.declare(report(PF))
     harness.bind(harness.arqs(), [card.rp_uuid])
@@ -251,7 +253,7 @@ def test_owner_can_delete_unbound_requests(harness: Harness) -> None:
     assert harness.service.list(ANN) == ()
 
 
-def given(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
+def attached_arq(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
     """Return an ARQ that is recorded as attached to a guest, and the server's UUID."""
     (card,) = harness.declare(report("0000:3b:00.0"))
     (arq,) = harness.arqs(ANN)
@@ -272,7 +274,7 @@ def given(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
 @pytest.mark.parametrize("task", [TaskState.SPAWNING, None, TaskState.DELETING])
 def test_attached_request_cannot_be_deleted_or_unbound(harness: Harness, task: TaskState | None) -> None:
     """The protection lasts from before the guest starts until it is gone, whatever the server's state."""
-    arq, uuid_ = given(harness, task)
+    arq, uuid_ = attached_arq(harness, task)
     for take in (
         lambda: harness.service.delete(SERVICE, [arq.uuid]),
         lambda: harness.service.delete_of_server(SERVICE, uuid_),

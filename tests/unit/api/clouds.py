@@ -77,7 +77,7 @@ class Cloud:
     workers: ThreadPoolExecutor
     hosts: Sequence[str]
 
-    def arrived(self) -> list[Message]:
+    def handled_messages(self) -> list[Message]:
         """Wait until every sent message has been handled, and return the messages."""
         all_workers = threading.Barrier(WORKERS + 1)
         for _ in range(WORKERS):
@@ -87,7 +87,7 @@ class Cloud:
 
     def as_new(self) -> None:
         """Reset to the state after ``open_cloud``. Building the routes again would take longer than most tests."""
-        self.arrived().clear()
+        self.handled_messages().clear()
         self.client.cookies.clear()
         for path in self.services.images.folder.iterdir():
             path.unlink()
@@ -99,7 +99,7 @@ class Cloud:
     def database(self) -> Database:
         return self.services.database
 
-    def ask(
+    def request(
         self,
         method: str,
         path: str,
@@ -122,25 +122,25 @@ class Cloud:
         )
 
     def get(self, path: str, **more: Any) -> Response:
-        return self.ask("GET", path, **more)
+        return self.request("GET", path, **more)
 
     def flavor(self, name: str = "small", specs: Mapping[str, str] | None = None, **more: Any) -> str:
         body = {"name": name, "ram": 512, "vcpus": 1, "disk": 1, "id": name, **more}
-        answer = self.ask("POST", "/flavors", {"flavor": body})
-        assert answer.status_code == 200, answer.text
+        response = self.request("POST", "/flavors", {"flavor": body})
+        assert response.status_code == 200, response.text
         if specs:
-            answer = self.ask("POST", f"/flavors/{name}/os-extra_specs", {"extra_specs": dict(specs)})
-            assert answer.status_code == 200, answer.text
+            response = self.request("POST", f"/flavors/{name}/os-extra_specs", {"extra_specs": dict(specs)})
+            assert response.status_code == 200, response.text
         return name
 
     def boot(self, flavor: str = "small", *, version: str = "2.96", **more: Any) -> Response:
         server = {"name": "web", "imageRef": IMAGE, "flavorRef": flavor, "networks": "none", **more}
-        return self.ask("POST", "/servers", {"server": server}, version=version)
+        return self.request("POST", "/servers", {"server": server}, version=version)
 
     def booted(self, flavor: str = "small", **more: Any) -> str:
-        answer = self.boot(flavor, **more)
-        assert answer.status_code == 202, answer.text
-        return str(answer.json()["server"]["id"])
+        response = self.boot(flavor, **more)
+        assert response.status_code == 202, response.text
+        return str(response.json()["server"]["id"])
 
     def become(self, server_id: str, **changes: Any) -> None:
         """Update the server's row, as its agent would."""
@@ -164,12 +164,12 @@ class Cloud:
         )
 
 
-def message(answer: Response) -> str:
+def message(response: Response) -> str:
     """Check the format of a Compute API error, and return its message."""
-    body = answer.json()
+    body = response.json()
     assert len(body) == 1, body
     (fault,) = body.values()
-    assert fault["code"] == answer.status_code
+    assert fault["code"] == response.status_code
     return str(fault["message"])
 
 

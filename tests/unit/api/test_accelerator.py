@@ -31,21 +31,21 @@ def api(tmp_path: Path) -> Iterator[Api]:
         yield opened
 
 
-def error_message(answer: Response, status: int) -> str:
-    assert answer.status_code == status, answer.text
-    return str(answer.json()["error_message"]["faultstring"])
+def error_message(response: Response, status: int) -> str:
+    assert response.status_code == status, response.text
+    return str(response.json()["error_message"]["faultstring"])
 
 
 def profile(api: Api, name: str = "infer", **more: Any) -> Any:
-    answer = api.post(f"{API}/device_profiles", json=[{"name": name, "groups": GROUPS, "description": None}], **more)
-    assert answer.status_code == 201, answer.text
-    return answer.json()
+    response = api.post(f"{API}/device_profiles", json=[{"name": name, "groups": GROUPS, "description": None}], **more)
+    assert response.status_code == 201, response.text
+    return response.json()
 
 
 def arq(api: Api, name: str = "infer", **more: Any) -> str:
-    answer = api.post(f"{API}/accelerator_requests", json={"device_profile_name": name}, **more)
-    assert answer.status_code == 201, answer.text
-    return str(answer.json()["arqs"][0]["uuid"])
+    response = api.post(f"{API}/accelerator_requests", json={"device_profile_name": name}, **more)
+    assert response.status_code == 201, response.text
+    return str(response.json()["arqs"][0]["uuid"])
 
 
 def patches(op: str = "add", **values: str) -> list[dict[str, str]]:
@@ -63,11 +63,11 @@ def test_versions(api: Api) -> None:
     document = api.get(API).json()
     assert (document["id"], document["min_version"], document["max_version"]) == ("v2", "2.0", "2.3")
     assert api.get("/accelerator").json()["versions"] == [document]
-    answer = api.get(f"{API}/devices", headers={"OpenStack-API-Version": "compute 2.1, accelerator 2.2"})
-    assert answer.headers["OpenStack-API-Version"] == "accelerator 2.2"
-    for asked in ("2.4", "3.0", "x"):
-        answer = api.get(f"{API}/devices", headers={"OpenStack-API-Version": f"accelerator {asked}"})
-        assert asked in error_message(answer, 406)
+    response = api.get(f"{API}/devices", headers={"OpenStack-API-Version": "compute 2.1, accelerator 2.2"})
+    assert response.headers["OpenStack-API-Version"] == "accelerator 2.2"
+    for version in ("2.4", "3.0", "x"):
+        response = api.get(f"{API}/devices", headers={"OpenStack-API-Version": f"accelerator {version}"})
+        assert version in error_message(response, 406)
 
 
 def test_profiles(api: Api) -> None:
@@ -112,8 +112,8 @@ def test_requests(api: Api) -> None:
     body = binding()
     server = body[2]["value"]
     assert api.patch(f"{API}/accelerator_requests", json={uuid_: body}).status_code == 202
-    asked = {"instance": server, "bind_state": "resolved"}
-    (found,) = api.get(f"{API}/accelerator_requests", params=asked).json()["arqs"]
+    query = {"instance": server, "bind_state": "resolved"}
+    (found,) = api.get(f"{API}/accelerator_requests", params=query).json()["arqs"]
     assert (found["state"], found["hostname"]) == ("BindFailed", "gpu1")  # there is no such provider
     removal = patches("remove", hostname="", device_rp_uuid="", instance_uuid="")
     assert api.patch(f"{API}/accelerator_requests/{uuid_}", json={uuid_: removal}).json()["state"] == "Unbound"
@@ -148,21 +148,21 @@ def test_projects_see_only_their_requests_and_only_a_service_binds_them(tmp_path
     eve, cyborg = accounts.add("eve", "pw", "physics", "reader"), accounts.add("nova", "pw", "services", "service")
     with open_api(tmp_path, [make_router], settings=accounts.settings) as api:
         profile(api, headers=root)
-        answer = api.post(f"{API}/device_profiles", json=[{"name": "b", "groups": GROUPS}], headers=ann)
-        assert "role admin" in error_message(answer, 403)
+        response = api.post(f"{API}/device_profiles", json=[{"name": "b", "groups": GROUPS}], headers=ann)
+        assert "role admin" in error_message(response, 403)
         mine, theirs = arq(api, headers=ann), arq(api, headers=bob)
         assert "role member" in error_message(
             api.post(f"{API}/accelerator_requests", json={"device_profile_name": "infer"}, headers=eve), 403
         )
-        seen = api.get(f"{API}/accelerator_requests", headers=ann).json()["arqs"]
-        assert [each["uuid"] for each in seen] == [mine]
+        visible = api.get(f"{API}/accelerator_requests", headers=ann).json()["arqs"]
+        assert [each["uuid"] for each in visible] == [mine]
         assert api.get(f"{API}/accelerator_requests/{theirs}", headers=ann).status_code == 404
         assert api.delete(f"{API}/accelerator_requests/{theirs}", headers=ann).status_code == 404
         for caller in (ann, root):
-            answer = api.patch(f"{API}/accelerator_requests", json={mine: binding()}, headers=caller)
-            assert "role service" in error_message(answer, 403)
-        answer = api.patch(f"{API}/accelerator_requests", json={mine: binding()}, headers=cyborg)
-        assert answer.status_code == 202
+            response = api.patch(f"{API}/accelerator_requests", json={mine: binding()}, headers=caller)
+            assert "role service" in error_message(response, 403)
+        response = api.patch(f"{API}/accelerator_requests", json={mine: binding()}, headers=cyborg)
+        assert response.status_code == 202
         assert "role service" in error_message(api.delete(f"{API}/accelerator_requests/{mine}", headers=ann), 403)
         assert api.get(API).status_code == 200
         assert api.get(f"{API}/devices").status_code == 401

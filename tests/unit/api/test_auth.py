@@ -87,10 +87,10 @@ def test_context_has_the_users_ids_roles_and_the_responses_request_id(api: Api) 
     ],
 )
 def test_invalid_credentials_get_401_with_a_basic_challenge(api: Api, headers: dict[str, str]) -> None:
-    answer = api.get("/jetbridge/v1/me", headers=headers)
-    assert answer.status_code == 401
-    assert answer.headers["www-authenticate"].startswith("Basic ")
-    assert answer.json()["error"]["message"]
+    response = api.get("/jetbridge/v1/me", headers=headers)
+    assert response.status_code == 401
+    assert response.headers["www-authenticate"].startswith("Basic ")
+    assert response.json()["error"]["message"]
 
 
 def test_a_wrong_password_is_refused_after_the_right_one_was_cached(api: Api) -> None:
@@ -149,10 +149,10 @@ def test_arbitrary_text_is_not_a_valid_token(text: str) -> None:
 def test_a_surrogate_nul_or_huge_password_gets_400_or_401(api: Api, user: str, password: str) -> None:
     user_of = {"name": user, "password": password, "domain": {"id": "default"}}
     body = {"auth": {"identity": {"methods": ["password"], "password": {"user": user_of}}}}
-    answer = api.post(
+    response = api.post(
         "/identity/v3/auth/tokens", content=json.dumps(body), headers={"Content-Type": "application/json"}
     )
-    assert answer.status_code in (400, 401)
+    assert response.status_code in (400, 401)
 
 
 @given(st.text(st.characters(codec="latin-1")) | st.text(st.characters(codec="latin-1")).map("Basic {}".format))

@@ -64,16 +64,16 @@ def test_no_input_makes_a_server_error(
 ) -> None:
     method, template = operation
     path = "/".join(_quoted(key) if part.startswith("{") else part for part in template.split("/"))
-    answer = shared.client.request(
+    response = shared.client.request(
         method,
         f"/compute/v2.1{path}",
         content=None if method == "GET" else json.dumps(body).encode(),
         headers={"OpenStack-API-Version": f"compute {version}", "Content-Type": "application/json"},
         params=[(_encodable(name), _encodable(value)) for name, value in query],
     )
-    assert answer.status_code < 500, answer.text
-    if answer.status_code >= 400:
-        assert message(answer)
+    assert response.status_code < 500, response.text
+    if response.status_code >= 400:
+        assert message(response)
 
 
 FILTERS = """all_tenants changes-since changes-before deleted flavor image limit locked marker name not-tags status
@@ -89,8 +89,8 @@ hypervisor_hostname_pattern reservation_id""".split()  # noqa: SIM905
 @settings(max_examples=300, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 def test_no_filter_makes_a_server_error(shared: Cloud, path: str, query: dict[str, str], version: str) -> None:
     params = {name: _encodable(value) for name, value in query.items()}
-    answer = shared.get(path.replace("{", "").replace("}", ""), params=params, version=version)
-    assert answer.status_code < 500, answer.text
+    result = shared.get(path.replace("{", "").replace("}", ""), params=params, version=version)
+    assert result.status_code < 500, result.text
 
 
 def _encodable(text: str) -> str:
@@ -121,18 +121,18 @@ def _quoted(text: str) -> str:
 def test_a_bad_body_is_refused_with_field_value_and_fix(
     shared: Cloud, content: bytes, content_type: str, expected: str
 ) -> None:
-    answer = shared.client.post("/compute/v2.1/flavors", content=content, headers={"Content-Type": content_type})
-    assert answer.status_code == 400
-    assert expected in message(answer)
+    response = shared.client.post("/compute/v2.1/flavors", content=content, headers={"Content-Type": content_type})
+    assert response.status_code == 400
+    assert expected in message(response)
 
 
 @pytest.mark.parametrize("field", ["name", "imageRef", "flavorRef", "key_name", "user_data", "availability_zone"])
 def test_a_lone_surrogate_in_a_server_field_is_refused(shared: Cloud, field: str) -> None:
     body = {"server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", field: "\ud800"}}
     content = json.dumps(body).encode()
-    answer = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
-    assert answer.status_code == 400
-    assert f"server.{field}" in message(answer)
+    response = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
+    assert response.status_code == 400
+    assert f"server.{field}" in message(response)
 
 
 def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared: Cloud) -> None:
@@ -140,10 +140,10 @@ def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared: Cloud) -> None:
     nic = {"uuid": "data", "fixed_ip": "fe80::1%\ud800"}
     body = {"server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": [nic]}}
     content = json.dumps(body).encode()
-    answer = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
-    assert answer.status_code == 400
-    assert "fixed_ip" in message(answer)
-    assert "remove the %" in message(answer)
+    response = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
+    assert response.status_code == 400
+    assert "fixed_ip" in message(response)
+    assert "remove the %" in message(response)
     assert shared.client.get(f"{PREFIX}/servers/detail").status_code == 200
 
 
@@ -160,36 +160,36 @@ def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared: Cloud) -> None:
 )
 def test_a_nul_in_a_stored_value_is_refused(shared: Cloud, path: str, body: dict[str, Any], named: str) -> None:
     """PostgreSQL cannot store NUL."""
-    answer = shared.ask("POST", path, body)
-    assert answer.status_code == 400
-    assert named in message(answer)
-    assert "NUL" in message(answer)
+    response = shared.request("POST", path, body)
+    assert response.status_code == 400
+    assert named in message(response)
+    assert "NUL" in message(response)
 
 
 def test_a_huge_body_is_refused(shared: Cloud) -> None:
     body = {"server": {"name": "a", "imageRef": IMAGE, "flavorRef": "1", "user_data": "A" * BODY_LIMIT}}
-    answer = shared.ask("POST", "/servers", body)
-    assert answer.status_code == 413
-    assert str(BODY_LIMIT) in message(answer)
+    response = shared.request("POST", "/servers", body)
+    assert response.status_code == 413
+    assert str(BODY_LIMIT) in message(response)
 
 
 def test_a_huge_body_without_a_declared_length_is_refused(shared: Cloud) -> None:
-    answer = shared.client.post("/compute/v2.1/servers", content=(b"x" * 65536 for _ in range(20)))
-    assert answer.status_code == 413
+    response = shared.client.post("/compute/v2.1/servers", content=(b"x" * 65536 for _ in range(20)))
+    assert response.status_code == 413
 
 
 @pytest.mark.parametrize("path", ["/os-networks", "/os-volumes", "/servers/x/os-nothing", "/nothing"])
 def test_resources_that_do_not_exist_are_404_in_json(shared: Cloud, path: str) -> None:
-    answer = shared.get(path)
-    assert answer.status_code == 404
-    assert "itemNotFound" in answer.json()
+    response = shared.get(path)
+    assert response.status_code == 404
+    assert "itemNotFound" in response.json()
 
 
 def test_a_wrong_method_names_the_right_ones(shared: Cloud) -> None:
-    answer = shared.ask("PUT", "/servers", {})
-    assert answer.status_code == 405
-    assert answer.headers["allow"] == "GET, POST"
-    assert "use GET, POST" in answer.json()["badMethod"]["message"]
+    response = shared.request("PUT", "/servers", {})
+    assert response.status_code == 405
+    assert response.headers["allow"] == "GET, POST"
+    assert "use GET, POST" in response.json()["badMethod"]["message"]
 
 
 @pytest.mark.parametrize(
@@ -210,9 +210,9 @@ def test_a_wrong_method_names_the_right_ones(shared: Cloud) -> None:
     ],
 )
 def test_errors_of_union_fields_use_json_type_names(shared: Cloud, body: dict[str, Any], words: str) -> None:
-    answer = shared.boot(**body)
-    assert answer.status_code == 400
-    assert f"Invalid input for field/attribute {words}" in message(answer)
+    response = shared.boot(**body)
+    assert response.status_code == 400
+    assert f"Invalid input for field/attribute {words}" in message(response)
 
 
 def test_a_list_that_is_too_long_is_refused_with_its_limit(shared: Cloud) -> None:
@@ -221,8 +221,10 @@ def test_a_list_that_is_too_long_is_refused_with_its_limit(shared: Cloud) -> Non
 
 def test_a_hint_that_is_neither_text_nor_a_list_is_refused(shared: Cloud) -> None:
     server = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-    answer = shared.ask("POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": 5}}, version="2.96")
-    assert "scheduler_hints.a. Value: 5. Input should be a valid string or a list." in message(answer)
+    response = shared.request(
+        "POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": 5}}, version="2.96"
+    )
+    assert "scheduler_hints.a. Value: 5. Input should be a valid string or a list." in message(response)
 
 
 def test_an_unexpected_error_gives_500_and_only_the_log_has_its_text(
@@ -232,14 +234,14 @@ def test_an_unexpected_error_gives_500_and_only_the_log_has_its_text(
         raise RuntimeError("secret detail")
 
     cloud.client.app.add_api_route("/compute/v2.1/broken", broken)  # type: ignore[attr-defined]
-    answer = cloud.get("/broken")
-    assert answer.status_code == 500
-    assert "secret" not in answer.text
-    assert answer.headers["x-compute-request-id"] in message(answer)
+    response = cloud.get("/broken")
+    assert response.status_code == 500
+    assert "secret" not in response.text
+    assert response.headers["x-compute-request-id"] in message(response)
     assert "secret detail" in caplog.text
 
 
 def test_every_response_has_a_request_id(shared: Cloud) -> None:
-    for answer in (shared.get("/flavors"), shared.get("/nothing"), shared.get("/flavors", version="9.9")):
-        assert answer.headers["x-openstack-request-id"].startswith("req-")
-        assert answer.headers["x-compute-request-id"] == answer.headers["x-openstack-request-id"]
+    for response in (shared.get("/flavors"), shared.get("/nothing"), shared.get("/flavors", version="9.9")):
+        assert response.headers["x-openstack-request-id"].startswith("req-")
+        assert response.headers["x-compute-request-id"] == response.headers["x-openstack-request-id"]

@@ -11,7 +11,7 @@ BOUND = "accelerator-request-bound"
 
 
 def post_events(cloud: Cloud, *events: dict[str, Any], version: str = "2.82") -> Any:
-    return cloud.ask("POST", "/os-server-external-events", {"events": list(events)}, version=version)
+    return cloud.request("POST", "/os-server-external-events", {"events": list(events)}, version=version)
 
 
 def waiting(cloud: Cloud, server: str) -> str:
@@ -33,8 +33,8 @@ def test_an_event_is_stored_with_its_request_and_sent_to_its_host(cloud: Cloud) 
     arq = waiting(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "completed"}
     for _ in range(2):  # it may be delivered twice
-        answer = post_events(cloud, event)
-        assert (answer.status_code, answer.json()) == (200, {"events": [{**event, "code": 200}]})
+        response = post_events(cloud, event)
+        assert (response.status_code, response.json()) == (200, {"events": [{**event, "code": 200}]})
     assert recorded_events(cloud, server) == ["completed"]
     woken = cloud.inbox.wait("external_event", 2)
     assert woken[0] == {"server_uuid": server, "name": BOUND, "tag": arq, "status": "completed"}
@@ -45,8 +45,8 @@ def test_an_in_progress_event_records_no_result(cloud: Cloud) -> None:
     server = cloud.booted()
     arq = waiting(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "in-progress"}
-    answer = post_events(cloud, event)
-    assert (answer.status_code, answer.json()) == (200, {"events": [{**event, "code": 200}]})
+    response = post_events(cloud, event)
+    assert (response.status_code, response.json()) == (200, {"events": [{**event, "code": 200}]})
     assert recorded_events(cloud, server) == [None]
     assert post_events(cloud, {**event, "status": "failed"}).status_code == 200
     assert recorded_events(cloud, server) == ["failed"]
@@ -61,10 +61,10 @@ def test_each_event_has_a_code_of_its_own(cloud: Cloud) -> None:
         {"name": BOUND, "server_uuid": other, "tag": "a"},
         {"name": "network-changed", "server_uuid": server},
     ]
-    answer = post_events(cloud, *events)
-    assert answer.status_code == 207
-    assert [event["code"] for event in answer.json()["events"]] == [400, 404, 200]
-    assert other not in cloud.ask("GET", "/servers").text
+    response = post_events(cloud, *events)
+    assert response.status_code == 207
+    assert [event["code"] for event in response.json()["events"]] == [400, 404, 200]
+    assert other not in cloud.request("GET", "/servers").text
     assert message(post_events(cloud, events[1])).startswith("No instances found")
 
 
@@ -76,6 +76,6 @@ def test_wrong_events_are_refused(cloud: Cloud) -> None:
         ({"name": BOUND, "server_uuid": "x"}, "2.82", "server_uuid"),
         ({"name": BOUND, "server_uuid": server, "status": "maybe"}, "2.82", "status"),
     ):
-        answer = post_events(cloud, body, version=version)
-        assert answer.status_code == 400
-        assert expected in message(answer)
+        response = post_events(cloud, body, version=version)
+        assert response.status_code == 400
+        assert expected in message(response)

@@ -17,27 +17,29 @@ CASES = yaml.safe_load((Path(__file__).parents[2] / "cases" / "flavor_extra_spec
 def test_extra_specs_are_checked_when_set(shared: Cloud, case: dict[str, Any]) -> None:
     flavor = shared.flavor(str(uuid.uuid4()))
     key, value, version = case["key"], case["value"], case["version"]
-    answer = shared.ask("POST", f"/flavors/{flavor}/os-extra_specs", {"extra_specs": {key: value}}, version=version)
+    response = shared.request(
+        "POST", f"/flavors/{flavor}/os-extra_specs", {"extra_specs": {key: value}}, version=version
+    )
     kept = shared.get(f"/flavors/{flavor}/os-extra_specs").json()["extra_specs"]
     if case.get("accepted"):
-        assert answer.json() == {"extra_specs": {key: value}}
+        assert response.json() == {"extra_specs": {key: value}}
         assert kept == {key: value}
     else:
-        assert answer.status_code == 400
+        assert response.status_code == 400
         for words in case["refused"]:
-            assert words in message(answer)
+            assert words in message(response)
         assert kept == {}
 
 
 def test_one_extra_spec_is_checked_too(cloud: Cloud) -> None:
     cloud.flavor("f")
     path = "/flavors/f/os-extra_specs/pci_passthrough:alias"
-    answer = cloud.ask("PUT", path, {"pci_passthrough:alias": "GPU"})
-    assert answer.status_code == 400
-    assert "'GPU'" in message(answer)
-    assert cloud.ask("PUT", path, {"pci_passthrough:alias": "GPU:1"}).json() == {"pci_passthrough:alias": "GPU:1"}
+    response = cloud.request("PUT", path, {"pci_passthrough:alias": "GPU"})
+    assert response.status_code == 400
+    assert "'GPU'" in message(response)
+    assert cloud.request("PUT", path, {"pci_passthrough:alias": "GPU:1"}).json() == {"pci_passthrough:alias": "GPU:1"}
     assert cloud.get(path).json() == {"pci_passthrough:alias": "GPU:1"}
-    assert cloud.ask("DELETE", path).status_code == 200
+    assert cloud.request("DELETE", path).status_code == 200
     assert cloud.get(path).status_code == 404
 
 
@@ -118,18 +120,18 @@ def test_a_flavor_has_the_fields_of_its_version(cloud: Cloud) -> None:
 
 def test_fields_of_newer_versions_are_refused_by_name(cloud: Cloud) -> None:
     body = {"flavor": {"name": "f", "ram": 1, "vcpus": 1, "disk": 0, "description": "x"}}
-    answer = cloud.ask("POST", "/flavors", body, version="2.54")
-    assert answer.status_code == 400
-    assert "'description'" in message(answer)
-    assert cloud.ask("POST", "/flavors", body, version="2.55").json()["flavor"]["description"] == "x"
+    response = cloud.request("POST", "/flavors", body, version="2.54")
+    assert response.status_code == 400
+    assert "'description'" in message(response)
+    assert cloud.request("POST", "/flavors", body, version="2.55").json()["flavor"]["description"] == "x"
 
 
 def test_name_and_id_are_unique(cloud: Cloud) -> None:
     cloud.flavor("f")
     for body in ({"name": "f", "id": "other"}, {"name": "other", "id": "f"}):
-        answer = cloud.ask("POST", "/flavors", {"flavor": {"ram": 1, "vcpus": 1, "disk": 0, **body}})
-        assert answer.status_code == 409
-        assert "already exists" in message(answer)
+        response = cloud.request("POST", "/flavors", {"flavor": {"ram": 1, "vcpus": 1, "disk": 0, **body}})
+        assert response.status_code == 409
+        assert "already exists" in message(response)
 
 
 @pytest.mark.parametrize(
@@ -156,14 +158,14 @@ def test_name_and_id_are_unique(cloud: Cloud) -> None:
 )
 def test_wrong_values_are_refused_by_name(shared: Cloud, field: str, value: object) -> None:
     body = {"name": "f", "ram": 1, "vcpus": 1, "disk": 0, field: value}
-    answer = shared.ask("POST", "/flavors", {"flavor": body})
-    assert answer.status_code == 400
-    assert field in message(answer)
+    response = shared.request("POST", "/flavors", {"flavor": body})
+    assert response.status_code == 400
+    assert field in message(response)
 
 
 def test_numbers_may_be_written_as_text_and_an_id_is_made(cloud: Cloud) -> None:
     body = {"name": "f", "ram": "512", "vcpus": "2", "disk": "0", "id": None}
-    made = cloud.ask("POST", "/flavors", {"flavor": body}).json()["flavor"]
+    made = cloud.request("POST", "/flavors", {"flavor": body}).json()["flavor"]
     assert (made["ram"], made["vcpus"], len(made["id"])) == (512, 2, 36)
 
 
@@ -187,24 +189,24 @@ def test_lists_filter_sort_and_page(cloud: Cloud) -> None:
 
 def test_unknown_query_parameters_are_refused_from_2_75(cloud: Cloud) -> None:
     assert cloud.get("/flavors?colour=red", version="2.74").status_code == 200
-    answer = cloud.get("/flavors?colour=red", version="2.75")
-    assert answer.status_code == 400
-    assert "'colour'" in message(answer)
+    response = cloud.get("/flavors?colour=red", version="2.75")
+    assert response.status_code == 400
+    assert "'colour'" in message(response)
 
 
 def test_only_the_description_can_be_updated_and_only_from_2_55(cloud: Cloud) -> None:
     cloud.flavor("f")
     body = {"flavor": {"description": "new"}}
-    assert cloud.ask("PUT", "/flavors/f", body, version="2.54").status_code == 404
-    assert cloud.ask("PUT", "/flavors/f", body, version="2.55").json()["flavor"]["description"] == "new"
-    assert cloud.ask("PUT", "/flavors/f", {"flavor": {"name": "g"}}, version="2.55").status_code == 400
-    assert cloud.ask("PUT", "/flavors/nope", body, version="2.55").status_code == 404
+    assert cloud.request("PUT", "/flavors/f", body, version="2.54").status_code == 404
+    assert cloud.request("PUT", "/flavors/f", body, version="2.55").json()["flavor"]["description"] == "new"
+    assert cloud.request("PUT", "/flavors/f", {"flavor": {"name": "g"}}, version="2.55").status_code == 400
+    assert cloud.request("PUT", "/flavors/nope", body, version="2.55").status_code == 404
 
 
 def test_delete_returns_202_and_then_404(cloud: Cloud) -> None:
     cloud.flavor("f")
-    assert cloud.ask("DELETE", "/flavors/f").status_code == 202
-    assert cloud.ask("DELETE", "/flavors/f").status_code == 404
+    assert cloud.request("DELETE", "/flavors/f").status_code == 202
+    assert cloud.request("DELETE", "/flavors/f").status_code == 404
 
 
 def test_private_flavors_are_visible_only_to_projects_with_access(tmp_path: Path) -> None:
@@ -212,8 +214,8 @@ def test_private_flavors_are_visible_only_to_projects_with_access(tmp_path: Path
     admin, guest = users.add("admin", "a", "admin", "admin"), users.add("guest", "g", "guests", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         body = {"name": "f", "id": "f", "ram": 1, "vcpus": 1, "disk": 0, "os-flavor-access:is_public": False}
-        assert cloud.ask("POST", "/flavors", {"flavor": body}, headers=guest).status_code == 403
-        assert cloud.ask("POST", "/flavors", {"flavor": body}, headers=admin).status_code == 200
+        assert cloud.request("POST", "/flavors", {"flavor": body}, headers=guest).status_code == 403
+        assert cloud.request("POST", "/flavors", {"flavor": body}, headers=admin).status_code == 200
         guests = cloud.client.get("/identity/v3/auth/projects", headers=guest).json()["projects"][0]["id"]
 
         assert cloud.get("/flavors/f", headers=guest).status_code == 404
@@ -221,23 +223,23 @@ def test_private_flavors_are_visible_only_to_projects_with_access(tmp_path: Path
         assert cloud.get("/flavors?is_public=None", headers=admin).json()["flavors"][0]["id"] == "f"
 
         grant = {"addTenantAccess": {"tenant": guests}}
-        granted = cloud.ask("POST", "/flavors/f/action", grant, headers=admin)
+        granted = cloud.request("POST", "/flavors/f/action", grant, headers=admin)
         assert granted.json() == {"flavor_access": [{"flavor_id": "f", "tenant_id": guests}]}
-        assert cloud.ask("POST", "/flavors/f/action", grant, headers=admin).status_code == 409
+        assert cloud.request("POST", "/flavors/f/action", grant, headers=admin).status_code == 409
         assert cloud.get("/flavors/f", headers=guest).status_code == 200
         assert cloud.get("/flavors", headers=guest).json()["flavors"][0]["id"] == "f"
         assert cloud.get("/flavors/f/os-flavor-access", headers=guest).status_code == 403
         specs = {"extra_specs": {"my:note": "x"}}
-        assert cloud.ask("POST", "/flavors/f/os-extra_specs", specs, headers=guest).status_code == 403
+        assert cloud.request("POST", "/flavors/f/os-extra_specs", specs, headers=guest).status_code == 403
 
         revoke = {"removeTenantAccess": {"tenant": guests}}
-        assert cloud.ask("POST", "/flavors/f/action", revoke, headers=admin).json() == {"flavor_access": []}
-        assert cloud.ask("POST", "/flavors/f/action", revoke, headers=admin).status_code == 404
-        assert cloud.ask("POST", "/flavors/f/action", {"resize": {}}, headers=admin).status_code == 400
+        assert cloud.request("POST", "/flavors/f/action", revoke, headers=admin).json() == {"flavor_access": []}
+        assert cloud.request("POST", "/flavors/f/action", revoke, headers=admin).status_code == 404
+        assert cloud.request("POST", "/flavors/f/action", {"resize": {}}, headers=admin).status_code == 400
 
 
 def test_public_flavors_have_no_access_list(cloud: Cloud) -> None:
     cloud.flavor("f")
     assert cloud.get("/flavors/f/os-flavor-access").status_code == 404
-    answer = cloud.ask("POST", "/flavors/f/action", {"addTenantAccess": {"tenant": "x"}}, version="2.7")
-    assert answer.status_code == 409
+    response = cloud.request("POST", "/flavors/f/action", {"addTenantAccess": {"tenant": "x"}}, version="2.7")
+    assert response.status_code == 409

@@ -48,9 +48,9 @@ def test_names_of_this_machine_are_served_on_loopback_whatever_the_port(tmp_path
 )
 def test_a_foreign_host_header_gets_403_on_loopback(tmp_path: Path, host: str) -> None:
     with open_api(tmp_path, [image.router]) as api:
-        answer = api.get("/image/v2/images", headers={"Host": host})
-        assert answer.status_code == 403
-        assert "Host" in answer.json()["message"]
+        response = api.get("/image/v2/images", headers={"Host": host})
+        assert response.status_code == 403
+        assert "Host" in response.json()["message"]
 
 
 @pytest.mark.parametrize(

@@ -114,46 +114,46 @@ def test_services_by_version(cloud: Cloud) -> None:
 def test_a_service_is_disabled_enabled_and_forced_down_by_uuid(cloud: Cloud) -> None:
     path = f"/os-services/{service(cloud)['id']}"
     off = {"status": "disabled", "disabled_reason": "broken fan"}
-    changed = cloud.ask("PUT", path, off, version="2.53").json()["service"]
+    changed = cloud.request("PUT", path, off, version="2.53").json()["service"]
     assert (changed["status"], changed["disabled_reason"]) == ("disabled", "broken fan")
     assert hypervisor(cloud, "2.88")["service"]["disabled_reason"] == "broken fan"
-    changed = cloud.ask("PUT", path, {"status": "enabled"}, version="2.53").json()["service"]
+    changed = cloud.request("PUT", path, {"status": "enabled"}, version="2.53").json()["service"]
     assert (changed["status"], changed["disabled_reason"]) == ("enabled", None)
-    down = cloud.ask("PUT", path, {"forced_down": True}, version="2.53").json()["service"]
+    down = cloud.request("PUT", path, {"forced_down": True}, version="2.53").json()["service"]
     assert (down["forced_down"], down["state"]) == (True, "down")
     for bad in ({}, {"status": "enabled", "disabled_reason": "x"}, {"status": "broken"}, {"colour": "red"}):
-        assert cloud.ask("PUT", path, bad, version="2.53").status_code == 400, bad
-    assert cloud.ask("PUT", path, off, version="2.52").status_code == 404
-    assert cloud.ask("PUT", "/os-services/nope", off, version="2.53").status_code == 404
+        assert cloud.request("PUT", path, bad, version="2.53").status_code == 400, bad
+    assert cloud.request("PUT", path, off, version="2.52").status_code == 404
+    assert cloud.request("PUT", "/os-services/nope", off, version="2.53").status_code == 404
     conductor = cloud.get("/os-services?binary=nova-conductor", version="2.53").json()["services"][0]["id"]
-    refused = cloud.ask("PUT", f"/os-services/{conductor}", off, version="2.53")
+    refused = cloud.request("PUT", f"/os-services/{conductor}", off, version="2.53")
     assert refused.status_code == 400
     assert "nova-conductor" in message(refused)
 
 
 def test_a_service_is_disabled_enabled_and_forced_down_by_host_before_2_53(cloud: Cloud) -> None:
     gpu = {"host": "gpu001", "binary": "nova-compute"}
-    answer = cloud.ask("PUT", "/os-services/disable", gpu).json()["service"]
-    assert answer == {**gpu, "status": "disabled"}
+    response = cloud.request("PUT", "/os-services/disable", gpu).json()["service"]
+    assert response == {**gpu, "status": "disabled"}
     reason = {**gpu, "disabled_reason": "why"}
-    assert cloud.ask("PUT", "/os-services/disable-log-reason", reason).json()["service"]["disabled_reason"] == "why"
-    assert cloud.ask("PUT", "/os-services/disable-log-reason", gpu).status_code == 400
-    assert cloud.ask("PUT", "/os-services/enable", gpu).json()["service"]["status"] == "enabled"
+    assert cloud.request("PUT", "/os-services/disable-log-reason", reason).json()["service"]["disabled_reason"] == "why"
+    assert cloud.request("PUT", "/os-services/disable-log-reason", gpu).status_code == 400
+    assert cloud.request("PUT", "/os-services/enable", gpu).json()["service"]["status"] == "enabled"
     forced = {**gpu, "forced_down": True}
-    assert cloud.ask("PUT", "/os-services/force-down", forced, version="2.10").status_code == 404
-    assert cloud.ask("PUT", "/os-services/force-down", forced, version="2.11").json()["service"]["forced_down"]
-    assert cloud.ask("PUT", "/os-services/disable", {**gpu, "host": "nope"}).status_code == 404
+    assert cloud.request("PUT", "/os-services/force-down", forced, version="2.10").status_code == 404
+    assert cloud.request("PUT", "/os-services/force-down", forced, version="2.11").json()["service"]["forced_down"]
+    assert cloud.request("PUT", "/os-services/disable", {**gpu, "host": "nope"}).status_code == 404
     for name in ("disable", "enable", "force-down"):
-        assert cloud.ask("PUT", f"/os-services/{name}", forced, version="2.53").status_code in (400, 404)
+        assert cloud.request("PUT", f"/os-services/{name}", forced, version="2.53").status_code in (400, 404)
 
 
 def test_only_dead_services_can_be_deleted(cloud: Cloud) -> None:
     path = f"/os-services/{service(cloud)['id']}"
-    assert cloud.ask("DELETE", path, version="2.53").status_code == 409
+    assert cloud.request("DELETE", path, version="2.53").status_code == 409
     cloud.database.write(lambda conn: service_rows.withdraw(conn, "test"))
-    assert cloud.ask("DELETE", path, version="2.53").status_code == 204
-    assert cloud.ask("DELETE", path, version="2.53").status_code == 404
-    assert cloud.ask("DELETE", "/os-services/nope").status_code == 404
+    assert cloud.request("DELETE", path, version="2.53").status_code == 204
+    assert cloud.request("DELETE", path, version="2.53").status_code == 404
+    assert cloud.request("DELETE", "/os-services/nope").status_code == 404
 
 
 # --- lists -----------------------------------------------------------------------------------------
@@ -183,7 +183,7 @@ def test_there_are_no_limits_by_default(cloud: Cloud) -> None:
     quota = cloud.get("/os-quota-sets/p", version="2.96").json()["quota_set"]
     assert (quota["id"], quota["instances"]) == ("p", -1)
     assert "floating_ips" not in quota
-    assert cloud.ask("PUT", "/os-quota-sets/p", {"quota_set": {"cores": 1}}).status_code == 200
+    assert cloud.request("PUT", "/os-quota-sets/p", {"quota_set": {"cores": 1}}).status_code == 200
 
 
 def test_usage_is_by_the_hours_between_launch_and_end(cloud: Cloud) -> None:
@@ -193,25 +193,25 @@ def test_usage_is_by_the_hours_between_launch_and_end(cloud: Cloud) -> None:
     cloud.become(gone, launched_at=datetime(2026, 1, 1, 9))
     cloud.database.write(lambda conn: servers.soft_delete(conn, gone, now=datetime(2026, 1, 1, 14)))
 
-    def asked(start: int, end: int, **more: str) -> dict[str, Any]:
+    def usage_between(start: int, end: int, **more: str) -> dict[str, Any]:
         when = {"start": f"2026-01-01T{start:02}:00:00.000001", "end": f"2026-01-01T{end:02}:00:00.000001"}
-        answer = cloud.get(f"/os-simple-tenant-usage/{ADMIN_ID}", params={**when, **more}, version="2.75")
-        assert answer.status_code == 200, answer.text
-        usage: dict[str, Any] = answer.json()["tenant_usage"]
+        response = cloud.get(f"/os-simple-tenant-usage/{ADMIN_ID}", params={**when, **more}, version="2.75")
+        assert response.status_code == 200, response.text
+        usage: dict[str, Any] = response.json()["tenant_usage"]
         return usage
 
-    usage = asked(10, 16)
+    usage = usage_between(10, 16)
     assert {each["instance_id"]: (round(each["hours"], 3), each["state"]) for each in usage["server_usages"]} == {
         kept: (4.0, "building"),
         gone: (4.0, "terminated"),
     }
     totals = [usage[f"total_{name}"] for name in ("hours", "vcpus_usage", "memory_mb_usage", "local_gb_usage")]
     assert [round(total, 3) for total in totals] == [8, 24, 8192, 56]
-    assert [each["instance_id"] for each in asked(15, 16)["server_usages"]] == [kept]
-    assert asked(7, 8) == {}
+    assert [each["instance_id"] for each in usage_between(15, 16)["server_usages"]] == [kept]
+    assert usage_between(7, 8) == {}
     first, second = sorted((kept, gone))
-    assert [each["instance_id"] for each in asked(10, 16, limit="1")["server_usages"]] == [first]
-    assert [each["instance_id"] for each in asked(10, 16, marker=first)["server_usages"]] == [second]
+    assert [each["instance_id"] for each in usage_between(10, 16, limit="1")["server_usages"]] == [first]
+    assert [each["instance_id"] for each in usage_between(10, 16, marker=first)["server_usages"]] == [second]
     listed = cloud.get("/os-simple-tenant-usage?start=2026-01-01T10:00:00&end=2026-01-01T16:00:00").json()
     assert [(each["tenant_id"], round(each["total_hours"])) for each in listed["tenant_usages"]] == [(ADMIN_ID, 8)]
     backwards = cloud.get("/os-simple-tenant-usage?start=2026-01-02T10:00:00&end=2026-01-01T16:00:00")
@@ -232,8 +232,8 @@ def test_project_usage_is_visible_only_to_its_members_and_admins(tmp_path: Path,
     admin, ann = users.add("admin", "a", "admin", "admin"), users.add("ann", "a", "physics", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
 
-        def status(project: str, who: dict[str, str]) -> int:
-            return cloud.client.get(path.format(project=project), headers=who).status_code
+        def status(project: str, headers: dict[str, str]) -> int:
+            return cloud.client.get(path.format(project=project), headers=headers).status_code
 
         assert status("other", admin) == 200
         assert status("other", ann) == code

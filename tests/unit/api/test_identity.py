@@ -33,9 +33,9 @@ PHYSICS = {"project": {"name": "physics", "domain": {"id": "default"}}}
 
 
 def token_of(api: Api, user: dict[str, Any] = ANN) -> str:
-    answer = api.post(TOKENS, json=password(user))
-    assert answer.status_code == 201, answer.text
-    return str(answer.headers["x-subject-token"])
+    response = api.post(TOKENS, json=password(user))
+    assert response.status_code == 201, response.text
+    return str(response.headers["x-subject-token"])
 
 
 def test_discovery_needs_no_password(api: Api) -> None:
@@ -46,9 +46,9 @@ def test_discovery_needs_no_password(api: Api) -> None:
 
 
 def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
-    answer = api.post(TOKENS, json=password(ANN, PHYSICS))
-    assert answer.status_code == 201
-    token = answer.json()["token"]
+    response = api.post(TOKENS, json=password(ANN, PHYSICS))
+    assert response.status_code == 201
+    token = response.json()["token"]
     assert (token["user"]["name"], token["project"]["name"]) == ("ann", "physics")
     assert [role["name"] for role in token["roles"]] == ["member", "reader"]
     urls = {entry["type"]: entry["endpoints"][0]["url"] for entry in token["catalog"]}
@@ -59,7 +59,7 @@ def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
         "network": f"{URL}/network",
         "accelerator": f"{URL}/accelerator/v2",
     }
-    headers = {"X-Auth-Token": answer.headers["x-subject-token"]}
+    headers = {"X-Auth-Token": response.headers["x-subject-token"]}
     assert api.get("/image/v2/images", headers=headers).status_code == 200
 
 
@@ -93,10 +93,10 @@ def test_login_works_by_user_id_and_by_token(api: Api) -> None:
     ],
 )
 def test_tokens_are_refused_in_keystones_shape(api: Api, body: Any, status: int) -> None:
-    answer = api.post(TOKENS, json=body)
-    assert answer.status_code == status
-    assert answer.json()["error"]["code"] == status
-    assert "x-subject-token" not in answer.headers
+    response = api.post(TOKENS, json=body)
+    assert response.status_code == status
+    assert response.json()["error"]["code"] == status
+    assert "x-subject-token" not in response.headers
 
 
 def test_a_revoked_token_gets_401(api: Api) -> None:
@@ -118,9 +118,9 @@ def test_only_admins_validate_or_revoke_other_users_tokens(api: Api) -> None:
 
 
 def names(api: Api, path: str, key: str, token: str) -> list[str]:
-    answer = api.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token})
-    assert answer.status_code == 200, answer.text
-    return [each["name"] for each in answer.json()[key]]
+    response = api.get(f"/identity/v3/{path}", headers={"X-Auth-Token": token})
+    assert response.status_code == 200, response.text
+    return [each["name"] for each in response.json()[key]]
 
 
 def test_admins_see_everybody_others_themselves(api: Api) -> None:
@@ -147,7 +147,7 @@ def test_identity_lists_need_authentication(api: Api, path: str) -> None:
 
 def test_without_authentication_any_password_gives_an_admins_token(tmp_path: Path) -> None:
     with open_api(tmp_path, [identity.router]) as api:
-        answer = api.post(TOKENS, json=password({"name": "who", "password": "ever"}, {"project": {"name": "any"}}))
-        assert answer.status_code == 201
-        assert answer.json()["token"]["project"]["id"] == ADMIN_ID
+        response = api.post(TOKENS, json=password({"name": "who", "password": "ever"}, {"project": {"name": "any"}}))
+        assert response.status_code == 201
+        assert response.json()["token"]["project"]["id"] == ADMIN_ID
         assert names(api, "projects", "projects", "whatever") == ["admin"]

@@ -30,9 +30,9 @@ def accounts(tmp_path: Path) -> PasswordFile:
 
 def create(api: Api, headers: dict[str, str] | None = None, **body: Any) -> str:
     given = {"name": "i", "disk_format": "raw", "container_format": "bare", **body}
-    answer = api.post(IMAGES, json=given, headers=headers)
-    assert answer.status_code == 201, answer.text
-    return str(answer.json()["id"])
+    response = api.post(IMAGES, json=given, headers=headers)
+    assert response.status_code == 201, response.text
+    return str(response.json()["id"])
 
 
 def upload(api: Api, image_id: str, data: bytes, headers: dict[str, str] | None = None) -> Any:
@@ -46,9 +46,9 @@ def patch(api: Api, image_id: str, *operations: Any, headers: dict[str, str] | N
 
 
 def test_discovery_is_a_300_with_versions_that_clients_follow(api: Api) -> None:
-    answer = api.get("/image")
-    assert answer.status_code == 300
-    current = answer.json()["versions"][0]
+    response = api.get("/image")
+    assert response.status_code == 300
+    current = response.json()["versions"][0]
     assert (current["id"], current["status"]) == ("v2.9", "CURRENT")
     assert current["links"][0]["href"] == "http://127.0.0.1:8774/image/v2/"
 
@@ -77,16 +77,16 @@ def test_an_upload_may_exceed_the_body_limit_of_other_requests(api: Api) -> None
 )
 def test_an_upload_in_the_wrong_format_is_a_400_and_the_image_stays_queued(api: Api, data: bytes, words: str) -> None:
     image_id = create(api)
-    answer = upload(api, image_id, data)
-    assert answer.status_code == 400
-    assert words in answer.json()["message"]
+    response = upload(api, image_id, data)
+    assert response.status_code == 400
+    assert words in response.json()["message"]
     assert api.get(f"{IMAGES}/{image_id}").json()["status"] == "queued"
 
 
 def test_upload_of_another_media_type_is_a_415(api: Api) -> None:
-    answer = api.put(f"{IMAGES}/{create(api)}/file", content=b"x", headers={"Content-Type": "application/json"})
-    assert answer.status_code == 415
-    assert "application/octet-stream" in answer.json()["message"]
+    response = api.put(f"{IMAGES}/{create(api)}/file", content=b"x", headers={"Content-Type": "application/json"})
+    assert response.status_code == 415
+    assert "application/octet-stream" in response.json()["message"]
 
 
 @pytest.mark.parametrize(
@@ -115,16 +115,16 @@ def test_upload_of_another_media_type_is_a_415(api: Api) -> None:
 def test_an_invalid_create_names_the_field_value_and_fix(
     api: Api, body: dict[str, Any], status: int, words: list[str]
 ) -> None:
-    answer = api.post(IMAGES, json=body)
-    assert answer.status_code == status
-    assert [word for word in words if word not in answer.json()["message"]] == []
+    response = api.post(IMAGES, json=body)
+    assert response.status_code == status
+    assert [word for word in words if word not in response.json()["message"]] == []
 
 
 @pytest.mark.parametrize("content", [b"", b"[]", b"{", b"null", b'{"name": "\\ud800"}', b"\xff"])
 def test_a_malformed_body_is_a_400(api: Api, content: bytes) -> None:
-    answer = api.post(IMAGES, content=content, headers={"Content-Type": "application/json"})
-    assert answer.status_code == 400
-    assert answer.json()["message"]
+    response = api.post(IMAGES, content=content, headers={"Content-Type": "application/json"})
+    assert response.status_code == 400
+    assert response.json()["message"]
 
 
 def test_id_that_is_taken_is_a_409(api: Api) -> None:
@@ -134,7 +134,7 @@ def test_id_that_is_taken_is_a_409(api: Api) -> None:
 
 def test_patch_sets_replaces_and_removes(api: Api) -> None:
     image_id = create(api, a="1", b="2")
-    answer = patch(
+    response = patch(
         api,
         image_id,
         {"op": "replace", "path": "/name", "value": "new"},
@@ -144,7 +144,7 @@ def test_patch_sets_replaces_and_removes(api: Api) -> None:
         {"op": "replace", "path": "/tags", "value": ["t"]},
         {"op": "add", "path": "/with~1slash", "value": "x"},
     )
-    assert answer.status_code == 200, answer.text
+    assert response.status_code == 200, response.text
     shown = api.get(f"{IMAGES}/{image_id}").json()
     assert {key: shown.get(key) for key in ("name", "a", "b", "c", "tags", "with/slash")} == {
         "name": "new",
@@ -182,9 +182,9 @@ def test_patch_of_another_media_type_is_a_415(api: Api) -> None:
 
 
 def names(api: Api, query: str = "", headers: dict[str, str] | None = None) -> list[str]:
-    answer = api.get(f"{IMAGES}?{query}", headers=headers)
-    assert answer.status_code == 200, answer.text
-    return [each["name"] for each in answer.json()["images"]]
+    response = api.get(f"{IMAGES}?{query}", headers=headers)
+    assert response.status_code == 200, response.text
+    return [each["name"] for each in response.json()["images"]]
 
 
 def test_list_filters(api: Api) -> None:
@@ -223,9 +223,9 @@ def test_list_comes_in_pages_that_follow_each_other(api: Api) -> None:
      "protected=maybe", "size_min=x", "created_at=gt:2020"],
 )  # fmt: skip
 def test_an_invalid_query_is_a_400_that_names_the_parameter(api: Api, query: str) -> None:
-    answer = api.get(f"{IMAGES}?{query}")
-    assert answer.status_code == 400
-    assert query.partition("=")[0].removeprefix("sort=") in answer.json()["message"] or "sort" in query
+    response = api.get(f"{IMAGES}?{query}")
+    assert response.status_code == 400
+    assert query.partition("=")[0].removeprefix("sort=") in response.json()["message"] or "sort" in query
 
 
 def test_projects_see_their_own_public_and_community_images(tmp_path: Path, accounts: PasswordFile) -> None:
@@ -263,23 +263,23 @@ def test_a_reader_sees_the_projects_images_and_changes_none(tmp_path: Path, acco
     with open_api(tmp_path, [image.router], settings=accounts.settings) as api:
         image_id = create(api, ann)
         assert api.get(f"{IMAGES}/{image_id}", headers=eve).status_code == 200
-        for answer in (
+        for response in (
             api.post(IMAGES, json={"name": "mine"}, headers=eve),
             patch(api, image_id, {"op": "replace", "path": "/name", "value": "x"}, headers=eve),
             upload(api, image_id, b"x", eve),
             api.put(f"{IMAGES}/{image_id}/tags/x", headers=eve),
             api.delete(f"{IMAGES}/{image_id}", headers=eve),
         ):
-            assert answer.status_code == 403
-            assert "it needs the role member" in answer.json()["message"]
+            assert response.status_code == 403
+            assert "it needs the role member" in response.json()["message"]
         assert api.get(f"{IMAGES}/{image_id}", headers=ann).json()["status"] == "queued"
 
 
 @pytest.mark.parametrize("body", [{"a": "x\x00"}, {"x\x00": "a"}, {"name": "\x00"}, {"tags": ["\x00"]}])
 def test_a_nul_character_is_refused(api: Api, body: dict[str, Any]) -> None:
-    answer = api.post(IMAGES, json=body)
-    assert answer.status_code == 400
-    assert "NUL character" in answer.json()["message"]
+    response = api.post(IMAGES, json=body)
+    assert response.status_code == 400
+    assert "NUL character" in response.json()["message"]
 
 
 def test_an_upload_whose_client_goes_away_leaves_the_image_queued_and_no_traceback(
@@ -325,9 +325,9 @@ def test_schemas_are_published(api: Api, name: str) -> None:
 
 @pytest.mark.parametrize("key", ["nope", "11111111-2222-4333-8444-555555555555", "..%2f..%2fetc%2fpasswd", "%00"])
 def test_images_that_do_not_exist_are_a_404_in_glances_shape(api: Api, key: str) -> None:
-    answer = api.get(f"{IMAGES}/{key}")
-    assert answer.status_code in (400, 404)
-    assert set(answer.json()) == {"message", "code", "title"}
+    response = api.get(f"{IMAGES}/{key}")
+    assert response.status_code in (400, 404)
+    assert set(response.json()) == {"message", "code", "title"}
 
 
 def test_protected_image_is_deleted_only_after_it_is_unprotected(api: Api) -> None:

@@ -83,9 +83,9 @@ def test_the_version_needs_no_authentication(tmp_path: Path, accounts: PasswordF
     ],
 )
 def test_errors_are_json_with_code_and_message(api: Api, path: str, code: int, words: str) -> None:
-    answer = api.get(path)
-    assert answer.status_code == code
-    error = answer.json()["error"]
+    response = api.get(path)
+    assert response.status_code == code
+    error = response.json()["error"]
     assert error["code"]
     assert words in error["message"]
 
@@ -94,16 +94,16 @@ def test_errors_are_json_with_code_and_message(api: Api, path: str, code: int, w
     "address", ["bogus", "0000:3b:zz.0", "10000:e1:00.0", "3b:00.0", "0000:3b:00.9", "\N{PILE OF POO}"]
 )
 def test_a_malformed_pci_address_is_refused_with_an_example(api: Api, address: str) -> None:
-    answer = api.post(f"/jetbridge/v1/hosts/h/devices/{quote(address)}/clean")
-    assert answer.status_code == 400
-    assert f"{address!r} is not a PCI address" in answer.json()["error"]["message"]
-    assert "0000:3b:00.0" in answer.json()["error"]["message"]
+    response = api.post(f"/jetbridge/v1/hosts/h/devices/{quote(address)}/clean")
+    assert response.status_code == 400
+    assert f"{address!r} is not a PCI address" in response.json()["error"]["message"]
+    assert "0000:3b:00.0" in response.json()["error"]["message"]
 
 
 def test_reload_without_a_fleet_names_the_fleet_option(api: Api) -> None:
-    answer = api.post("/jetbridge/v1/fleet/reload")
-    assert answer.status_code == 400
-    assert "--fleet" in answer.json()["error"]["message"]
+    response = api.post("/jetbridge/v1/fleet/reload")
+    assert response.status_code == 400
+    assert "--fleet" in response.json()["error"]["message"]
 
 
 class Computes:
@@ -149,9 +149,9 @@ def test_reload_changes_nothing_when_one_process_refuses_the_file(api: Api) -> N
     computes = Computes(api)
     computes.add("p1", ["h1"], served=["h1"], answer={})
     computes.add("p2", ["h2"], served=["h2"], answer={"error": "Host h2: nonsense"})
-    answer = api.post("/jetbridge/v1/fleet/reload")
-    assert answer.status_code == 400
-    assert "Host h2: nonsense" in answer.json()["error"]["message"]
+    response = api.post("/jetbridge/v1/fleet/reload")
+    assert response.status_code == 400
+    assert "Host h2: nonsense" in response.json()["error"]["message"]
     assert computes.asked == [("p1", True), ("p2", True)]
 
 
@@ -166,8 +166,8 @@ def test_network_discovery(api: Api) -> None:
 
 @pytest.mark.parametrize("collection", ["subnets", "security-groups", "routers", "floatingips"])
 def test_unsupported_network_collections_are_empty(api: Api, collection: str) -> None:
-    answer = api.get(f"/network/v2.0/{collection}")
-    assert answer.json() == {collection.replace("-", "_"): []}
+    response = api.get(f"/network/v2.0/{collection}")
+    assert response.json() == {collection.replace("-", "_"): []}
     assert api.get(f"/network/v2.0/{collection}/x").status_code == 404
 
 
@@ -178,8 +178,8 @@ def test_hosts_are_listed_in_name_order(tmp_path: Path) -> None:
 
 
 def test_devices_can_be_filtered_by_condition(api: Api) -> None:
-    answer = api.get("/jetbridge/v1/devices?status=lost")
-    assert (answer.status_code, answer.json()) == (200, {"devices": []})
+    response = api.get("/jetbridge/v1/devices?status=lost")
+    assert (response.status_code, response.json()) == (200, {"devices": []})
 
 
 def test_status_shows_whether_placement_is_reachable(tmp_path: Path) -> None:
@@ -191,8 +191,8 @@ def test_status_shows_whether_placement_is_reachable(tmp_path: Path) -> None:
             "reported": 0,
             "waiting": 0,
         }
-    away = Settings(placement_endpoint_override="http://root:secret@127.0.0.1:1")
-    client = PlacementClient(Transport(placement_adapter(away)))
+    unreachable = Settings(placement_endpoint_override="http://root:secret@127.0.0.1:1")
+    client = PlacementClient(Transport(placement_adapter(unreachable)))
     (tmp_path / "other").mkdir()
     with open_api(tmp_path / "other", [status.router], placement=client) as api:
         result = api.get("/jetbridge/v1/status").json()["placement"]

@@ -15,7 +15,7 @@ FINGERPRINT = "0f:a2:0a:d7:38:3e:65:45:08:6b:63:84:1c:ff:dc:ba"  # as `ssh-keyge
 
 
 def make(cloud: Cloud, *, version: str = "2.1", headers: Any = None, **pair: Any) -> Any:
-    return cloud.ask("POST", "/os-keypairs", {"keypair": {"name": "k", **pair}}, version=version, headers=headers)
+    return cloud.request("POST", "/os-keypairs", {"keypair": {"name": "k", **pair}}, version=version, headers=headers)
 
 
 def test_an_imported_key_is_stored(cloud: Cloud) -> None:
@@ -52,9 +52,9 @@ def test_ecdsa_and_rsa_keys_are_accepted(cloud: Cloud, key: Any) -> None:
 
 @pytest.mark.parametrize("key", ["nonsense", "ssh-rsa", "ssh-rsa !!!", "ssh-ed25519 AAAA", "-----BEGIN RSA", " ", ""])
 def test_an_invalid_public_key_is_refused(cloud: Cloud, key: str) -> None:
-    answer = make(cloud, public_key=key)
-    assert answer.status_code == 400
-    assert "public_key" in message(answer)
+    response = make(cloud, public_key=key)
+    assert response.status_code == 400
+    assert "public_key" in message(response)
 
 
 def test_names_types_and_versions(cloud: Cloud) -> None:
@@ -69,9 +69,9 @@ def test_names_types_and_versions(cloud: Cloud) -> None:
     missing = make(cloud, name="y", version="2.92")
     assert missing.status_code == 400
     assert "'public_key' is a required property" in message(missing)
-    assert cloud.ask("DELETE", "/os-keypairs/k").status_code == 202
-    assert cloud.ask("DELETE", "/os-keypairs/a@b.c", version="2.2").status_code == 204
-    assert cloud.ask("DELETE", "/os-keypairs/k").status_code == cloud.get("/os-keypairs/k").status_code == 404
+    assert cloud.request("DELETE", "/os-keypairs/k").status_code == 202
+    assert cloud.request("DELETE", "/os-keypairs/a@b.c", version="2.2").status_code == 204
+    assert cloud.request("DELETE", "/os-keypairs/k").status_code == cloud.get("/os-keypairs/k").status_code == 404
 
 
 def test_pages(cloud: Cloud) -> None:
@@ -94,8 +94,8 @@ def test_keys_belong_to_users(tmp_path: Path) -> None:
         path = f"/os-keypairs/k?user_id={made['user_id']}"
         assert cloud.get(path, version="2.10", headers=bob).status_code == 403
         assert cloud.get(path, version="2.10", headers=admin).json()["keypair"]["user_id"] == made["user_id"]
-        assert cloud.ask("DELETE", path, version="2.10", headers=bob).status_code == 403
-        assert cloud.ask("DELETE", path, version="2.10", headers=admin).status_code == 204
+        assert cloud.request("DELETE", path, version="2.10", headers=bob).status_code == 403
+        assert cloud.request("DELETE", path, version="2.10", headers=admin).status_code == 204
         other = {"name": "n", "public_key": ED25519, "user_id": made["user_id"]}
         assert make(cloud, **other, version="2.10", headers=bob).status_code == 403
         assert make(cloud, **other, version="2.9", headers=admin).status_code == 400

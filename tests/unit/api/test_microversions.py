@@ -66,11 +66,11 @@ def test_minor_versions_compare_numerically() -> None:
 @pytest.mark.parametrize("version", ["2.1", "2.37", "2.47", "2.79", "2.96"])
 def test_every_response_has_its_version_in_both_headers(shared: Cloud, version: str) -> None:
     for path in ("/flavors", "/nothing"):
-        answer = shared.get(path, version=version)
-        assert answer.headers[NEW] == f"compute {version}"
-        assert answer.headers[OLD] == version
-        assert NEW in answer.headers["vary"].lower()
-        assert OLD in answer.headers["vary"].lower()
+        response = shared.get(path, version=version)
+        assert response.headers[NEW] == f"compute {version}"
+        assert response.headers[OLD] == version
+        assert NEW in response.headers["vary"].lower()
+        assert OLD in response.headers["vary"].lower()
 
 
 def test_the_older_header_alone_is_enough(shared: Cloud) -> None:
@@ -117,7 +117,7 @@ def test_variants_of_a_field_never_overlap_and_leave_no_gap_between_them() -> No
                 assert after.since == before.until + 1, (view, name)
 
 
-def test_shape_keeps_what_the_version_and_the_caller_may_see() -> None:
+def test_shape_keeps_the_fields_that_the_version_and_the_caller_allow() -> None:
     full = {"flavor@ref": 1, "flavor@embedded": 2, "OS-EXT-SRV-ATTR:host": "h", "locked": True, "name": "n"}
     assert shape("server", full, Version(2, 1), lambda rule: False) == {"flavor": 1, "name": "n"}
     newest = shape("server", full, MAXIMUM, lambda rule: True)

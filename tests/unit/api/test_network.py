@@ -28,16 +28,16 @@ def api(tmp_path: Path) -> Iterator[Api]:
         yield opened
 
 
-def error_message(answer: Any, status: int = 400) -> str:
-    assert answer.status_code == status, answer.text
-    return str(answer.json()["NeutronError"]["message"])
+def error_message(response: Any, status: int = 400) -> str:
+    assert response.status_code == status, response.text
+    return str(response.json()["NeutronError"]["message"])
 
 
 def make_port(api: Api, **more: Any) -> dict[str, Any]:
     api.post("/network/v2.0/networks", json={"network": VLAN})
-    answer = api.post("/network/v2.0/ports", json={"port": {"network_id": network_id("data"), **more}})
-    assert answer.status_code == 201, answer.text
-    made: dict[str, Any] = answer.json()["port"]
+    response = api.post("/network/v2.0/ports", json={"port": {"network_id": network_id("data"), **more}})
+    assert response.status_code == 201, response.text
+    made: dict[str, Any] = response.json()["port"]
     return made
 
 
@@ -134,15 +134,15 @@ def test_an_invalid_port_is_refused_with_the_field(api: Api, changes: dict[str, 
 def test_a_profile_with_nan_or_surrogates_is_refused_and_ports_still_list(api: Api, value: str) -> None:
     make_port(api)
     text = f'{{"port": {{"network_id": "{network_id("data")}", "binding:profile": {{"a": {value}}}}}}}'
-    answer = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
-    assert "binding:profile" in error_message(answer)
+    response = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
+    assert "binding:profile" in error_message(response)
     assert len(api.get("/network/v2.0/ports").json()["ports"]) == 1
 
 
 def test_an_ipv6_zone_index_is_refused_and_ports_still_list(api: Api) -> None:
     text = f'{{"port": {{"network_id": "{network_id("data")}", "fixed_ips": [{{"ip_address": "fe80::1%\\ud800"}}]}}}}'
-    answer = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
-    assert "fixed_ips.0.ip_address" in error_message(answer)
+    response = api.post("/network/v2.0/ports", content=text, headers={"Content-Type": "application/json"})
+    assert "fixed_ips.0.ip_address" in error_message(response)
     assert api.get("/network/v2.0/ports").json() == {"ports": []}
 
 
@@ -158,8 +158,8 @@ def test_provider_and_binding_fields_are_only_for_admins(tmp_path: Path) -> None
         )
         shared = {**VLAN, "shared": True}
         made = api.post("/network/v2.0/networks", json={"network": shared}, auth=root).json()["network"]
-        seen = api.get(f"/network/v2.0/networks/{made['id']}", auth=ann).json()["network"]
-        assert not [name for name in seen if name.startswith("provider:")]
+        visible = api.get(f"/network/v2.0/networks/{made['id']}", auth=ann).json()["network"]
+        assert not [name for name in visible if name.startswith("provider:")]
         profile = {"network_id": made["id"], "binding:profile": {"trusted": "true"}}
         assert "binding:profile" in error_message(
             api.post("/network/v2.0/ports", json={"port": profile}, auth=ann), 403

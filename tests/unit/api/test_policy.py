@@ -30,9 +30,9 @@ def test_overrides_apply_without_a_restart_and_outlast_a_broken_file(tmp_path):
             assert cloud.get("/os-hypervisors", headers=eve).status_code == 200
             assert cloud.get(path, headers=operator).status_code == 200
             assert cloud.get("/os-services").status_code == 403
-            assert cloud.ask("DELETE", path, headers=bob).status_code == 403
-        assert cloud.ask("DELETE", path).status_code == 204
-        assert cloud.ask("POST", f"{path}/action", {"lock": None}, headers=eve).status_code == 202
+            assert cloud.request("DELETE", path, headers=bob).status_code == 403
+        assert cloud.request("DELETE", path).status_code == 204
+        assert cloud.request("POST", f"{path}/action", {"lock": None}, headers=eve).status_code == 202
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud
 
 
 def act(cloud: Cloud, server_id: str, body: Any, **more: Any) -> Any:
-    return cloud.ask("POST", f"/servers/{server_id}/action", body, **more)
+    return cloud.request("POST", f"/servers/{server_id}/action", body, **more)
 
 
 @pytest.fixture
@@ -41,13 +41,13 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
     cloud: Cloud, running: str, body: Any, before: VmState, method: str, task: str, payload: dict[str, Any]
 ) -> None:
     cloud.become(running, vm_state=before)
-    answer = act(cloud, running, body)
-    assert (answer.status_code, answer.content) == (202, b"")
+    response = act(cloud, running, body)
+    assert (response.status_code, response.content) == (202, b"")
     assert cloud.inbox.wait(method) == [{"server_uuid": running, **payload}]
-    assert [topic for topic, name, *_ in cloud.arrived() if name == method] == ["gpu001"]
+    assert [topic for topic, name, *_ in cloud.handled_messages() if name == method] == ["gpu001"]
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] == task
     history = cloud.get(f"/servers/{running}/os-instance-actions").json()["instanceActions"]
-    assert history[0]["request_id"] == answer.headers["x-openstack-request-id"]
+    assert history[0]["request_id"] == response.headers["x-openstack-request-id"]
 
 
 @pytest.mark.parametrize(
@@ -68,10 +68,10 @@ def test_an_action_in_the_wrong_state_is_409(
     cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, expected: str
 ) -> None:
     cloud.become(running, vm_state=vm_state, task_state=task_state)
-    answer = act(cloud, running, body)
-    assert answer.status_code == 409
-    assert "conflictingRequest" in answer.json()
-    assert expected.replace("ID", running) in message(answer)
+    response = act(cloud, running, body)
+    assert response.status_code == 409
+    assert "conflictingRequest" in response.json()
+    assert expected.replace("ID", running) in message(response)
 
 
 def test_a_hard_reboot_is_allowed_during_a_soft_reboot(cloud: Cloud, running: str) -> None:
@@ -86,18 +86,18 @@ def test_a_server_that_never_had_a_host_can_only_be_deleted(cloud: Cloud) -> Non
     for body in ({"os-stop": None}, {"reboot": {"type": "HARD"}}):
         assert act(cloud, server_id, body).status_code == 409
     assert act(cloud, server_id, {"os-getConsoleOutput": {}}).status_code == 409
-    assert cloud.ask("DELETE", f"/servers/{server_id}").status_code == 204
+    assert cloud.request("DELETE", f"/servers/{server_id}").status_code == 204
 
 
 def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
     cloud: Cloud, running: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     cloud.services.bus.withdraw("compute", server="gpu001")
-    answer = act(cloud, running, {"os-stop": None})
-    assert answer.status_code == 503
-    assert "openstack compute service list" in message(answer)
+    response = act(cloud, running, {"os-stop": None})
+    assert response.status_code == 503
+    assert "openstack compute service list" in message(response)
     assert "Traceback" not in caplog.text
-    assert "gpu001" in message(answer)
+    assert "gpu001" in message(response)
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] is None
     with cloud.database.read() as conn:
         assert actions.of_server(conn, running)[0].message == "Error"
@@ -122,19 +122,22 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
 def test_an_unknown_or_malformed_action_is_400_with_the_cause(
     cloud: Cloud, running: str, body: Any, expected: str
 ) -> None:
-    answer = act(cloud, running, body)
-    assert answer.status_code == 400
-    assert expected in message(answer)
-    assert len(cloud.arrived()) == 1  # only the message of the boot
+    response = act(cloud, running, body)
+    assert response.status_code == 400
+    assert expected in message(response)
+    assert len(cloud.handled_messages()) == 1  # only the message of the boot
 
 
 @pytest.mark.parametrize(
-    ("asked", "length"), [({}, None), (None, None), ({"length": 5}, 5), ({"length": "5"}, 5), ({"length": -1}, None)]
+    ("requested", "length"),
+    [({}, None), (None, None), ({"length": 5}, 5), ({"length": "5"}, 5), ({"length": -1}, None)],
 )
-def test_console_output_is_fetched_from_the_host(cloud: Cloud, running: str, asked: Any, length: int | None) -> None:
-    answer = act(cloud, running, {"os-getConsoleOutput": asked})
-    assert answer.json() == {"output": "booted\n"}
-    assert answer.status_code == 200
+def test_console_output_is_fetched_from_the_host(
+    cloud: Cloud, running: str, requested: Any, length: int | None
+) -> None:
+    response = act(cloud, running, {"os-getConsoleOutput": requested})
+    assert response.json() == {"output": "booted\n"}
+    assert response.status_code == 200
     assert cloud.inbox.wait("console_output") == [{"server_uuid": running, "length": length}]
 
 
@@ -143,9 +146,9 @@ def test_locks(tmp_path: Path) -> None:
     admin, alice = users.add("admin", "a", "admin", "admin"), users.add("alice", "a", "red", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
-        cloud.ask("POST", "/flavors", {"flavor": flavor}, headers=admin)
+        cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin)
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-        made = cloud.ask("POST", "/servers", {"server": body}, version="2.96", headers=alice)
+        made = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
         server_id = made.json()["server"]["id"]
         cloud.active(server_id)
 
@@ -156,14 +159,14 @@ def test_locks(tmp_path: Path) -> None:
         assert (shown["locked"], shown["locked_reason"]) == (True, "audit")
         for refused in (
             act(cloud, server_id, {"os-stop": None}, headers=alice),
-            cloud.ask("DELETE", f"/servers/{server_id}", headers=alice),
-            cloud.ask("POST", f"/servers/{server_id}/metadata", {"metadata": {}}, headers=alice),
+            cloud.request("DELETE", f"/servers/{server_id}", headers=alice),
+            cloud.request("POST", f"/servers/{server_id}/metadata", {"metadata": {}}, headers=alice),
         ):
             assert refused.status_code == 409
             assert "locked" in message(refused)
         assert act(cloud, server_id, {"os-stop": None}, headers=admin).status_code == 202
         assert act(cloud, server_id, {"unlock": None}, headers=alice).status_code == 202
-        assert cloud.ask("DELETE", f"/servers/{server_id}", headers=alice).status_code == 204
+        assert cloud.request("DELETE", f"/servers/{server_id}", headers=alice).status_code == 204
 
 
 def test_history_by_version(cloud: Cloud, running: str) -> None:
@@ -200,45 +203,45 @@ def test_history_by_version(cloud: Cloud, running: str) -> None:
 
 def test_metadata(cloud: Cloud, running: str) -> None:
     path = f"/servers/{running}/metadata"
-    assert cloud.ask("POST", path, {"metadata": {"a": "1"}}).json() == {"metadata": {"a": "1"}}
-    assert cloud.ask("POST", path, {"metadata": {"b": "2"}}).json() == {"metadata": {"a": "1", "b": "2"}}
-    assert cloud.ask("PUT", f"{path}/a", {"meta": {"a": "3"}}).json() == {"meta": {"a": "3"}}
+    assert cloud.request("POST", path, {"metadata": {"a": "1"}}).json() == {"metadata": {"a": "1"}}
+    assert cloud.request("POST", path, {"metadata": {"b": "2"}}).json() == {"metadata": {"a": "1", "b": "2"}}
+    assert cloud.request("PUT", f"{path}/a", {"meta": {"a": "3"}}).json() == {"meta": {"a": "3"}}
     assert cloud.get(f"{path}/a").json() == {"meta": {"a": "3"}}
-    assert cloud.ask("PUT", path, {"metadata": {"c": "4"}}).json() == {"metadata": {"c": "4"}}
-    assert cloud.ask("DELETE", f"{path}/c").status_code == 204
+    assert cloud.request("PUT", path, {"metadata": {"c": "4"}}).json() == {"metadata": {"c": "4"}}
+    assert cloud.request("DELETE", f"{path}/c").status_code == 204
     assert cloud.get(path).json() == {"metadata": {}}
-    assert cloud.get(f"{path}/c").status_code == cloud.ask("DELETE", f"{path}/c").status_code == 404
+    assert cloud.get(f"{path}/c").status_code == cloud.request("DELETE", f"{path}/c").status_code == 404
     for body in ({"meta": {"other": "x"}}, {"meta": {}}, {"meta": {"a": "1", "b": "2"}}, {"meta": {"a": 1}}):
-        assert cloud.ask("PUT", f"{path}/a", body).status_code == 400, body
+        assert cloud.request("PUT", f"{path}/a", body).status_code == 400, body
 
 
 def test_tags(cloud: Cloud, running: str) -> None:
     path, version = f"/servers/{running}/tags", "2.26"
     assert cloud.get(path, version="2.25").status_code == 404
-    assert cloud.ask("PUT", path, {"tags": ["b", "a"]}, version=version).json() == {"tags": ["a", "b"]}
-    assert cloud.ask("PUT", f"{path}/c", version=version).status_code == 201
-    assert cloud.ask("PUT", f"{path}/c", version=version).status_code == 204
+    assert cloud.request("PUT", path, {"tags": ["b", "a"]}, version=version).json() == {"tags": ["a", "b"]}
+    assert cloud.request("PUT", f"{path}/c", version=version).status_code == 201
+    assert cloud.request("PUT", f"{path}/c", version=version).status_code == 204
     assert cloud.get(f"{path}/c", version=version).status_code == 204
-    assert cloud.ask("DELETE", f"{path}/c", version=version).status_code == 204
+    assert cloud.request("DELETE", f"{path}/c", version=version).status_code == 204
     assert cloud.get(f"{path}/c", version=version).status_code == 404
-    assert cloud.ask("DELETE", f"{path}/c", version=version).status_code == 404
-    assert cloud.ask("PUT", f"{path}/{'x' * 61}", version=version).status_code == 400
-    cloud.ask("PUT", path, {"tags": [str(number) for number in range(50)]}, version=version)
-    assert cloud.ask("PUT", f"{path}/one-more", version=version).status_code == 400
-    assert cloud.ask("DELETE", path, version=version).status_code == 204
+    assert cloud.request("DELETE", f"{path}/c", version=version).status_code == 404
+    assert cloud.request("PUT", f"{path}/{'x' * 61}", version=version).status_code == 400
+    cloud.request("PUT", path, {"tags": [str(number) for number in range(50)]}, version=version)
+    assert cloud.request("PUT", f"{path}/one-more", version=version).status_code == 400
+    assert cloud.request("DELETE", path, version=version).status_code == 204
     assert cloud.get(path, version=version).json() == {"tags": []}
 
 
 @pytest.mark.parametrize(
-    ("path", "answer"),
+    ("path", "response"),
     [
         ("os-volume_attachments", {"volumeAttachments": []}),
         ("os-security-groups", {"security_groups": []}),
         ("ips", {"addresses": {}}),
     ],
 )
-def test_lists_that_are_always_empty(cloud: Cloud, running: str, path: str, answer: Any) -> None:
-    assert cloud.get(f"/servers/{running}/{path}").json() == answer
+def test_lists_that_are_always_empty(cloud: Cloud, running: str, path: str, response: Any) -> None:
+    assert cloud.get(f"/servers/{running}/{path}").json() == response
     assert cloud.get(f"/servers/nope/{path}").status_code == 404
 
 
@@ -246,11 +249,11 @@ def test_lists_that_are_always_empty(cloud: Cloud, running: str, path: str, answ
 def test_an_unsupported_action_names_an_alternative_and_the_device_profile(cloud: Cloud, action: str) -> None:
     cloud.flavor("plain")
     server = cloud.booted("plain")
-    assert ". Use " in message(cloud.ask("POST", f"/servers/{server}/action", {action: None}))
+    assert ". Use " in message(cloud.request("POST", f"/servers/{server}/action", {action: None}))
     flavor = Flavor(0, "f", "f", 1, 512, 1, extra_specs={"accel:device_profile": "infer"})
     with_one = server_row("s", flavor=flavor, project_id=ADMIN_ID)
     cloud.database.write(lambda conn: servers.create(conn, with_one))
-    answer = cloud.ask("POST", f"/servers/{with_one.uuid}/action", {action: None})
-    assert answer.status_code == 400
+    response = cloud.request("POST", f"/servers/{with_one.uuid}/action", {action: None})
+    assert response.status_code == 400
     for words in (action, with_one.uuid, "'infer'"):
-        assert words in message(answer)
+        assert words in message(response)

@@ -21,9 +21,9 @@ OTHER_IMAGE = "22222222-2222-4333-8444-555555555555"
 
 def test_the_request_spec_is_stored_before_scheduling(cloud: Cloud) -> None:
     cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:2", "hw:numa_nodes": "1"}, vcpus=2)
-    answer = cloud.boot("gpu", metadata={"k": "v"}, tags=["t"], description="d")
-    server_id = answer.json()["server"]["id"]
-    assert answer.headers["location"].endswith(f"/compute/v2.1/servers/{server_id}")
+    response = cloud.boot("gpu", metadata={"k": "v"}, tags=["t"], description="d")
+    server_id = response.json()["server"]["id"]
+    assert response.headers["location"].endswith(f"/compute/v2.1/servers/{server_id}")
     assert cloud.inbox.wait("build_servers") == [{"server_uuids": [server_id]}]
 
     with cloud.database.read() as conn:
@@ -37,18 +37,18 @@ def test_the_request_spec_is_stored_before_scheduling(cloud: Cloud) -> None:
     assert spec.numa_topology is not None
     assert len(spec.numa_topology.cells) == 1
     assert (server.metadata, server.tags, server.display_description) == ({"k": "v"}, ("t",), "d")
-    request_id = answer.headers["x-openstack-request-id"]
+    request_id = response.headers["x-openstack-request-id"]
     assert server.request_id == action.request_id == request_id
     assert cloud.inbox.messages[0][3].request_id == request_id
 
 
 def test_an_unknown_alias_is_refused_at_boot_by_name(cloud: Cloud) -> None:
     cloud.flavor("typo", {"pci_passthrough:alias": "GPUU:1"})
-    answer = cloud.boot("typo")
-    assert answer.status_code == 400
-    assert "GPUU" in message(answer)
+    response = cloud.boot("typo")
+    assert response.status_code == 400
+    assert "GPUU" in message(response)
     assert cloud.get("/servers").json()["servers"] == []
-    assert cloud.arrived() == []
+    assert cloud.handled_messages() == []
 
 
 @pytest.mark.parametrize("value", ["gpu", "gpu:x", "gpu:0", "gpu:-1"])
@@ -57,19 +57,19 @@ def test_a_malformed_alias_in_a_stored_flavor_is_refused_at_boot(cloud: Cloud, v
     """The flavor API refuses such values, but an edited or older database may hold one."""
     cloud.flavor("old", {"pci_passthrough:alias": "GPU:1"})
     cloud.database.write(lambda conn: flavors.set_extra_specs(conn, "old", {"pci_passthrough:alias": value}))
-    answer = cloud.boot("old", version=version)
-    assert answer.status_code == 400
-    assert repr(value) in message(answer)
-    assert "NAME:COUNT" in message(answer)
+    response = cloud.boot("old", version=version)
+    assert response.status_code == 400
+    assert repr(value) in message(response)
+    assert "NAME:COUNT" in message(response)
     assert cloud.get("/servers").json()["servers"] == []
 
 
 def test_policies_of_flavor_and_image_that_differ_are_403(cloud: Cloud) -> None:
     put_image(cloud.services, OTHER_IMAGE, properties={"hw_pci_numa_affinity_policy": "required"})
     cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1", "hw:pci_numa_affinity_policy": "preferred"})
-    answer = cloud.boot("gpu", imageRef=OTHER_IMAGE)
-    assert answer.status_code == 403
-    assert "preferred" in message(answer)
+    response = cloud.boot("gpu", imageRef=OTHER_IMAGE)
+    assert response.status_code == 403
+    assert "preferred" in message(response)
 
 
 def test_the_images_numa_policy_applies_to_the_pci_requests(cloud: Cloud) -> None:
@@ -83,15 +83,15 @@ def test_the_images_numa_policy_applies_to_the_pci_requests(cloud: Cloud) -> Non
 
 def test_a_topology_that_cannot_be_built_is_400(cloud: Cloud) -> None:
     cloud.flavor("odd", {"hw:numa_nodes": "3"}, vcpus=2)
-    answer = cloud.boot("odd")
-    assert answer.status_code == 400
-    assert "hw:numa_nodes" in message(answer)
+    response = cloud.boot("odd")
+    assert response.status_code == 400
+    assert "hw:numa_nodes" in message(response)
 
 
 def test_many_servers_of_one_request(cloud: Cloud) -> None:
     cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
-    answer = cloud.boot("gpu", min_count=2, max_count=3, return_reservation_id=True)
-    reservation = answer.json()["reservation_id"]
+    response = cloud.boot("gpu", min_count=2, max_count=3, return_reservation_id=True)
+    reservation = response.json()["reservation_id"]
     (payload,) = cloud.inbox.wait("build_servers")
     uuids = payload["server_uuids"]
     with cloud.database.read() as conn:
@@ -122,11 +122,11 @@ def test_networks_become_nics_with_their_own_addresses(cloud: Cloud) -> None:
 def test_networks_by_microversion(cloud: Cloud) -> None:
     cloud.flavor()
     body: dict[str, Any] = {"name": "web", "imageRef": IMAGE, "flavorRef": "small"}
-    assert cloud.ask("POST", "/servers", {"server": body}, version="2.36").status_code == 202
-    missing = cloud.ask("POST", "/servers", {"server": body}, version="2.37")
+    assert cloud.request("POST", "/servers", {"server": body}, version="2.36").status_code == 202
+    missing = cloud.request("POST", "/servers", {"server": body}, version="2.37")
     assert missing.status_code == 400
     assert "'networks' is a required property" in message(missing)
-    words = cloud.ask("POST", "/servers", {"server": {**body, "networks": "none"}}, version="2.36")
+    words = cloud.request("POST", "/servers", {"server": {**body, "networks": "none"}}, version="2.36")
     assert words.status_code == 400
 
 
@@ -194,10 +194,10 @@ def test_networks_by_microversion(cloud: Cloud) -> None:
 def test_an_invalid_create_is_400_with_the_cause_and_stores_nothing(
     shared: Cloud, more: dict[str, Any], expected: str
 ) -> None:
-    answer = shared.boot(**more)
-    assert answer.status_code == 400
-    assert expected in message(answer)
-    assert shared.arrived() == []
+    response = shared.boot(**more)
+    assert response.status_code == 400
+    assert expected in message(response)
+    assert shared.handled_messages() == []
     assert shared.get("/servers").json() == {"servers": []}
 
 
@@ -240,9 +240,9 @@ def test_malformed_or_unsupported_hints_are_refused(cloud: Cloud, hint: str) -> 
         "server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"},
         "OS-SCH-HNT:scheduler_hints": {hint: "x"},
     }
-    answer = cloud.ask("POST", "/servers", body, version="2.96")
-    assert answer.status_code == 400
-    assert hint in message(answer)
+    response = cloud.request("POST", "/servers", body, version="2.96")
+    assert response.status_code == 400
+    assert hint in message(response)
 
 
 def test_a_flavors_request_groups_are_stored_in_the_request_spec(cloud: Cloud) -> None:
@@ -275,16 +275,16 @@ def test_the_socket_policy_requires_the_socket_affinity_trait(
 
 def test_a_non_numeric_resource_amount_is_refused_with_its_key(cloud: Cloud) -> None:
     cloud.flavor(specs={"resources:VGPU": "many"})
-    answer = cloud.boot()
-    assert answer.status_code == 400
-    assert "'many' for extra spec resources:VGPU" in message(answer)
+    response = cloud.boot()
+    assert response.status_code == 400
+    assert "'many' for extra spec resources:VGPU" in message(response)
 
 
 def test_a_missing_ambiguous_or_unreadable_device_profile_is_refused(cloud: Cloud) -> None:
     cloud.flavor(specs={"accel:device_profile": "fast"})
-    answer = cloud.boot()
-    assert answer.status_code == 400
-    assert "[cyborg]endpoint_override" in message(answer)
+    response = cloud.boot()
+    assert response.status_code == 400
+    assert "[cyborg]endpoint_override" in message(response)
     with fake_cyborg() as cyborg:
         cloud.client.app.state.services = replace(cloud.services, accelerator_client=cyborg.client)  # type: ignore[attr-defined]
         for status, content, expected in (
@@ -293,10 +293,10 @@ def test_a_missing_ambiguous_or_unreadable_device_profile_is_refused(cloud: Clou
             (500, {}, "invalid response"),
         ):
             cyborg.answer = lambda request, found=(status, content): found  # type: ignore[misc]
-            answer = cloud.boot()
-            assert answer.status_code == 400
-            assert expected in message(answer)
-            assert "'fast'" in message(answer)
+            response = cloud.boot()
+            assert response.status_code == 400
+            assert expected in message(response)
+            assert "'fast'" in message(response)
     assert cloud.get("/servers").json()["servers"] == []
 
 
@@ -322,7 +322,7 @@ def test_custom_scheduler_hints_are_stored(cloud: Cloud) -> None:
         "server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"},
         "os:scheduler_hints": {"rack": "r1", "near": ["a", "b"]},
     }
-    server_id = cloud.ask("POST", "/servers", body, version="2.96").json()["server"]["id"]
+    server_id = cloud.request("POST", "/servers", body, version="2.96").json()["server"]["id"]
     with cloud.database.read() as conn:
         assert request_specs.get(conn, server_id).hints == {"rack": ("r1",), "near": ("a", "b")}
 
@@ -350,10 +350,10 @@ def test_only_admins_name_hosts(tmp_path: Path) -> None:
     admin, guest = users.add("admin", "a", "admin", "admin"), users.add("guest", "g", "guests", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         flavor = {"name": "small", "id": "small", "ram": 1, "vcpus": 1, "disk": 1}
-        assert cloud.ask("POST", "/flavors", {"flavor": flavor}, headers=admin).status_code == 200
+        assert cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin).status_code == 200
         for where in ({"availability_zone": "nova:gpu001"}, {"host": "gpu001"}):
             body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none", **where}
-            assert cloud.ask("POST", "/servers", {"server": body}, version="2.96", headers=guest).status_code == 403
+            assert cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=guest).status_code == 403
 
 
 @pytest.mark.parametrize(
@@ -368,9 +368,9 @@ def test_only_admins_name_hosts(tmp_path: Path) -> None:
 def test_the_image_must_fit_the_flavor(cloud: Cloud, image: dict[str, Any], expected: str) -> None:
     put_image(cloud.services, OTHER_IMAGE, **image)
     cloud.flavor()
-    answer = cloud.boot(imageRef=OTHER_IMAGE)
-    assert answer.status_code == 400
-    assert expected in message(answer)
+    response = cloud.boot(imageRef=OTHER_IMAGE)
+    assert response.status_code == 400
+    assert expected in message(response)
 
 
 def test_a_root_disk_of_0_is_as_large_as_the_image(cloud: Cloud) -> None:
@@ -385,16 +385,16 @@ def test_another_projects_private_image_is_not_found(tmp_path: Path) -> None:
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         put_image(cloud.services, OTHER_IMAGE, visibility=Visibility.PRIVATE)
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
-        cloud.ask("POST", "/flavors", {"flavor": flavor}, headers=admin)
+        cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin)
         body = {"name": "web", "imageRef": OTHER_IMAGE, "flavorRef": "small", "networks": "none"}
-        answer = cloud.ask("POST", "/servers", {"server": body}, version="2.96", headers=guest)
-        assert answer.status_code == 400
-        assert "could not be found" in message(answer)
+        response = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=guest)
+        assert response.status_code == 400
+        assert "could not be found" in message(response)
 
 
 def test_key_user_data_and_config_drive_reach_the_server(cloud: Cloud) -> None:
     cloud.flavor()
-    key = cloud.ask("POST", "/os-keypairs", {"keypair": {"name": "k"}}).json()["keypair"]
+    key = cloud.request("POST", "/os-keypairs", {"keypair": {"name": "k"}}).json()["keypair"]
     data = base64.b64encode(b"#!/bin/sh\n").decode()
     server_id = cloud.booted(key_name="k", user_data=data, config_drive=True)
     with cloud.database.read() as conn:
@@ -409,8 +409,8 @@ def test_key_user_data_and_config_drive_reach_the_server(cloud: Cloud) -> None:
 def test_a_boot_without_a_conductor_is_503_and_leaves_the_server_in_error(cloud: Cloud) -> None:
     cloud.flavor()
     cloud.services.bus.withdraw("conductor")
-    answer = cloud.boot()
-    assert answer.status_code == 503
+    response = cloud.boot()
+    assert response.status_code == 503
     (server,) = cloud.get("/servers/detail").json()["servers"]
     assert server["status"] == "ERROR"
     assert "conductor" in server["fault"]["message"]

@@ -13,9 +13,9 @@ from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud, put_image
 
 
 def names(cloud: Cloud, query: str = "", **more: Any) -> list[str]:
-    answer = cloud.get(f"/servers{query}", **more)
-    assert answer.status_code == 200, answer.text
-    return [server["name"] for server in answer.json()["servers"]]
+    response = cloud.get(f"/servers{query}", **more)
+    assert response.status_code == 200, response.text
+    return [server["name"] for server in response.json()["servers"]]
 
 
 # --- show ------------------------------------------------------------------------------------------
@@ -58,7 +58,7 @@ def test_a_server_has_the_fields_of_its_version(cloud: Cloud, minor: int) -> Non
 def test_the_flavor_stays_as_it_was_at_boot(cloud: Cloud) -> None:
     cloud.flavor("f")
     server_id = cloud.booted("f")
-    assert cloud.ask("DELETE", "/flavors/f").status_code == 202
+    assert cloud.request("DELETE", "/flavors/f").status_code == 202
     assert cloud.get(f"/servers/{server_id}", version="2.47").json()["server"]["flavor"]["original_name"] == "f"
 
 
@@ -210,9 +210,9 @@ def test_pages(cloud: Cloud) -> None:
     ],
 )
 def test_invalid_filters_are_400(shared: Cloud, query: str) -> None:
-    answer = shared.get(f"/servers{query}", version="2.37")
-    assert answer.status_code == 400
-    assert message(answer)
+    response = shared.get(f"/servers{query}", version="2.37")
+    assert response.status_code == 400
+    assert message(response)
 
 
 def test_unknown_statuses_and_filters_by_version(cloud: Cloud) -> None:
@@ -221,9 +221,9 @@ def test_unknown_statuses_and_filters_by_version(cloud: Cloud) -> None:
     assert names(cloud, "?status=FLYING", version="2.37") == []
     assert cloud.get("/servers?status=FLYING", version="2.38").status_code == 400
     assert names(cloud, "?colour=red", version="2.74") == ["web"]
-    answer = cloud.get("/servers?colour=red", version="2.75")
-    assert answer.status_code == 400
-    assert "'colour'" in message(answer)
+    response = cloud.get("/servers?colour=red", version="2.75")
+    assert response.status_code == 400
+    assert "'colour'" in message(response)
 
 
 # --- projects --------------------------------------------------------------------------------------
@@ -235,10 +235,10 @@ def test_another_projects_server_is_not_found(tmp_path: Path) -> None:
     alice, bob = users.add("alice", "a", "red", "member"), users.add("bob", "b", "blue", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
-        assert cloud.ask("POST", "/flavors", {"flavor": flavor}, headers=admin).status_code == 200
+        assert cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin).status_code == 200
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-        answer = cloud.ask("POST", "/servers", {"server": body}, version="2.96", headers=alice)
-        server_id = answer.json()["server"]["id"]
+        response = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
+        server_id = response.json()["server"]["id"]
 
         for method, path, sent in (
             ("GET", "", None),
@@ -254,7 +254,7 @@ def test_another_projects_server_is_not_found(tmp_path: Path) -> None:
             ("GET", "/os-instance-actions", None),
             ("GET", "/os-interface", None),
         ):
-            refused = cloud.ask(method, f"/servers/{server_id}{path}", sent, version="2.96", headers=bob)
+            refused = cloud.request(method, f"/servers/{server_id}{path}", sent, version="2.96", headers=bob)
             assert refused.status_code == 404, (method, path)
 
         assert names(cloud, headers=alice) == ["web"]
@@ -279,9 +279,9 @@ def test_only_admins_see_the_details_of_an_internal_fault(tmp_path: Path) -> Non
     admin, alice = users.add("admin", "a", "admin", "admin"), users.add("alice", "a", "red", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
-        cloud.ask("POST", "/flavors", {"flavor": flavor}, headers=admin)
+        cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin)
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-        made = cloud.ask("POST", "/servers", {"server": body}, version="2.96", headers=alice)
+        made = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
         server_id = made.json()["server"]["id"]
         cloud.become(server_id, vm_state=VmState.ERROR, task_state=None)
         cloud.database.write(lambda conn: faults.add(conn, server_id, 500, "m", details="gpu001: secret"))
@@ -296,26 +296,26 @@ def test_name_description_and_hostname_change(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
     path = f"/servers/{server_id}"
-    assert cloud.ask("PUT", path, {"server": {"name": "new"}}).json()["server"]["name"] == "new"
+    assert cloud.request("PUT", path, {"server": {"name": "new"}}).json()["server"]["name"] == "new"
     body = {"server": {"description": "d"}}
-    assert cloud.ask("PUT", path, body, version="2.18").status_code == 400
-    assert cloud.ask("PUT", path, body, version="2.19").json()["server"]["description"] == "d"
-    cleared = cloud.ask("PUT", path, {"server": {"description": None}}, version="2.96").json()["server"]
+    assert cloud.request("PUT", path, body, version="2.18").status_code == 400
+    assert cloud.request("PUT", path, body, version="2.19").json()["server"]["description"] == "d"
+    cleared = cloud.request("PUT", path, {"server": {"description": None}}, version="2.96").json()["server"]
     assert cleared["description"] is None
-    named = cloud.ask("PUT", path, {"server": {"hostname": "h"}}, version="2.90").json()["server"]
+    named = cloud.request("PUT", path, {"server": {"hostname": "h"}}, version="2.90").json()["server"]
     assert named["OS-EXT-SRV-ATTR:hostname"] == "h"
-    assert cloud.ask("PUT", path, {"server": {"hostname": "a.b"}}, version="2.93").status_code == 400
-    assert cloud.ask("PUT", path, {"server": {"hostname": "a.b"}}, version="2.94").status_code == 200
+    assert cloud.request("PUT", path, {"server": {"hostname": "a.b"}}, version="2.93").status_code == 400
+    assert cloud.request("PUT", path, {"server": {"hostname": "a.b"}}, version="2.94").status_code == 200
     for bad in ({"name": None}, {"name": ""}, {"status": "ACTIVE"}, {"accessIPv4": "1.2.3"}):
-        assert cloud.ask("PUT", path, {"server": bad}, version="2.96").status_code == 400, bad
+        assert cloud.request("PUT", path, {"server": bad}, version="2.96").status_code == 400, bad
 
 
 def test_an_update_returns_the_whole_server_from_2_75(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
     body = {"server": {"name": "new"}}
-    old = cloud.ask("PUT", f"/servers/{server_id}", body, version="2.74").json()["server"]
-    new = cloud.ask("PUT", f"/servers/{server_id}", body, version="2.75").json()["server"]
+    old = cloud.request("PUT", f"/servers/{server_id}", body, version="2.74").json()["server"]
+    new = cloud.request("PUT", f"/servers/{server_id}", body, version="2.75").json()["server"]
     shown = cloud.get(f"/servers/{server_id}", version="2.75").json()["server"]
     assert "OS-EXT-STS:vm_state" not in old
     assert set(new) == set(shown)
@@ -325,12 +325,12 @@ def test_delete_is_cast_once_accepted_and_may_be_repeated(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
     for _ in range(2):
-        assert cloud.ask("DELETE", f"/servers/{server_id}").status_code == 204
+        assert cloud.request("DELETE", f"/servers/{server_id}").status_code == 204
     assert cloud.inbox.wait("delete_server", 2) == [{"server_uuid": server_id}] * 2
     with cloud.database.read() as conn:
         assert servers.get(conn, server_id).task_state is TaskState.DELETING
         assert actions.of_server(conn, server_id)[0].action == "delete"
-    assert cloud.ask("DELETE", "/servers/nope").status_code == 404
+    assert cloud.request("DELETE", "/servers/nope").status_code == 404
 
 
 def test_deleted_servers_are_listed_for_admins_and_keep_their_history(cloud: Cloud) -> None:

@@ -47,13 +47,13 @@ def api(recorder: Recorder) -> TestClient:
     return TestClient(app)
 
 
-def test_what_a_handler_sends_is_a_child_of_the_request(api: TestClient, recorder: Recorder) -> None:
+def test_a_message_sent_by_a_handler_is_a_child_of_the_request(api: TestClient, recorder: Recorder) -> None:
     """Handlers run in a different thread from the middleware."""
-    answer = api.post("/compute/v2.1/servers")
+    response = api.post("/compute/v2.1/servers")
     cast, rest = recorder.spans
     assert (rest.seam, rest.source, rest.target, rest.parent_id) == (HopKind.REST, "client", "api", None)
     assert rest.what == "POST /compute/v2.1/servers"
-    assert rest.request_id == answer.headers["x-openstack-request-id"]
+    assert rest.request_id == response.headers["x-openstack-request-id"]
     assert rest.essentials == {"status": "202"}
     assert (cast.trace_id, cast.parent_id) == (rest.trace_id, rest.span_id)
 

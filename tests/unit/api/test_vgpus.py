@@ -42,9 +42,9 @@ def filled(app: Api) -> Api:
 
 
 def listed(app: Api, path: str, collection: str) -> list[dict[str, Any]]:
-    answer = app.get(path)
-    assert answer.status_code == 200, answer.text
-    found: list[dict[str, Any]] = answer.json()[collection]
+    response = app.get(path)
+    assert response.status_code == 200, response.text
+    found: list[dict[str, Any]] = response.json()[collection]
     return found
 
 

@@ -77,7 +77,7 @@ def test_error_responses_become_messages_and_exit_codes(status: int, body: Any, 
         assert words in failure.value.message
 
 
-def test_nothing_listening_says_what_to_start() -> None:
+def test_a_refused_connection_names_the_service_to_start() -> None:
     with service(200, b"{}") as (url, _):
         pass
     with pytest.raises(CliError, match=r"nothing listens at .* `jetbridge up` \(.*: `jetbridge api`\)") as failure:
@@ -210,7 +210,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
     services = [
         {"binary": "nova-conductor", "host": f"c{seen}", "state": "down", "last_seen_up": seen} for seen in (None, at)
     ]
-    answer = {
+    response = {
         **dict.fromkeys(("version", "database")),
         **{name: {} for name in ("devices", "conditions", "servers", "aliases", "probe_errors", "report_errors")},
         "services": services,
@@ -218,7 +218,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
         "placement": {"reported": 0, "waiting": 0, "error": None, "url": None, "answers": None},
         "devices_of_down_hosts": 0,
     }
-    with service(200, json.dumps(answer).encode()) as (url, _):
+    with service(200, json.dumps(response).encode()) as (url, _):
         assert run(["status", "--url", url]) == 0
     shown = " ".join(capsys.readouterr().out.split())
     assert "nova-conductor on cNone: down, stopped" in shown

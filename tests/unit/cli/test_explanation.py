@@ -21,8 +21,8 @@ def verdict(**more: Any) -> dict[str, Any]:
 
 
 def explain(*verdicts: dict[str, Any], **more: Any) -> str:
-    answer = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
-    return "\n".join(line for line, _ in explanation({**answer, **more}))
+    response = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
+    return "\n".join(line for line, _ in explanation({**response, **more}))
 
 
 def test_a_refusal_shows_filter_rule_counts_and_hint() -> None:
@@ -171,8 +171,8 @@ def test_audit_does_not_count_unreachable_hosts_as_agreeing() -> None:
 
 
 def test_a_host_that_left_with_servers_is_not_listed_as_removed() -> None:
-    answer = {"added": [], "changed": ["t4-1"], "removed": ["t4-2", "t4-3"], "kept": ["t4-2"], "unserved": []}
-    assert reload_lines(answer) == [
+    response = {"added": [], "changed": ["t4-1"], "removed": ["t4-2", "t4-3"], "kept": ["t4-2"], "unserved": []}
+    assert reload_lines(response) == [
         "removed: t4-3",
         "changed: t4-1",
         "t4-2 left the fleet but has servers: counts as down",
@@ -182,14 +182,19 @@ def test_a_host_that_left_with_servers_is_not_listed_as_removed() -> None:
 
 
 def test_a_reload_of_many_hosts_names_ten_and_counts_the_rest() -> None:
-    answer = {"added": [], "changed": [f"gpu{number:03}" for number in range(1, 321)], "removed": []}
-    (line,) = reload_lines(answer)
+    response = {"added": [], "changed": [f"gpu{number:03}" for number in range(1, 321)], "removed": []}
+    (line,) = reload_lines(response)
     assert line.startswith("changed: gpu001, gpu002, ")
     assert line.endswith(", gpu010 and 310 more")
 
 
 def test_a_reload_names_the_options_that_wait_for_the_next_start() -> None:
-    answer = {"added": [], "changed": [], "removed": [], "waiting": ["[pci]alias", "[filter_scheduler]enabled_filters"]}
-    assert reload_lines(answer) == [
+    response = {
+        "added": [],
+        "changed": [],
+        "removed": [],
+        "waiting": ["[pci]alias", "[filter_scheduler]enabled_filters"],
+    }
+    assert reload_lines(response) == [
         "waiting: [pci]alias, [filter_scheduler]enabled_filters (restart the service to apply these options)"
     ]

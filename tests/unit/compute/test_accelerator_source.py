@@ -24,10 +24,10 @@ def host(bench: MakeBench) -> Bench:
     return bench(devices=GPUS[:1], **bench_options({**T4, "type": "GPU", "traits": "CUSTOM_A"}))
 
 
-def contribution(host: Bench, seen: dict[str, ObservedProvider] | None = None) -> Any:
+def contribution(host: Bench, observed: dict[str, ObservedProvider] | None = None) -> Any:
     with host.host.database.read() as conn:
         node = compute_nodes.of_host(conn, "h1")
-    return contribute(host.host, node, seen)
+    return contribute(host.host, node, observed)
 
 
 def total(host: Bench) -> Inventory:

@@ -110,17 +110,17 @@ def make_pending(harness: Harness) -> list[dict[str, Any]]:
 
 def test_a_bound_event_ends_the_wait(harness: Harness) -> None:
     ended = make_pending(harness)
-    asked = threading.Event()
+    queried = threading.Event()
 
     def answer(request: Request) -> tuple[int, Any]:
         found = harness.arqs
-        asked.set()
+        queried.set()
         return 200, {"arqs": found}
 
     harness.cyborg.answer = answer
 
     def bound() -> None:
-        assert asked.wait(30)
+        assert queried.wait(30)
         harness.arqs = ended
         for _ in range(2):  # the event may be delivered twice
             harness.send_event(ended[1]["uuid"])

@@ -9,18 +9,18 @@ from jetbridge.steps.locks import ServerLocks
 
 
 def test_operations_on_one_server_never_overlap() -> None:
-    locks, inside, most = ServerLocks(), 0, 0
+    locks, inside, peak = ServerLocks(), 0, 0
 
     def work(_: int) -> None:
-        nonlocal inside, most
+        nonlocal inside, peak
         with locks.hold("s1"):
             inside += 1
-            most = max(most, inside)
+            peak = max(peak, inside)
             inside -= 1
 
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(work, range(2000)))
-    assert most == 1
+    assert peak == 1
     assert len(locks) == 0
 
 

@@ -32,7 +32,7 @@ def test_concurrent_reports_are_limited() -> None:
     pool, done = Pool(), list[int]()
     queue = ReportQueue(pool, at_once=2)
     for number in range(5):
-        queue.ask(f"host {number}", lambda number=number: done.append(number))
+        queue.submit(f"host {number}", lambda number=number: done.append(number))
     assert len(pool.tasks) == 2
     pool.do_one()
     assert len(pool.tasks) == 2
@@ -48,11 +48,11 @@ def test_a_waiting_key_is_replaced_and_a_running_key_runs_once_more() -> None:
     def first() -> None:
         done.append("first")
         for _ in range(3):
-            queue.ask("a", lambda: done.append("again"))
+            queue.submit("a", lambda: done.append("again"))
 
-    queue.ask("a", first)
-    queue.ask("b", lambda: done.append("b"))
-    queue.ask("b", lambda: done.append("b, newer"))
+    queue.submit("a", first)
+    queue.submit("b", lambda: done.append("b"))
+    queue.submit("b", lambda: done.append("b, newer"))
     pool.do_all()
     assert done == ["first", "b, newer", "again"]
 
@@ -67,9 +67,9 @@ def test_a_failed_report_does_not_block_later_ones(caplog: pytest.LogCaptureFixt
     def broken() -> None:
         raise ZeroDivisionError
 
-    queue.ask("a", unavailable)
-    queue.ask("b", broken)
-    queue.ask("c", lambda: done.append("c"))
+    queue.submit("a", unavailable)
+    queue.submit("b", broken)
+    queue.submit("c", lambda: done.append("c"))
     pool.do_all()
     assert done == ["c"]
     assert "The report of a to Placement failed: Placement is away" in caplog.text
@@ -80,7 +80,7 @@ def test_progress_is_logged_for_many_reports(caplog: pytest.LogCaptureFixture) -
     pool = Pool()
     queue = ReportQueue(pool)
     for number in range(40):
-        queue.ask(f"host {number}", lambda: None)
+        queue.submit(f"host {number}", lambda: None)
     pool.do_all()
     assert "4 of 40 hosts" in caplog.text
     assert "40 of 40 hosts" in caplog.text
@@ -90,11 +90,11 @@ def test_progress_is_logged_for_many_reports(caplog: pytest.LogCaptureFixture) -
 def test_no_report_starts_while_the_queue_is_held() -> None:
     pool, done = Pool(), list[str]()
     queue = ReportQueue(pool, at_once=2)
-    queue.ask("before", lambda: done.append("before"))
+    queue.submit("before", lambda: done.append("before"))
     with queue.held():
         with queue.held():
             for name in ("a", "b", "c"):
-                queue.ask(name, lambda name=name: done.append(name))
+                queue.submit(name, lambda name=name: done.append(name))
         pool.do_all()
         assert done == ["before"]
     assert len(pool.tasks) == 2

@@ -88,30 +88,30 @@ def test_a_misfit_on_an_unchanged_host_is_not_a_lost_claim(bench: MakeBench) -> 
 def test_a_misfit_after_a_concurrent_claim_is_a_lost_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
-    seen = host.selection()
-    tracker.claim(host.host, CONTEXT, first.uuid, seen)
+    selection = host.selection()
+    tracker.claim(host.host, CONTEXT, first.uuid, selection)
     with pytest.raises(ClaimLost) as lost:
-        tracker.claim(host.host, CONTEXT, second.uuid, seen)
+        tracker.claim(host.host, CONTEXT, second.uuid, selection)
     assert [device.instance_uuid for device in host.devices().values()] == [first.uuid]
     assert lost.value.message.replace("h1", "gpu1") in PIPELINE_PAGE.read_text().splitlines()
 
 
 def test_a_claim_with_a_stale_generation_succeeds_if_it_still_fits(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
-    seen = host.selection()
+    selection = host.selection()
     for _ in range(3):
-        tracker.claim(host.host, CONTEXT, host.server(request()).uuid, seen)
+        tracker.claim(host.host, CONTEXT, host.server(request()).uuid, selection)
     assert statuses(host) == ["claimed"] * 3
 
 
 def test_thirty_concurrent_claims_assign_each_of_three_devices_once(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     waiting = [host.server(request()) for _ in range(30)]
-    seen = host.selection()
+    selection = host.selection()
 
     def attempt(server: Server) -> str:
         try:
-            [device] = tracker.claim(host.host, CONTEXT, server.uuid, seen).devices
+            [device] = tracker.claim(host.host, CONTEXT, server.uuid, selection).devices
         except ClaimLost:
             return "lost"
         return device.address
@@ -287,11 +287,11 @@ def test_an_orphan_that_was_reclaimed_since_the_snapshot_is_not_freed(bench: Mak
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     claim(host, first)
-    seen = store.view(host.host)
+    view = store.view(host.host)
     tracker.release(host.host, CONTEXT, first.uuid, host.node_id)
     claim(host, second)
     tracker.allocate(host.host, CONTEXT, second.uuid, host.node_id)
-    free_orphans(host.host, seen)
+    free_orphans(host.host, view)
     assert [device.instance_uuid for device in host.devices().values()] == [second.uuid]
 
 

@@ -141,8 +141,8 @@ class TrackerMachine(RuleBasedStateMachine):
         fail_after=FAILURE_POINTS,
     )
     def claim(self, kind: str, stale: bool, fail_after: int | None) -> None:
-        asked = _requests(kind)
-        server = self.bench.server(*asked)
+        requested = _requests(kind)
+        server = self.bench.server(*requested)
         selection = self.stale if stale and self.stale is not None else self.bench.selection()
         self.stale = self.bench.selection()
         before = self.dump()
@@ -157,7 +157,7 @@ class TrackerMachine(RuleBasedStateMachine):
             self.clock.left = None
         assert self.hardware not in FAILED_DISCOVERY, "no claim succeeds after a failed discovery"
         assert kind != "both", "never a PF and its VF"
-        self.owners[server.uuid] = sum(one.count for one in asked)
+        self.owners[server.uuid] = sum(one.count for one in requested)
 
     @rule(kind=st.sampled_from(["gpu", "gpus", "pf", "vf", "mixed"]))
     def boot(self, kind: str) -> None:
@@ -199,10 +199,10 @@ class TrackerMachine(RuleBasedStateMachine):
     @rule(data=st.data(), fail_after=FAILURE_POINTS, leaves=st.booleans())
     def release(self, data: st.DataObject, fail_after: int | None, leaves: bool) -> None:
         uuid_ = data.draw(st.sampled_from(list(self.owners)))
-        give = tracker.leave if leaves else tracker.release
+        release = tracker.leave if leaves else tracker.release
 
         def back() -> None:
-            give(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
+            release(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
 
         if self.try_change(back, fail_after):
             del self.owners[uuid_]

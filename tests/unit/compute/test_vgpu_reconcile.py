@@ -136,12 +136,12 @@ def test_a_vgpu_in_a_running_guest_is_not_freed(bench: MakeBench, caplog: pytest
 
 def test_a_duplicate_mdev_uuid_is_an_error(bench: MakeBench) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222"))
-    seen = vgpus.read_vgpus(host.host)
+    discovered = vgpus.read_vgpus(host.host)
     [assigned] = claim(host, ONE)[1]
     make_foreign(host, uuid=assigned.uuid)
     twice = vgpus.read_vgpus(host.host).instances * 2
     with pytest.raises(InvalidLibvirtMdevConfig, match="several times"):
-        vgpus.instance_of(host.host, replace(seen, instances=twice), assigned)
+        vgpus.instance_of(host.host, replace(discovered, instances=twice), assigned)
 
 
 def test_a_foreign_mdev_reduces_capacity_and_is_never_touched(bench: MakeBench) -> None:

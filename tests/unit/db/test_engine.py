@@ -258,7 +258,7 @@ def test_the_hook_counts_statements_and_nothing_else(database: Database) -> None
     assert [text.split()[0] for text in seen] == ["INSERT", "SELECT"]
 
 
-def test_the_lock_is_given_in_order_of_arrival() -> None:
+def test_the_lock_is_granted_in_order_of_arrival() -> None:
     lock = FairLock()
     order: list[int] = []
     lock.acquire()

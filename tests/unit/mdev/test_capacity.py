@@ -44,8 +44,8 @@ sizes = st.lists(st.tuples(st.integers(0, 20), st.integers(0, 6)), min_size=1, m
 def test_max_instances_caps_new_vgpus_and_keeps_used_ones(cards: list[tuple[int, int]], cap: int) -> None:
     """``cards`` holds each card's free slots and its vGPUs in use."""
     parents = tuple(
-        Parent(f"c{number}", f"c{number}", f"c{number}", f"c{number}", offers=(Offer("t", room),))
-        for number, (room, _) in enumerate(cards)
+        Parent(f"c{number}", f"c{number}", f"c{number}", f"c{number}", offers=(Offer("t", free_slots),))
+        for number, (free_slots, _) in enumerate(cards)
     )
     ours = [
         Vgpu(f"u{number}-{one}", Kind.MDEV, f"c{number}", f"c{number}", "t", "VGPU", "s")
@@ -55,14 +55,14 @@ def test_max_instances_caps_new_vgpus_and_keeps_used_ones(cards: list[tuple[int,
     config = read_config(["t"], {"t": TypeOptions(max_instances=cap)}, Facts())
     # Our vGPUs are recorded but not created, so the driver still counts their slots as available.
     parents = tuple(
-        Parent(p.name, p.address, p.card, p.card_address, p.kind, (Offer("t", room + held),))
-        for p, (room, held) in zip(parents, cards, strict=True)
+        Parent(p.name, p.address, p.card, p.card_address, p.kind, (Offer("t", free_slots + held),))
+        for p, (free_slots, held) in zip(parents, cards, strict=True)
     )
     found = shares(config, HostVgpus(parents), ours)
-    held, room = len(ours), sum(room for room, _ in cards)
-    assert sum(share.total for share in found) == max(held, min(held + room, cap))
+    held, free_slots = len(ours), sum(free_slots for free_slots, _ in cards)
+    assert sum(share.total for share in found) == max(held, min(held + free_slots, cap))
     assert [share.used for share in found] == [held for _, held in cards]
     # A later card gets new vGPUs only once the earlier ones are full.
-    short = [share.creatable < room for share, (room, _) in zip(found, cards, strict=True)]
+    short = [share.creatable < free_slots for share, (free_slots, _) in zip(found, cards, strict=True)]
     for number, share in enumerate(found):
         assert not (share.creatable and any(short[:number]))

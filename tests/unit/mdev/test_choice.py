@@ -16,10 +16,10 @@ def test_choice(case: dict[str, Any]) -> None:
     card, resource_class, amount = case["want"].split()
     wanted = VgpuRequest(card, resource_class, int(amount))
     new = iter(numbered("new"))
-    if "says" in case:
+    if "expected_text" in case:
         with pytest.raises(ComputeResourcesUnavailable) as caught:
             choose(wanted, shares_of(case), ours_of(case), "me", lambda: next(new))
-        for word in case["says"]:
+        for word in case["expected_text"]:
             assert word in caught.value.message
         return
     chosen = choose(wanted, shares_of(case), ours_of(case), "me", lambda: next(new))

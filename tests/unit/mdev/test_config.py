@@ -13,10 +13,10 @@ from tests.unit.pci.build import cases
 
 @pytest.mark.parametrize("case", cases("mdev_config.yaml"))
 def test_config(case: dict[str, Any]) -> None:
-    if "says" in case:
+    if "expected_text" in case:
         with pytest.raises(InvalidLibvirtMdevConfig) as caught:
             config_of(case)
-        for word in case["says"]:
+        for word in case["expected_text"]:
             assert word in caught.value.message
         return
     config = config_of(case)

@@ -10,7 +10,7 @@ MDEV = Vgpu("u-1", Kind.MDEV, "pci_0000_3b_00_0", "pci_0000_3b_00_0", "t", "VGPU
 VF = Vgpu("u-2", Kind.VFIO, "pci_0000_65_00_0", "pci_0000_65_00_4", "t", "VGPU", None)
 
 
-def test_a_mediated_device_is_known_by_its_uuid_alone() -> None:
+def test_a_mediated_device_is_identified_by_its_uuid_alone() -> None:
     assert MDEV.is_(Instance("elsewhere", "other", "u-1"))
     assert not MDEV.is_(Instance("pci_0000_3b_00_0", "t", "u-3"))
     assert not MDEV.is_(Instance("pci_0000_3b_00_0", "t"))

@@ -45,22 +45,22 @@ def test_one_node_is_changed(source: str, found: dict[str, str]) -> None:
         "__all__ = ['a']",
     ],
 )
-def test_what_decides_nothing_is_left_alone(source: str) -> None:
+def test_docstrings_annotations_imports_and_prose_are_not_mutated(source: str) -> None:
     assert changes("f.py", source) == []
 
 
-def test_a_change_is_known_by_its_line() -> None:
+def test_a_mutant_records_its_file_and_line() -> None:
     (change,) = changes("f.py", "x = 'some prose'\n\n    \nif (a ==\n        b):\n    pass\n")
     assert (change.file, change.number, change.line) == ("f.py", 4, "if (a ==")
 
 
-def test_planting_one_leaves_the_others_as_they_were() -> None:
+def test_applying_one_mutation_does_not_affect_the_others() -> None:
     first, second = changes("f.py", "f(1, 2)")
     assert (first.source, second.source, first.source) == ("f(2, 2)", "f(1, 3)", "f(2, 2)")
 
 
 @pytest.mark.parametrize("entry", LISTED, ids=lambda entry: f"{entry['file']}: {entry['line']}")
-def test_every_listed_change_is_still_there(entry: dict[str, object]) -> None:
+def test_every_listed_equivalent_mutant_still_exists(entry: dict[str, object]) -> None:
     file = ROOT / str(entry["file"])
     there = {(one.line, one.what) for one in changes(str(entry["file"]), file.read_text(encoding="utf-8"))}
     assert {(entry["line"], change) for change in entry["changes"]} <= there  # type: ignore[attr-defined]

@@ -90,7 +90,7 @@ def test_created_network_merges_with_the_host_network_of_that_name(database: Dat
         ports.delete_network("br-data")
 
 
-def wishes(*names: str) -> list[NicRequest]:
+def nic_requests(*names: str) -> list[NicRequest]:
     return [NicRequest(network=name) for name in names]
 
 
@@ -101,8 +101,8 @@ def wishes(*names: str) -> list[NicRequest]:
         (["a"], [], []),
         (["a"], "auto", ["a"]),
         (["a", "default", "b"], "auto", ["default"]),
-        (["a", "b"], wishes("b", "a", "b"), ["b", "a", "b"]),
-        (["a", "b"], wishes(network_id("b"), "a"), ["b", "a"]),
+        (["a", "b"], nic_requests("b", "a", "b"), ["b", "a", "b"]),
+        (["a", "b"], nic_requests(network_id("b"), "a"), ["b", "a"]),
     ],
 )
 def test_nic_requests_resolve_in_order(
@@ -117,7 +117,7 @@ def test_nic_requests_resolve_in_order(
     [
         (["a", "b"], "auto", ["auto", "'default'", "a, b"]),
         ([], "auto", ["virsh net-start"]),
-        (["a"], wishes("a", "zz"), ["Network zz"]),
+        (["a"], nic_requests("a", "zz"), ["Network zz"]),
         (["a"], [NicRequest(port="zz")], ["Port zz"]),
     ],
 )
@@ -187,7 +187,7 @@ def test_pf_port_uses_the_mac_of_the_pf_while_bound(ports: EmbeddedPorts) -> Non
         assert ports.port(each.id).mac == each.mac
 
 
-def test_a_port_made_for_a_server_is_one_however_often_it_is_asked_for(ports: EmbeddedPorts) -> None:
+def test_creating_a_servers_port_is_idempotent(ports: EmbeddedPorts) -> None:
     new = NewPort(network_id("n"), "p2", "fa:16:3e:00:00:01")
     made = ports.make(new, Binding("s1", "h1"))
     assert ports.make(new, Binding("s1", "h1")) == made

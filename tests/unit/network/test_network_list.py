@@ -15,9 +15,9 @@ def test_networks_are_found_by_the_filters_that_clients_use(tmp_path: Path) -> N
         report(api.services.database, "h1", ("default", "network"), ("br0", "bridge"))
 
         def names(query: str = "") -> list[str]:
-            answer = api.get(f"/network/v2.0/networks{query}")
-            assert answer.status_code == 200
-            return [found["name"] for found in answer.json()["networks"]]
+            response = api.get(f"/network/v2.0/networks{query}")
+            assert response.status_code == 200
+            return [found["name"] for found in response.json()["networks"]]
 
         assert names() == ["br0", "default"]
         assert names("?name=default") == ["default"]

@@ -127,12 +127,12 @@ def host(*cells: HostCell) -> HostTopology:
     return HostTopology(cells)
 
 
-def host_cells(answer: ServerFit | Refusal) -> list[int | None]:
-    assert isinstance(answer, ServerFit), answer
-    assert answer.guest is not None
-    return [cell.host_cell for cell in answer.guest.cells]
+def host_cells(result: ServerFit | Refusal) -> list[int | None]:
+    assert isinstance(result, ServerFit), result
+    assert result.guest is not None
+    return [cell.host_cell for cell in result.guest.cells]
 
 
-def rules(answer: ServerFit | Refusal) -> list[str]:
-    assert isinstance(answer, Refusal), answer
-    return [reason.rule for reason in answer.reasons]
+def rules(result: ServerFit | Refusal) -> list[str]:
+    assert isinstance(result, Refusal), result
+    return [reason.rule for reason in result.reasons]

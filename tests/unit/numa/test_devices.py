@@ -25,8 +25,8 @@ VF = {"alias": "vf", "count": 5, "want": [{"product_id": "101e"}], "policy": "re
 PF = {"alias": "pf", "count": 2, "want": [{"product_id": "101d", "dev_type": "type-PF"}], "policy": "required"}
 
 
-def devices(*asked: dict[str, Any], providers: ProviderChoice | None = None) -> Devices:
-    return Devices(POOLS, [request(one) for one in asked], providers)
+def devices(*requested: dict[str, Any], providers: ProviderChoice | None = None) -> Devices:
+    return Devices(POOLS, [request(one) for one in requested], providers)
 
 
 @pytest.mark.parametrize(
@@ -88,8 +88,8 @@ def test_only_nodes_without_devices_are_equivalent_when_order_matters() -> None:
 @pytest.mark.parametrize(("fabrics", "matters"), [("aabb", True), ("aa..", True), ("aaaa", False), ("....", False)])
 def test_partly_joined_is_true_only_when_devices_differ_in_fabric(fabrics: str, matters: bool) -> None:
     """The other request's NIC is on no fabric, which must not count."""
-    asked = [request(one) for one in (T4, VF)]
-    assert Devices([*joined(fabrics, (0, 0, 1, 1)), POOLS[1]], asked, None).partly_joined is matters
+    requested = [request(one) for one in (T4, VF)]
+    assert Devices([*joined(fabrics, (0, 0, 1, 1)), POOLS[1]], requested, None).partly_joined is matters
 
 
 def test_demands_for_a_single_device_and_with_a_preferred_request() -> None:
@@ -104,9 +104,9 @@ def test_demands_for_a_single_device_and_with_a_preferred_request() -> None:
 def test_number_of_demands_is_capped_for_many_requests() -> None:
     """Without the cap, 48 single-device aliases took the scheduler six seconds per host."""
     pools = [pool(f"10de:{at:04x} type-PCI 0000:{at + 1:02x}:00.0 node={at % 4}") for at in range(48)]
-    asked = [
+    requested = [
         request({"alias": f"a{at}", "want": [{"product_id": f"{at:04x}"}], "policy": "required"}) for at in range(48)
     ]
-    found = Devices(pools, asked, None).demands(CELLS)
+    found = Devices(pools, requested, None).demands(CELLS)
     assert len(found) == MAX_DEMANDS
     assert Demand(48, (12, 12, 12, 12)) in found

@@ -26,7 +26,7 @@ def test_case(case: dict[str, Any]) -> None:
     pools = [gpu(node, f"0000:{at + 1:02x}:00.0") for at, node in enumerate(case.get("devices", []))]
     requests = [wants(**case["want"])] if "want" in case else []
     limits = NumaLimits(*case["limits"]) if "limits" in case else None
-    answer = fit_server(
+    result = fit_server(
         HostTopology(tuple(cells)),
         guest(**case["guest"]),
         pools,
@@ -34,24 +34,24 @@ def test_case(case: dict[str, Any]) -> None:
         limits=limits,
         packing=case.get("packing", False),
     )
-    if isinstance(case["right"], str):
-        assert rules(answer)[0] == case["right"]
+    if isinstance(case["expected"], str):
+        assert rules(result)[0] == case["expected"]
     else:
-        assert host_cells(answer) == case["right"]
+        assert host_cells(result) == case["expected"]
 
 
 def test_numa_policy_is_ignored_without_a_guest_topology() -> None:
     for topology in (None, host(host_cell(0, shared=1))):
-        answer = fit_server(topology, None, [gpu(None)], [wants(policy="required")])
-        assert isinstance(answer, ServerFit)
-        assert answer.guest is None
-        assert answer.choice.takes["id-of-GPU"][0].pool == gpu(None)
+        result = fit_server(topology, None, [gpu(None)], [wants(policy="required")])
+        assert isinstance(result, ServerFit)
+        assert result.guest is None
+        assert result.choice.takes["id-of-GPU"][0].pool == gpu(None)
 
 
 def test_a_guest_topology_needs_a_host_with_cells() -> None:
     for empty in (None, HostTopology(())):
-        answer = fit_server(empty, guest(shared=1), (), ())
-        assert answer == Refusal(
+        result = fit_server(empty, guest(shared=1), (), ())
+        assert result == Refusal(
             (
                 Reason(
                     "numa.cells",
@@ -63,13 +63,13 @@ def test_a_guest_topology_needs_a_host_with_cells() -> None:
 
 
 def test_guest_with_more_nodes_than_the_host_is_refused() -> None:
-    answer = fit_server(host(host_cell(0, shared=4)), guest(2, shared=1), (), ())
+    result = fit_server(host(host_cell(0, shared=4)), guest(2, shared=1), (), ())
     reason = Reason("numa.cells", "the server wants 2 NUMA nodes, the host has 1", hint="use hw:numa_nodes=1 or less")
-    assert answer == Refusal((reason,))
+    assert result == Refusal((reason,))
 
 
 def test_nodes_that_fit_singly_but_not_together_are_refused() -> None:
-    answer = fit_server(host(host_cell(0, shared=4), host_cell(1)), guest(2, shared=1), (), ())
+    result = fit_server(host(host_cell(0, shared=4), host_cell(1)), guest(2, shared=1), (), ())
     reason = Reason(
         "numa.cells",
         "the 2 guest NUMA nodes fit on host nodes one by one, not all at once",
@@ -77,39 +77,39 @@ def test_nodes_that_fit_singly_but_not_together_are_refused() -> None:
     )
     left_out = "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
     hint = "the most there is 0: use a larger [compute]cpu_shared_set"
-    assert answer == Refusal((reason, Reason("numa.cpu", left_out, hint=hint)))
+    assert result == Refusal((reason, Reason("numa.cpu", left_out, hint=hint)))
 
 
 def test_dedicated_cpus_are_named_where_only_shared_ones_are_missing() -> None:
-    answer = fit_server(host(host_cell(0, shared=4), host_cell(1, dedicated=4)), guest(2, shared=1), (), ())
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[1].hint == (
+    result = fit_server(host(host_cell(0, shared=4), host_cell(1, dedicated=4)), guest(2, shared=1), (), ())
+    assert isinstance(result, Refusal)
+    assert result.reasons[1].hint == (
         "the most there is 0: use hw:cpu_policy=dedicated, or a larger [compute]cpu_shared_set"
     )
 
 
 def test_host_cells_that_are_left_out_for_one_reason_are_named_together() -> None:
     cells = host(host_cell(0, shared=4), host_cell(2), host_cell(1))
-    answer = fit_server(cells, guest(2, shared=1), (), ())
-    assert isinstance(answer, Refusal)
-    assert [why.text for why in answer.reasons[1:]] == [
+    result = fit_server(cells, guest(2, shared=1), (), ())
+    assert isinstance(result, Refusal)
+    assert [why.text for why in result.reasons[1:]] == [
         "host nodes 1, 2 left out: a guest NUMA node needs 1 shared CPU in one host node"
     ]
 
 
 def test_closest_excluded_host_node_gives_the_hint() -> None:
     cells = host(host_cell(0, dedicated=4), *(host_cell(at, dedicated=4, pinned=5 - at) for at in (1, 2)))
-    answer = fit_server(cells, guest(2, dedicated=2), (), ())
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[1].hint == "the most free in one host node is 1 of 4"
+    result = fit_server(cells, guest(2, dedicated=2), (), ())
+    assert isinstance(result, Refusal)
+    assert result.reasons[1].hint == "the most free in one host node is 1 of 4"
 
 
 def test_a_device_without_node_is_named_when_required_refuses_it() -> None:
-    answer = fit_server(
+    result = fit_server(
         host(host_cell(0, shared=1)), guest(shared=1), [gpu(None, "0000:5e:00.0")], [wants(policy="required")]
     )
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[0] == Reason(
+    assert isinstance(result, Refusal)
+    assert result.reasons[0] == Reason(
         "pci.numa",
         "policy required refuses devices without a NUMA node: 0000:5e:00.0",
         request="GPU",
@@ -117,24 +117,24 @@ def test_a_device_without_node_is_named_when_required_refuses_it() -> None:
         after=0,
         hint="use the policy legacy or preferred, or a firmware that reports the device's node",
     )
-    assert [reason.rule for reason in answer.reasons[1:]] == ["pci.numa"]
+    assert [reason.rule for reason in result.reasons[1:]] == ["pci.numa"]
 
 
 def test_reason_about_devices_without_a_node_comes_last_if_others_exist() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=0))
     pools = [gpu(1, "0000:3b:00.0"), gpu(None, "0000:5e:00.0")]
-    answer = fit_server(cells, guest(shared=1), pools, [wants(policy="required")])
-    assert isinstance(answer, Refusal)
-    assert "NUMA node 1, unknown" in answer.reasons[0].text
-    assert "without a NUMA node: 0000:5e:00.0" in answer.reasons[-1].text
+    result = fit_server(cells, guest(shared=1), pools, [wants(policy="required")])
+    assert isinstance(result, Refusal)
+    assert "NUMA node 1, unknown" in result.reasons[0].text
+    assert "without a NUMA node: 0000:5e:00.0" in result.reasons[-1].text
 
 
 def test_policy_refusal_includes_the_shortage_on_the_node_of_the_device() -> None:
     """A looser policy is a poor fix if the device's node lacks only a CPU or two."""
     cells = host(host_cell(0, dedicated=4), host_cell(1, dedicated=4, pinned=3), host_cell(2))
-    answer = fit_server(cells, guest(dedicated=2), [gpu(1)], [wants(policy="required")])
-    assert isinstance(answer, Refusal)
-    policy, lacking = answer.reasons
+    result = fit_server(cells, guest(dedicated=2), [gpu(1)], [wants(policy="required")])
+    assert isinstance(result, Refusal)
+    policy, lacking = result.reasons
     assert policy.rule == "pci.numa"
     assert lacking == Reason(
         "numa.cpu",
@@ -144,10 +144,10 @@ def test_policy_refusal_includes_the_shortage_on_the_node_of_the_device() -> Non
 
 
 def test_taken_devices_are_reported_before_devices_without_a_node() -> None:
-    asked = [wants(1, "required", name="A"), wants(1, "required", name="B")]
-    answer = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], asked)
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[0].rule == "pci.taken"
+    requested = [wants(1, "required", name="A"), wants(1, "required", name="B")]
+    result = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], requested)
+    assert isinstance(result, Refusal)
+    assert result.reasons[0].rule == "pci.taken"
 
 
 def test_devices_without_a_node_are_listed_sorted_and_only_for_policy_required() -> None:
@@ -157,27 +157,27 @@ def test_devices_without_a_node_are_listed_sorted_and_only_for_policy_required()
         gpu(0, "0000:03:00.0"),
         gpu(None, "0000:04:00.0", "1eb9"),
     ]
-    asked = [wants(2, "required"), wants(2, "legacy", "1eb9", "OTHER")]
-    answer = fit_server(
-        host(host_cell(0, shared=1)), guest(shared=1), [*pools, gpu(None, "0000:05:00.0", "1eb9")], asked
+    requested = [wants(2, "required"), wants(2, "legacy", "1eb9", "OTHER")]
+    result = fit_server(
+        host(host_cell(0, shared=1)), guest(shared=1), [*pools, gpu(None, "0000:05:00.0", "1eb9")], requested
     )
-    assert isinstance(answer, Refusal)
-    named = [reason.text for reason in answer.reasons if "without a NUMA node" in reason.text]
+    assert isinstance(result, Refusal)
+    named = [reason.text for reason in result.reasons if "without a NUMA node" in reason.text]
     assert named == ["policy required refuses devices without a NUMA node: 0000:01:00.0, 0000:02:00.0"]
 
 
 @pytest.mark.parametrize("policy", ["legacy", "preferred"])
 def test_legacy_and_preferred_accept_a_device_without_a_node(policy: str) -> None:
-    answer = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], [wants(policy=policy)])
-    assert host_cells(answer) == [0]
+    result = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], [wants(policy=policy)])
+    assert host_cells(result) == [0]
 
 
 def test_guest_goes_to_the_node_of_the_requested_device_kind() -> None:
     """Within one host: many VFs of a NIC on node 0, the GPU on node 1."""
     nic = Pool("8086", "154c", 0, DeviceType.VF, "0000:81:00.0", 128)
     cells = host(host_cell(0, shared=2), host_cell(1, shared=2))
-    answer = fit_server(cells, guest(shared=1), [nic, gpu(1)], [wants(policy="preferred")])
-    assert host_cells(answer) == [1]
+    result = fit_server(cells, guest(shared=1), [nic, gpu(1)], [wants(policy="preferred")])
+    assert host_cells(result) == [1]
 
 
 def test_required_devices_on_two_nodes_need_a_guest_with_two_nodes() -> None:
@@ -206,20 +206,22 @@ def test_guest_without_devices_gets_the_same_node_in_scheduler_and_claim() -> No
 
 
 def test_fit_does_not_modify_the_requested_topology() -> None:
-    asked = guest(2, dedicated=1)
-    answer = fit_server(host(host_cell(0, dedicated=1), host_cell(1, dedicated=1)), asked, (), ())
-    assert isinstance(answer, ServerFit)
-    assert answer.guest != asked
-    assert [(cell.host_cell, cell.page_size_kb, dict(cell.pinning)) for cell in asked.cells] == [(None, None, {})] * 2
+    requested = guest(2, dedicated=1)
+    result = fit_server(host(host_cell(0, dedicated=1), host_cell(1, dedicated=1)), requested, (), ())
+    assert isinstance(result, ServerFit)
+    assert result.guest != requested
+    assert [(cell.host_cell, cell.page_size_kb, dict(cell.pinning)) for cell in requested.cells] == [
+        (None, None, {})
+    ] * 2
 
 
 def test_each_guest_cell_is_pinned_on_its_own_host_cell() -> None:
     """The device's node forces the search to backtrack. No pinning from an earlier attempt may remain."""
     cells = host(*(host_cell(number, dedicated=2) for number in range(3)))
-    answer = fit_server(cells, guest(2, dedicated=2), [gpu(2)], [wants(policy="required")])
-    assert isinstance(answer, ServerFit)
-    assert answer.guest is not None
-    for cell in answer.guest.cells:
+    result = fit_server(cells, guest(2, dedicated=2), [gpu(2)], [wants(policy="required")])
+    assert isinstance(result, ServerFit)
+    assert result.guest is not None
+    for cell in result.guest.cells:
         assert cell.host_cell is not None
         assert {cpu // 100 for cpu in cell.pinning.values()} == {cell.host_cell}
 
@@ -236,7 +238,7 @@ GPU = PciRequest("id-of-GPU", 1, ({"vendor_id": "10de"},), "GPU", numa_policy=Nu
 
 
 @pytest.mark.parametrize(
-    ("pools", "requests", "right"),
+    ("pools", "requests", "expected"),
     [
         pytest.param([gpu(0, "0000:01:00.0"), functions(1, 0x81, 64, 64)], [], 1, id="a GPU is more than a NIC's VFs"),
         pytest.param(
@@ -261,10 +263,10 @@ GPU = PciRequest("id-of-GPU", 1, ({"vendor_id": "10de"},), "GPU", numa_policy=Nu
     ],
 )
 def test_node_choice_preserves_devices_for_other_guests(
-    pools: list[Pool], requests: list[PciRequest], right: int
+    pools: list[Pool], requests: list[PciRequest], expected: int
 ) -> None:
     cells = host(*(host_cell(number, shared=4) for number in range(3 if len(pools) == 4 else 2)))
-    assert host_cells(fit_server(cells, guest(1, shared=1), pools, requests)) == [right]
+    assert host_cells(fit_server(cells, guest(1, shared=1), pools, requests)) == [expected]
 
 
 def test_guests_spread_over_nodes_by_default() -> None:
@@ -277,8 +279,8 @@ def kind(letter: str, node: int | None, bus: int, dev_type: DeviceType = DeviceT
 
 
 def wants_kinds(letters: str, policy: str, name: str, dev_type: str | None = None) -> PciRequest:
-    asked = {} if dev_type is None else {"dev_type": dev_type}
-    spec = tuple({"product_id": f"000{letter}", **asked} for letter in letters)
+    requested = {} if dev_type is None else {"dev_type": dev_type}
+    spec = tuple({"product_id": f"000{letter}", **requested} for letter in letters)
     return PciRequest(f"id-of-{name}", 1, spec, name, numa_policy=NumaPolicy(policy))
 
 
@@ -334,20 +336,20 @@ ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
 def test_refusal_names_all_usable_nodes_only_when_order_does_not_matter(name: str) -> None:
     pools, requests, nodes = ORDER_CASES[name]
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1), host_cell(2))
-    answer = fit_server(cells, guest(shared=1), [*pools, kind("f", 2, 9)], [*requests, FAR])
-    assert isinstance(answer, Refusal)
+    result = fit_server(cells, guest(shared=1), [*pools, kind("f", 2, 9)], [*requests, FAR])
+    assert isinstance(result, Refusal)
     text = "1 device matches, on NUMA node 2, but policy required allows only the guest's NUMA node"
-    assert answer.reasons[0].text == f"{text} {nodes}: 0 left"
+    assert result.reasons[0].text == f"{text} {nodes}: 0 left"
 
 
 def test_host_node_that_fits_only_one_guest_node_is_still_used() -> None:
     """Only host node 0 has device B. The second guest node is too large for it, and the first placement omits it."""
     cells = host(host_cell(0, shared=1), host_cell(1, shared=2), host_cell(2, shared=2))
     small, large = guest(2, shared=1).cells
-    asked = GuestTopology((small, replace(large, cpus=frozenset({1, 2}))))
+    requested = GuestTopology((small, replace(large, cpus=frozenset({1, 2}))))
     pools = [kind("a", 1, 1), kind("a", 2, 2), *(kind("b", 0, bus) for bus in (3, 4, 5))]
     requests = [wants_kinds("a", "required", "A"), wants_kinds("b", "required", "B")]
-    assert host_cells(fit_server(cells, asked, pools, requests)) == [0, 1]
+    assert host_cells(fit_server(cells, requested, pools, requests)) == [0, 1]
 
 
 def test_a_placement_is_found_though_all_cells_together_would_be_refused() -> None:
@@ -378,8 +380,8 @@ def test_nodes_with_different_providers_are_not_treated_as_equivalent() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1))
     pools = [replace(kind("a", node, node + 1), rp_uuid=f"provider-{node}") for node in (0, 1)]
     chosen = ProviderChoice(by_request={"id-of-A": ("provider-1",)})
-    answer = fit_server(cells, guest(shared=1), pools, [wants_kinds("a", "required", "A")], chosen)
-    assert host_cells(answer) == [1]
+    result = fit_server(cells, guest(shared=1), pools, [wants_kinds("a", "required", "A")], chosen)
+    assert host_cells(result) == [1]
 
 
 def test_scheduler_and_claim_pick_the_node_of_the_allocated_device() -> None:
@@ -389,8 +391,8 @@ def test_scheduler_and_claim_pick_the_node_of_the_allocated_device() -> None:
     request = wants(policy="preferred")
     mine = request.request_id
     for providers in (ProviderChoice(allowed={mine: frozenset({"81"})}), ProviderChoice(by_request={mine: ("81",)})):
-        answer = fit_server(cells, guest(shared=1), pools, [request], providers)
-        assert host_cells(answer) == [1]
+        result = fit_server(cells, guest(shared=1), pools, [request], providers)
+        assert host_cells(result) == [1]
 
 
 def test_node_choice_prefers_linked_devices_and_keeps_nvlink_pairs_whole() -> None:
@@ -438,8 +440,8 @@ def test_bridged_node_pair_must_include_the_node_of_the_network() -> None:
     """Bridges join cells 0 and 2, 1 and 3; the network's NIC is at cell 1."""
     cells = [host_cell(cell, shared=4) for cell in range(4)]
     cells[1] = replace(cells[1], physnets=frozenset({"net"}))
-    asked = replace(guest(2, shared=1), physnets=frozenset({"net"}))
-    assert host_cells(fit_server(host(*cells), asked, joined("abab", range(4)), [wants(2)])) == [1, 3]
+    requested = replace(guest(2, shared=1), physnets=frozenset({"net"}))
+    assert host_cells(fit_server(host(*cells), requested, joined("abab", range(4)), [wants(2)])) == [1, 3]
 
 
 def test_devices_that_two_requests_share_are_counted_once() -> None:
@@ -453,7 +455,7 @@ def test_devices_that_two_requests_share_are_counted_once() -> None:
 def test_node_with_two_requested_devices_beats_one_with_a_device_that_suits_all() -> None:
     """Node 0 has a device for each of two requests. Node 1 has one that suits all three."""
 
-    def asks(name: str, *products: str) -> PciRequest:
+    def request_for(name: str, *products: str) -> PciRequest:
         spec = tuple({"product_id": product} for product in products)
         return replace(wants(policy="preferred"), request_id=name, alias_name=name, spec=spec)
 
@@ -463,5 +465,5 @@ def test_node_with_two_requested_devices_beats_one_with_a_device_that_suits_all(
         for at, (product, node) in enumerate(devices)
     ]
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
-    requests = [asks("a", "000a", "000c"), asks("b", "000b", "000c"), asks("c", "000c")]
+    requests = [request_for("a", "000a", "000c"), request_for("b", "000b", "000c"), request_for("c", "000c")]
     assert host_cells(fit_server(cells, guest(shared=1), free, requests)) == [0]

@@ -23,9 +23,9 @@ MAX_CALLS = 150_000
 def fit_cheaply(*arguments):
     """Bound the search by its function calls, which do not depend on the machine's speed."""
     with cProfile.Profile() as profile:
-        answer = fit_server(*arguments)
+        result = fit_server(*arguments)
     assert pstats.Stats(profile).total_calls < MAX_CALLS
-    return answer
+    return result
 
 
 F8_CELLS = host(*(host_cell(number, dedicated=4, shared=4) for number in range(16)))
@@ -55,9 +55,9 @@ F8_CASES = {
 
 @pytest.mark.parametrize("name", F8_CASES)
 def test_eight_cells_on_sixteen_with_bounded_work(name: str) -> None:
-    asked, pools, requests = F8_CASES[name]
-    answer = fit_cheaply(F8_CELLS, asked, pools, requests)
-    assert isinstance(answer, ServerFit) or "numa.search" not in rules(answer)
+    requested, pools, requests = F8_CASES[name]
+    result = fit_cheaply(F8_CELLS, requested, pools, requests)
+    assert isinstance(result, ServerFit) or "numa.search" not in rules(result)
 
 
 CARDS = [
@@ -125,12 +125,12 @@ F8_SHARED = {
 
 @pytest.mark.parametrize("name", F8_SHARED)
 def test_competing_requests_are_decided_with_bounded_work(name: str) -> None:
-    pools, requests, right = F8_SHARED[name]
-    answer = fit_cheaply(F8_CELLS, guest(4, dedicated=4), pools, requests)
-    if right is None:
-        assert rules(answer)[0] in ("pci.numa", "pci.taken")
+    pools, requests, expected = F8_SHARED[name]
+    result = fit_cheaply(F8_CELLS, guest(4, dedicated=4), pools, requests)
+    if expected is None:
+        assert rules(result)[0] in ("pci.numa", "pci.taken")
     else:
-        assert host_cells(answer) == right
+        assert host_cells(result) == expected
 
 
 def near_sockets(count: int, name: str, **properties: str) -> PciRequest:
@@ -173,13 +173,13 @@ F8_SOCKETS: Mapping[str, tuple[int, int, Sequence[Pool], Sequence[PciRequest], l
 @pytest.mark.parametrize("name", F8_SOCKETS)
 def test_devices_near_several_sockets_are_found_with_bounded_work(name: str) -> None:
     """If socket-local devices count as reachable from every node, the first case takes seconds and the second fails."""
-    cells, wanted, pools, requests, right = F8_SOCKETS[name]
+    cells, wanted, pools, requests, expected = F8_SOCKETS[name]
     topology = host(*(host_cell(number, dedicated=4, socket=number * 8 // cells) for number in range(cells)))
-    answer = fit_cheaply(topology, guest(wanted, dedicated=4), pools, requests)
-    if right is None:
-        assert rules(answer)[0] == "pci.numa"
+    result = fit_cheaply(topology, guest(wanted, dedicated=4), pools, requests)
+    if expected is None:
+        assert rules(result)[0] == "pci.numa"
     else:
-        assert host_cells(answer) == right
+        assert host_cells(result) == expected
 
 
 def test_search_that_reaches_its_bound_is_reported() -> None:
@@ -211,10 +211,10 @@ def test_search_that_reaches_its_bound_is_reported() -> None:
         PciRequest("id-of-A100", 3, ({"product_id": "20b0"},), "A100", numa_policy=NumaPolicy.PREFERRED),
         PciRequest("id-of-T4", 1, ({"product_id": "1eb8"}, {"product_id": "101e"}), "T4"),
     ]
-    answer = fit_server(cells, guest(7, dedicated=4), pools, requests)
+    result = fit_server(cells, guest(7, dedicated=4), pools, requests)
     reason = Reason(
         "numa.search",
         "no placement was found before the search reached its bound",
         hint="use fewer NUMA nodes, or a PCI NUMA policy that is less strict",
     )
-    assert answer == Refusal((reason,))
+    assert result == Refusal((reason,))

@@ -27,41 +27,41 @@ def wired(cells: HostTopology = CELLS, tunnel: tuple[int, ...] = ()) -> HostTopo
     return topology
 
 
-def asking(cells: int, *physnets: str, tunnels: bool = False) -> GuestTopology:
+def guest_on_networks(cells: int, *physnets: str, tunnels: bool = False) -> GuestTopology:
     return replace(guest(cells, shared=1), physnets=frozenset(physnets), tunnels=tunnels)
 
 
-def reasons(answer: ServerFit | Refusal) -> tuple[Reason, ...]:
-    assert isinstance(answer, Refusal)
-    return answer.reasons
+def reasons(result: ServerFit | Refusal) -> tuple[Reason, ...]:
+    assert isinstance(result, Refusal)
+    return result.reasons
 
 
 @pytest.mark.parametrize(
-    ("asked", "right"),
+    ("requested", "expected"),
     [
-        (asking(1), [0]),
-        (asking(1, "net1"), [1]),
-        (asking(1, "net12", "net2"), [2]),
-        (asking(2, "net2"), [0, 2]),
-        (asking(2, "net1", "net2"), [1, 2]),
-        (asking(1, "another"), [0]),
-        (asking(1, tunnels=True), [3]),
-        (asking(2, "net1", tunnels=True), [1, 3]),
+        (guest_on_networks(1), [0]),
+        (guest_on_networks(1, "net1"), [1]),
+        (guest_on_networks(1, "net12", "net2"), [2]),
+        (guest_on_networks(2, "net2"), [0, 2]),
+        (guest_on_networks(2, "net1", "net2"), [1, 2]),
+        (guest_on_networks(1, "another"), [0]),
+        (guest_on_networks(1, tunnels=True), [3]),
+        (guest_on_networks(2, "net1", tunnels=True), [1, 3]),
     ],
 )
-def test_each_network_has_a_guest_node_on_its_host_node(asked: GuestTopology, right: list[int]) -> None:
-    answer = fit_server(wired(tunnel=(3,)), asked, (), ())
-    assert isinstance(answer, ServerFit)
-    assert answer.guest is not None
-    assert [cell.host_cell for cell in answer.guest.cells] == right
+def test_each_network_has_a_guest_node_on_its_host_node(requested: GuestTopology, expected: list[int]) -> None:
+    result = fit_server(wired(tunnel=(3,)), requested, (), ())
+    assert isinstance(result, ServerFit)
+    assert result.guest is not None
+    assert [cell.host_cell for cell in result.guest.cells] == expected
 
 
 def test_tunnelled_networks_fit_anywhere_without_tunnel_nodes() -> None:
-    assert isinstance(fit_server(wired(), asking(1, tunnels=True), (), ()), ServerFit)
+    assert isinstance(fit_server(wired(), guest_on_networks(1, tunnels=True), (), ()), ServerFit)
 
 
 def test_the_refusal_names_network_cells_and_fix() -> None:
-    refusals = reasons(fit_server(wired(tunnel=(0,)), asking(1, "net12", tunnels=True), (), ()))
+    refusals = reasons(fit_server(wired(tunnel=(0,)), guest_on_networks(1, "net12", tunnels=True), (), ()))
     assert refusals == (
         Reason(
             "numa.network",
@@ -78,24 +78,24 @@ def test_the_refusal_names_network_cells_and_fix() -> None:
 
 def test_network_refusal_includes_the_shortage_on_its_node() -> None:
     cells = wired(host(host_cell(0, shared=1), host_cell(1), host_cell(2, shared=1)))
-    refusals = reasons(fit_server(cells, asking(1, "net1"), (), ()))
+    refusals = reasons(fit_server(cells, guest_on_networks(1, "net1"), (), ()))
     assert [reason.rule for reason in refusals] == ["numa.network", "numa.cpu"]
     assert refusals[1].text == "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
 
 
 def test_device_affinity_refusal_comes_before_the_network_refusal() -> None:
-    refusals = reasons(fit_server(wired(), asking(1, "net1"), [gpu(0)], [wants(policy="required")]))
+    refusals = reasons(fit_server(wired(), guest_on_networks(1, "net1"), [gpu(0)], [wants(policy="required")]))
     assert [reason.rule for reason in refusals] == ["pci.numa", "numa.network"]
-    near = fit_server(wired(), asking(2, "net1"), [gpu(0)], [wants(policy="required")])
+    near = fit_server(wired(), guest_on_networks(2, "net1"), [gpu(0)], [wants(policy="required")])
     assert isinstance(near, ServerFit)
 
 
 def test_networks_survive_serialisation_and_usage_accounting() -> None:
-    asked = asking(1, "net1", tunnels=True)
-    assert topology_from_json(topology_to_json(asked)) == asked
+    requested = guest_on_networks(1, "net1", tunnels=True)
+    assert topology_from_json(topology_to_json(requested)) == requested
     topology = wired(tunnel=(1,))
     assert topology_from_json(topology_to_json(topology)) == topology
-    placed = fit_server(topology, asked, (), ())
+    placed = fit_server(topology, requested, (), ())
     assert isinstance(placed, ServerFit)
     assert placed.guest is not None
     used = with_usage(topology, [placed.guest])

@@ -16,15 +16,15 @@ CASES = cases("numa_request.yaml")
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
 def test_case(case: dict[str, Any]) -> None:
-    def ask() -> Any:
+    def build_topology() -> Any:
         return guest_topology(case["vcpus"], case["memory_mb"], case.get("flavor", {}), case.get("image", {}))
 
     if "error" in case:
         with pytest.raises(errors.JetbridgeError) as caught:
-            ask()
+            build_topology()
         assert [type(caught.value).__name__, str(caught.value)] == case["error"]
         return
-    expected, topology = case["topology"], ask()
+    expected, topology = case["topology"], build_topology()
     if expected is None:
         assert topology is None
         return

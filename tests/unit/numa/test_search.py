@@ -116,15 +116,15 @@ def device_fitter(
     sockets = {cell.id: cell.socket for cell in host.cells}
 
     def judged(cells: frozenset[int]) -> ScoredChoice | None:
-        answer = fit(free, wanted, AffinityCells(cells, sockets))
-        return (effect(free, wanted, answer, cells), answer) if isinstance(answer, Choice) else None
+        result = fit(free, wanted, AffinityCells(cells, sockets))
+        return (effect(free, wanted, result, cells), result) if isinstance(result, Choice) else None
 
     return judged
 
 
 def by_all_permutations(
     topology: HostTopology,
-    asked: GuestTopology,
+    requested: GuestTopology,
     free: Sequence[Pool],
     wanted: Sequence[PciRequest],
     packing: bool = False,
@@ -133,9 +133,9 @@ def by_all_permutations(
 
     def is_near(order: Sequence[HostCell]) -> bool:
         """Return whether the nodes cover each of the guest's networks that is tied to a host node."""
-        every = [(name, [name in cell.physnets for cell in topology.cells]) for name in asked.physnets]
+        every = [(name, [name in cell.physnets for cell in topology.cells]) for name in requested.physnets]
         known = [name for name, cells in every if any(cells)]
-        tunnels = asked.tunnels and any(cell.tunnels for cell in topology.cells)
+        tunnels = requested.tunnels and any(cell.tunnels for cell in topology.cells)
         return all(any(name in cell.physnets for cell in order) for name in known) and (
             not tunnels or any(cell.tunnels for cell in order)
         )
@@ -144,33 +144,35 @@ def by_all_permutations(
     each = [(one.count, [pool for pool in free if at in users.users(pool)]) for at, one in enumerate(wanted)]
 
     judged = device_fitter(free, wanted, topology)
-    cells = ordered_cells(topology, asked, free, each, packing, judged)
-    for order in itertools.permutations(cells, len(asked.cells)):
-        if is_near(order) and all(fits(cell, guest_cell) for cell, guest_cell in zip(order, asked.cells, strict=True)):
+    cells = ordered_cells(topology, requested, free, each, packing, judged)
+    for order in itertools.permutations(cells, len(requested.cells)):
+        if is_near(order) and all(
+            fits(cell, guest_cell) for cell, guest_cell in zip(order, requested.cells, strict=True)
+        ):
             chosen = [cell.id for cell in order]
             if judged(frozenset(chosen)) is not None:
                 return chosen
     return None
 
 
-def host_cells(answer: ServerFit | Refusal) -> list[int | None] | None:
-    if isinstance(answer, Refusal):
+def host_cells(result: ServerFit | Refusal) -> list[int | None] | None:
+    if isinstance(result, Refusal):
         return None
-    assert answer.guest is not None
-    return [cell.host_cell for cell in answer.guest.cells]
+    assert result.guest is not None
+    return [cell.host_cell for cell in result.guest.cells]
 
 
 @settings(max_examples=400, deadline=None)
 @given(hosts(), guests(), pools(), requests(), st.booleans())
 def test_search_agrees_with_trying_all_permutations(
     topology: HostTopology,
-    asked: GuestTopology,
+    requested: GuestTopology,
     free: tuple[Pool, ...],
     wanted: tuple[PciRequest, ...],
     packing: bool,
 ) -> None:
-    answer = fit_server(topology, asked, free, wanted, packing=packing)
-    assert host_cells(answer) == by_all_permutations(topology, asked, free, wanted, packing)
+    result = fit_server(topology, requested, free, wanted, packing=packing)
+    assert host_cells(result) == by_all_permutations(topology, requested, free, wanted, packing)
 
 
 @settings(max_examples=300, deadline=None)
@@ -181,18 +183,20 @@ def test_search_agrees_with_trying_all_permutations(
     st.integers(1, 3),
 )
 def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
-    room: list[int], devices: list[tuple[int, str]], sizes: list[int], count: int
+    free_cpus: list[int], devices: list[tuple[int, str]], sizes: list[int], count: int
 ) -> None:
     """If the devices differ in fabric, no other placement has a better effect."""
-    cells = [host_cell(number, shared=cpus, socket=0) for number, cpus in enumerate(room)]
+    cells = [host_cell(number, shared=cpus, socket=0) for number, cpus in enumerate(free_cpus)]
     nodes, fabrics = zip(*devices, strict=True)
     if len(set(fabrics)) == 1:
         return
     free = joined("".join(fabrics), nodes)
-    asked = guest(2)
-    asked = replace(
-        asked,
-        cells=tuple(replace(cell, cpus=frozenset(range(cpus))) for cell, cpus in zip(asked.cells, sizes, strict=True)),
+    requested = guest(2)
+    requested = replace(
+        requested,
+        cells=tuple(
+            replace(cell, cpus=frozenset(range(cpus))) for cell, cpus in zip(requested.cells, sizes, strict=True)
+        ),
     )
     wanted = [wants(count)]
 
@@ -201,13 +205,13 @@ def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
     every = (
         judged(frozenset(cell.id for cell in order))
         for order in itertools.permutations(cells, 2)
-        if all(map(fits, order, asked.cells))
+        if all(map(fits, order, requested.cells))
     )
     best = min((found[0] for found in every if found is not None), default=None)
-    answer = fit_server(topology, asked, free, wanted)
-    assert isinstance(answer, Refusal) == (best is None)
-    if isinstance(answer, ServerFit):
-        assert effect(free, wanted, answer.choice, frozenset(host_cells(answer) or ())) == best
+    result = fit_server(topology, requested, free, wanted)
+    assert isinstance(result, Refusal) == (best is None)
+    if isinstance(result, ServerFit):
+        assert effect(free, wanted, result.choice, frozenset(host_cells(result) or ())) == best
 
 
 @settings(max_examples=200, deadline=None)
@@ -217,25 +221,27 @@ def test_skipping_equivalent_nodes_does_not_change_the_result(
 ) -> None:
     """This includes requests that compete for devices, or for a PF and its VFs."""
     topology, free = where
-    asked = guest(cells, shared=1)
-    assert host_cells(fit_server(topology, asked, free, wanted)) == by_all_permutations(topology, asked, free, wanted)
+    requested = guest(cells, shared=1)
+    assert host_cells(fit_server(topology, requested, free, wanted)) == by_all_permutations(
+        topology, requested, free, wanted
+    )
 
 
 @settings(max_examples=200, deadline=None)
 @given(hosts(), guests(), pools(), requests())
 def test_successful_fit_satisfies_the_request(
-    topology: HostTopology, asked: GuestTopology, free: tuple[Pool, ...], wanted: tuple[PciRequest, ...]
+    topology: HostTopology, requested: GuestTopology, free: tuple[Pool, ...], wanted: tuple[PciRequest, ...]
 ) -> None:
-    answer = fit_server(topology, asked, free, wanted)
-    if not isinstance(answer, ServerFit):
+    result = fit_server(topology, requested, free, wanted)
+    if not isinstance(result, ServerFit):
         return
-    assert answer.guest is not None
-    chosen = [cell.host_cell for cell in answer.guest.cells]
-    assert len(set(chosen)) == len(asked.cells)
-    used = with_usage(topology, [answer.guest])
-    assert sum(cell.cpu_usage for cell in used.cells) == sum(len(cell.cpus) for cell in asked.cells)
+    assert result.guest is not None
+    chosen = [cell.host_cell for cell in result.guest.cells]
+    assert len(set(chosen)) == len(requested.cells)
+    used = with_usage(topology, [result.guest])
+    assert sum(cell.cpu_usage for cell in used.cells) == sum(len(cell.cpus) for cell in requested.cells)
     for request in wanted:
-        takes = answer.choice.takes[request.request_id]
+        takes = result.choice.takes[request.request_id]
         assert sum(take.count for take in takes) == request.count
         if request.policy is NumaPolicy.REQUIRED:
             assert all(take.pool.numa_node in chosen for take in takes)
@@ -361,7 +367,7 @@ def test_socket_policy_finds_the_only_placement_over_eight_sockets() -> None:
     """Sixteen devices are on eight sockets of two nodes. The guest reaches them all only with one node per socket."""
     topology = HostTopology(tuple(host_cell(number, dedicated=4, socket=number // 2) for number in range(16)))
     free = tuple(gpu(number, f"0000:{number + 1:02x}:00.0") for number in range(16))
-    answer = fit_server(topology, guest(8, dedicated=1), free, [wants(16, "socket")])
-    assert isinstance(answer, ServerFit)
-    assert answer.guest is not None
-    assert [cell.host_cell for cell in answer.guest.cells] == list(range(0, 16, 2))
+    result = fit_server(topology, guest(8, dedicated=1), free, [wants(16, "socket")])
+    assert isinstance(result, ServerFit)
+    assert result.guest is not None
+    assert [cell.host_cell for cell in result.guest.cells] == list(range(0, 16, 2))

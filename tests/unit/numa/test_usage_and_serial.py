@@ -19,11 +19,11 @@ HOST = host(
 )
 
 
-def fitted(topology: HostTopology, asked: GuestTopology) -> GuestTopology:
-    answer = fit_server(topology, asked, (), ())
-    assert isinstance(answer, ServerFit)
-    assert answer.guest is not None
-    return answer.guest
+def fitted(topology: HostTopology, requested: GuestTopology) -> GuestTopology:
+    result = fit_server(topology, requested, (), ())
+    assert isinstance(result, ServerFit)
+    assert result.guest is not None
+    return result.guest
 
 
 def test_usage_adds_up_and_other_node_fields_are_unchanged() -> None:
@@ -45,8 +45,8 @@ def test_thread_policy_isolate_also_reserves_the_siblings() -> None:
     cell = host(host_cell(0, dedicated=8, threads=2, undivided=True))
     first = fitted(cell, guest(dedicated=2, thread_policy="isolate", emulator_isolate=True))
     assert with_usage(cell, [first]).cells[0].pinned == frozenset(range(6))
-    beside = fitted(cell, guest(dedicated=2, thread_policy="prefer"))
-    assert with_usage(cell, [beside]).cells[0].pinned == frozenset(range(2))
+    second = fitted(cell, guest(dedicated=2, thread_policy="prefer"))
+    assert with_usage(cell, [second]).cells[0].pinned == frozenset(range(2))
 
 
 def test_memory_without_a_page_size_counts_as_smallest_pages() -> None:

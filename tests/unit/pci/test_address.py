@@ -14,7 +14,7 @@ def test_glob(case: dict[str, Any]) -> None:
     if "error" in case:
         with pytest.raises(getattr(errors, case["error"])) as caught:
             GlobPattern.parse(case["glob"])
-        for word in case["says"]:
+        for word in case["expected_text"]:
             assert word in str(caught.value)
     else:
         assert GlobPattern.parse(case["glob"]).texts == tuple(case["fields"])
@@ -32,7 +32,7 @@ def test_addresses_sort_by_domain_bus_slot_function() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "error", "says"),
+    ("text", "error", "expected_text"),
     [
         ("3b:00.0", errors.PciDeviceWrongAddressFormat, "3b:00.0"),
         ("0000:3b:00:00.0", errors.PciDeviceWrongAddressFormat, "0000:3b:00:00.0"),
@@ -43,10 +43,12 @@ def test_addresses_sort_by_domain_bus_slot_function() -> None:
         ("0000:3b:20.0", errors.PciConfigInvalidSpec, "property slot ("),
     ],
 )
-def test_an_incomplete_or_out_of_range_address_is_refused(text: str, error: type[Exception], says: str) -> None:
+def test_an_incomplete_or_out_of_range_address_is_refused(
+    text: str, error: type[Exception], expected_text: str
+) -> None:
     with pytest.raises(error) as caught:
         PciAddress.parse(text)
-    assert says in str(caught.value)
+    assert expected_text in str(caught.value)
 
 
 @pytest.mark.parametrize(

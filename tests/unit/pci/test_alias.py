@@ -21,7 +21,7 @@ def alias(**fields: Any) -> str:
 def test_refused(case: dict[str, Any]) -> None:
     with pytest.raises(PciInvalidAlias) as caught:
         parse_aliases(case["values"], pci_in_placement=case.get("placement", False))
-    for word in case["says"]:
+    for word in case["expected_text"]:
         assert word in str(caught.value) + "$"
 
 

@@ -278,7 +278,7 @@ def test_numa_policy_matters_more_than_sharing_a_switch() -> None:
     assert taken(devices, replace(preferred, count=3), cells=near) == [[3, 4, 1]]
 
 
-def test_policy_preferred_uses_up_what_is_near_the_guest_before_a_group_far_away() -> None:
+def test_policy_preferred_uses_local_devices_before_a_remote_group() -> None:
     """Three devices share a remote node, but a device on the guest's node or an unknown node is still taken first."""
     far = [gpu(bus, numa_node=1) for bus in (4, 5, 6)]
     preferred = replace(wants(3), numa_policy=NumaPolicy.PREFERRED)
@@ -303,7 +303,7 @@ def test_a_remote_device_is_chosen_close_to_the_local_one() -> None:
     ) == [[2, 3]]
 
 
-def test_policy_socket_takes_what_is_on_the_guest_s_own_node_first() -> None:
+def test_policy_socket_takes_devices_on_the_guests_own_node_first() -> None:
     socket = replace(wants(2), numa_policy=NumaPolicy.SOCKET)
     cells = AffinityCells(frozenset({2}), {0: 0, 1: 0, 2: 0})
     assert taken([gpu(bus, numa_node=bus) for bus in range(3)], socket, cells=cells) == [[0, 2]]
@@ -411,8 +411,8 @@ def test_groups_that_were_whole_and_lose_a_part_are_broken(
     node_too = sum(free) == 4
     assert broken([other, *cards], list(zip(cards, took, strict=True))) == (0, lost + node_too)
     assert broken([other, *cards], [(other, 1)]) == (0, 0)
-    beside = [replace(other, address=f"0000:{at}:00.0", groups=(Group(Level.NODE, "0", 2),)) for at in (43, 44)]
-    assert broken([*beside, *cards], [(beside[0], 1), *zip(cards, took, strict=True)]) == (1, lost + node_too)
+    neighbours = [replace(other, address=f"0000:{at}:00.0", groups=(Group(Level.NODE, "0", 2),)) for at in (43, 44)]
+    assert broken([*neighbours, *cards], [(neighbours[0], 1), *zip(cards, took, strict=True)]) == (1, lost + node_too)
 
 
 def test_a_group_that_loses_devices_of_two_kinds_is_broken_once() -> None:
@@ -430,15 +430,16 @@ def test_a_group_that_loses_devices_of_two_kinds_is_broken_once() -> None:
 
 
 @pytest.mark.parametrize(
-    ("counts", "right"), [([1], (0, 1, 0)), ([2], (1, 0, 0)), ([1, 2], (1, 1, 0)), ([3], (3, 1, 0)), ([4], (3, 0, 0))]
+    ("counts", "expected"),
+    [([1], (0, 1, 0)), ([2], (1, 0, 0)), ([1, 2], (1, 1, 0)), ([3], (3, 1, 0)), ([4], (3, 0, 0))],
 )
-def test_effect_reports_distance_and_broken_groups(counts: list[int], right: tuple[int, int, int]) -> None:
+def test_effect_reports_distance_and_broken_groups(counts: list[int], expected: tuple[int, int, int]) -> None:
     """On a host with two pairs, check the distance between devices and the number of whole groups that are split."""
     pools = pools_of(pairs())
     requests = [wants(count, f"r{at}") for at, count in enumerate(counts)]
     choice = fit(pools, requests)
     assert isinstance(choice, Choice)
-    assert effect(pools, requests, choice, None) == (0, *right)
+    assert effect(pools, requests, choice, None) == (0, *expected)
 
 
 def test_a_pools_group_sizes_include_allocated_devices() -> None:
@@ -535,8 +536,8 @@ def test_the_choice_depends_on_the_devices_alone_not_on_their_order(
 @given(hosts, st.lists(st.integers(1, 3), min_size=1, max_size=3))
 def test_groups_never_decide_whether_it_fits(devices: list[PciDevice], counts: list[int]) -> None:
     requests = [wants(count, f"r{at}") for at, count in enumerate(counts)]
-    answer = fit(pools_of(devices), requests)
-    assert isinstance(answer, Choice) == (sum(counts) <= sum(free_by_switch(devices).values()))
-    if isinstance(answer, Choice):
-        plain: list[PoolPick] = [take for takes in answer.takes.values() for take in takes]
+    result = fit(pools_of(devices), requests)
+    assert isinstance(result, Choice) == (sum(counts) <= sum(free_by_switch(devices).values()))
+    if isinstance(result, Choice):
+        plain: list[PoolPick] = [take for takes in result.takes.values() for take in takes]
         assert all(take.count <= take.pool.count for take in plain)

@@ -53,7 +53,7 @@ def test_the_choice_is_the_best_of_all_possible_choices(
         *near, cards = map(len, touched)
         broken = sum(group <= free and not group <= taken for groups in touched for group in groups)
         within = [max(len(group & free & offered) for group in groups) for groups in levels]
-        apart = (at for at, most in enumerate(within) if most < len(taken))
+        apart = (at for at, limit in enumerate(within) if limit < len(taken))
         whole = [sum(group <= free for group in groups) for groups in touched]
         left = (sum(len(group & free - taken) for group in groups) for groups in touched)
         return len(taken & tagged), *near, broken, cards, sum(whole[at] for at in apart), *left, sum(whole)

@@ -7,11 +7,16 @@ from typing import Any
 import pytest
 
 from jetbridge import errors
-from jetbridge.pci import device as life
+from jetbridge.pci import device as device_states
 from jetbridge.pci.device import DeviceType, PciDevice, Status, claim, free, settled
 from tests.unit.pci.build import by_address, cases, device
 
-ACTIONS = {"claim": life.claim, "allocate": life.allocate, "free": life.free, "remove": life.remove}
+ACTIONS = {
+    "claim": device_states.claim,
+    "allocate": device_states.allocate,
+    "free": device_states.free,
+    "remove": device_states.remove,
+}
 TYPES = {"pf": "type-PF", "v1": "type-VF", "v2": "type-VF", "nic": "type-PCI"}
 
 
@@ -44,7 +49,7 @@ def test_status_transitions(case: dict[str, Any]) -> None:
             with pytest.raises(errors.JetbridgeError) as caught:
                 ACTIONS[action](devices, address, *server)
             assert caught.value.code == step["error"], step
-            for word in step["says"]:
+            for word in step["expected_text"]:
                 assert word in str(caught.value), step
         else:
             changed = ACTIONS[action](devices, address, *server)
@@ -60,7 +65,7 @@ def test_a_claim_notes_server_and_request_and_free_forgets_them() -> None:
     assert (changed["v1"].instance_uuid, changed["v1"].request_id) == ("A", "r1")
     assert (changed["pf"].instance_uuid, changed["pf"].request_id) == (None, None)
     devices.update(changed)
-    devices.update(life.allocate(devices, "v1", "A"))
+    devices.update(device_states.allocate(devices, "v1", "A"))
     assert (devices["v1"].instance_uuid, devices["v1"].request_id) == ("A", "r1")
     freed = free(devices, "v1", "A")
     assert list(freed) == ["pf", "v1"]
@@ -69,7 +74,7 @@ def test_a_claim_notes_server_and_request_and_free_forgets_them() -> None:
 
 def test_remove_forgets_the_request() -> None:
     devices = by_address(device("nic", request_id="stray"))
-    assert life.remove(devices, "nic")["nic"].request_id is None
+    assert device_states.remove(devices, "nic")["nic"].request_id is None
 
 
 def test_claiming_on_a_host_without_devices_raises_not_found() -> None:
@@ -80,7 +85,7 @@ def test_claiming_on_a_host_without_devices_raises_not_found() -> None:
 def test_a_pf_claimed_over_blocked_vfs_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.WARNING):
         claim(family(), "pf", "A")
-        life.allocate(family(statuses={"v1": "unclaimable"}), "pf", "A")
+        device_states.allocate(family(statuses={"v1": "unclaimable"}), "pf", "A")
     assert not caplog.records
     claim(family(statuses={"v2": "unavailable"}), "pf", "A")
     assert caplog.messages == ["PF pf of host 7 is claimed while its VFs v2 are blocked without an owner"]
@@ -94,8 +99,8 @@ def test_unknown_parents_are_no_obstacle() -> None:
 
 def test_only_a_cards_own_vfs_are_its_children() -> None:
     devices = {**family(), "w1": device("w1", DeviceType.VF, parent_addr="pf2")}
-    assert [child.address for child in life.children_of(devices, devices["pf"])] == ["v1", "v2"]
-    assert life.children_of(devices, devices["v1"]) == []
+    assert [child.address for child in device_states.children_of(devices, devices["pf"])] == ["v1", "v2"]
+    assert device_states.children_of(devices, devices["v1"]) == []
     assert "w1" not in claim(devices, "pf", "A")
 
 
@@ -158,7 +163,7 @@ def test_owned_and_blocked(status: Status) -> None:
 def test_stored_enum_values_do_not_change() -> None:
     """Operators query these values, and rows outlive releases."""
     assert [*Status] == ["available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted"]
-    assert [*life.Condition] == [
+    assert [*device_states.Condition] == [
         "ok",
         "cleaning",
         "held",
@@ -185,21 +190,21 @@ def test_device_defaults() -> None:
         pool_tags={},
         one_time_use=False,
         managed=True,
-        condition=life.Condition.OK,
+        condition=device_states.Condition.OK,
     )
 
 
-def test_refusals_name_node_address_and_what_was_wanted() -> None:
+def test_refusals_name_the_node_the_address_and_the_expected_state() -> None:
     devices = by_address(device("nic", instance_uuid="A", status=Status.CLAIMED))
     with pytest.raises(errors.PciDeviceInvalidStatus) as status:
         claim(devices, "nic", "B")
     assert str(status.value) == "PCI device 7:nic is claimed instead of [available]"
     with pytest.raises(errors.PciDeviceInvalidOwner) as owner:
-        life.allocate(devices, "nic", "B")
+        device_states.allocate(devices, "nic", "B")
     assert str(owner.value) == "PCI device 7:nic is owned by A instead of B"
-    with pytest.raises(errors.PciDeviceInvalidOwner) as nobody:
-        life.remove(by_address(device("nic", instance_uuid="A")), "nic")
-    assert str(nobody.value) == "PCI device 7:nic is owned by A instead of nobody"
+    with pytest.raises(errors.PciDeviceInvalidOwner) as no_owner:
+        device_states.remove(by_address(device("nic", instance_uuid="A")), "nic")
+    assert str(no_owner.value) == "PCI device 7:nic is owned by A instead of nobody"
     with pytest.raises(errors.PciDeviceInvalidOwner) as unowned:
         free(by_address(device("nic", status=Status.ALLOCATED)), "nic", "A")
     assert str(unowned.value) == "PCI device 7:nic is owned by nobody instead of A"

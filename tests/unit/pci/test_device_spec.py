@@ -22,7 +22,7 @@ def test_refused(case: dict[str, Any]) -> None:
     with pytest.raises(errors.JetbridgeError) as caught:
         parse_device_specs([case["value"]], SMARTNIC)
     assert caught.value.code == case["error"]
-    for word in case["says"]:
+    for word in case["expected_text"]:
         assert word in str(caught.value)
 
 

@@ -16,18 +16,18 @@ from tests.unit.pci.build import cases, device, pool, request
 def test_fit(case: dict[str, Any]) -> None:
     pools = [pool(text) for text in case["pools"]]
     cells = AffinityCells(frozenset(case["cells"]), case.get("sockets", {})) if "cells" in case else None
-    answer = fit(pools, [request(one) for one in case["requests"]], cells, _providers(case))
+    result = fit(pools, [request(one) for one in case["requests"]], cells, _providers(case))
     if "takes" in case:
-        assert isinstance(answer, Choice), answer
+        assert isinstance(result, Choice), result
         results = {
             key: [f"{take.pool.address} {take.pool.dev_type} x{take.count}" for take in takes]
-            for key, takes in answer.takes.items()
+            for key, takes in result.takes.items()
         }
         assert results == case["takes"]
-        assert all(take.pool in pools for takes in answer.takes.values() for take in takes)
+        assert all(take.pool in pools for takes in result.takes.values() for take in takes)
     else:
-        assert isinstance(answer, Refusal), answer
-        first, *others = answer.reasons
+        assert isinstance(result, Refusal), result
+        first, *others = result.reasons
         for name, value in case["refused"].items():
             found = [reason.rule for reason in others] if name == "earlier" else getattr(first, name)
             assert found == value, name
@@ -75,18 +75,18 @@ def test_reasons_of_earlier_steps_have_their_counts() -> None:
         pool("10de:2330 type-PF 0000:17:00.0 count=2"),
         pool("10de:2330 type-PCI 0000:18:00.0 remote_managed=true"),
     ]
-    answer = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[0].rule == "pci.remote_managed"
-    assert answer.reasons[1].text == "2 devices match the ids but are type-PF"
-    assert (answer.reasons[1].before, answer.reasons[1].after) == (3, 1)
+    result = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
+    assert isinstance(result, Refusal)
+    assert result.reasons[0].rule == "pci.remote_managed"
+    assert result.reasons[1].text == "2 devices match the ids but are type-PF"
+    assert (result.reasons[1].before, result.reasons[1].after) == (3, 1)
 
 
 def test_devices_of_other_kinds_are_no_reason() -> None:
     pools = [pool("10de:2330 type-PF 0000:17:00.0"), pool("8086:1572 type-PCI 0000:18:00.0")]
-    answer = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
-    assert isinstance(answer, Refusal)
-    [reason] = answer.reasons
+    result = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
+    assert isinstance(result, Refusal)
+    [reason] = result.reasons
     assert (reason.text, reason.hint) == (
         "1 device matches the ids but is type-PF",
         "set device_type to type-PF in the alias",
@@ -94,9 +94,9 @@ def test_devices_of_other_kinds_are_no_reason() -> None:
 
 
 def test_a_request_without_alias_and_port_is_called_by_its_id() -> None:
-    answer = fit([], [PciRequest(request_id="r7", count=1, spec=({},))])
-    assert isinstance(answer, Refusal)
-    assert answer.reasons[0].request == "r7"
+    result = fit([], [PciRequest(request_id="r7", count=1, spec=({},))])
+    assert isinstance(result, Refusal)
+    assert result.reasons[0].request == "r7"
 
 
 def test_the_hint_names_the_most_frequent_near_miss() -> None:
@@ -105,10 +105,10 @@ def test_the_hint_names_the_most_frequent_near_miss() -> None:
         pool("10df:1eb8 type-VF 0000:18:00.0 count=2"),
         pool("10de:2222 type-PCI 0000:19:00.0"),
     ]
-    answer = fit(pools, [request({"alias": "GPU", "want": [{"vendor_id": "10de", "product_id": "1eb8"}]})])
-    assert isinstance(answer, Refusal)
+    result = fit(pools, [request({"alias": "GPU", "want": [{"vendor_id": "10de", "product_id": "1eb8"}]})])
+    assert isinstance(result, Refusal)
     assert (
-        answer.reasons[0].hint
+        result.reasons[0].hint
         == "2 free devices differ only in vendor_id: 10df instead of 10de; compare it with the alias"
     )
 
@@ -116,8 +116,8 @@ def test_the_hint_names_the_most_frequent_near_miss() -> None:
 def test_equal_near_misses_are_listed_in_a_fixed_order() -> None:
     pools = [pool("10de:2222 type-PCI 0000:17:00.0"), pool("10de:1111 type-PCI 0000:18:00.0")]
     wanted = [request({"alias": "GPU", "want": [{"vendor_id": "10de", "product_id": "1eb8"}]})]
-    answers = [fit(pools, wanted), fit(pools[::-1], wanted)]
-    hints = {answer.reasons[0].hint for answer in answers if isinstance(answer, Refusal)}
+    results = [fit(pools, wanted), fit(pools[::-1], wanted)]
+    hints = {result.reasons[0].hint for result in results if isinstance(result, Refusal)}
     assert hints == {"1 free device differs only in product_id: 1111 instead of 1eb8; compare it with the alias"}
 
 
@@ -256,8 +256,8 @@ def test_a_refusal_reports_placements_choice_without_a_hint() -> None:
     """The NUMA policy refuses the device. The second reason used to blame an unnamed provider."""
     pools = [pool(f"10de:1eb8 type-PCI 0000:{at}:00.0 node=1 rp=p{at}") for at in (17, 18, 19)]
     wanted = request({"alias": "g", "policy": "required", "want": [{}]})
-    answer = fit(pools, [wanted], AffinityCells(frozenset({0})), ProviderChoice({wanted.request_id: ("p18",)}))
-    assert isinstance(answer, Refusal)
-    near, chosen = answer.reasons
+    result = fit(pools, [wanted], AffinityCells(frozenset({0})), ProviderChoice({wanted.request_id: ("p18",)}))
+    assert isinstance(result, Refusal)
+    near, chosen = result.reasons
     assert (near.rule, chosen.rule, chosen.hint) == ("pci.numa", "pci.providers", None)
     assert chosen.text == "Placement chose 1 of the 3 devices that match g"

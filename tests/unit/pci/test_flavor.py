@@ -34,10 +34,10 @@ def ids() -> Any:
 
 @pytest.mark.parametrize("case", cases("pci_flavor.yaml"))
 def test_alias_term(case: dict[str, Any]) -> None:
-    if "says" in case:
+    if "expected_text" in case:
         with pytest.raises(PciInvalidRequest) as caught:
             parse_alias_term(case["value"])
-        assert case["says"] in str(caught.value)
+        assert case["expected_text"] in str(caught.value)
         assert repr(case["value"]) in str(caught.value)
         assert "NAME:COUNT" in str(caught.value)
         assert caught.value.http_status == 400

@@ -56,10 +56,10 @@ def device(dev_type: DeviceType = DeviceType.VF, tags: dict[str, str | None] | N
 )
 def test_a_port_asks_for_one_device_by_its_vnic_type(kind: str, more: dict[str, str]) -> None:
     """The VNIC types are spelled as in the Network API."""
-    asked = request(VnicType(kind), physical_network="n1")
+    pci_request = request(VnicType(kind), physical_network="n1")
     properties = {"physical_network": "n1", "remote_managed": "False", **more}
-    assert asked == PciRequest("r1", 1, (properties,), requester_id="port-1")
-    assert asked.from_port
+    assert pci_request == PciRequest("r1", 1, (properties,), requester_id="port-1")
+    assert pci_request.from_port
 
 
 @pytest.mark.parametrize("kind", ["normal", "accelerator-direct", "accelerator-direct-physical"])
@@ -74,20 +74,20 @@ def test_the_kinds_of_vnic() -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "asked"),
+    ("given", "expected"),
     [("true", "True"), (True, "True"), ("on", "True"), ("false", "False"), ("nonsense", "False"), (None, None)],
 )
-def test_trusted_is_asked_for_only_when_the_profile_says_something(given: object, asked: str | None) -> None:
+def test_trusted_is_requested_only_when_the_profile_sets_it(given: object, expected: str | None) -> None:
     made = request(VnicType.DIRECT, profile={"trusted": given})
     assert made is not None
-    assert made.spec[0].get("trusted") == asked
+    assert made.spec[0].get("trusted") == expected
 
 
 def test_the_ports_policy_overrides_the_flavors() -> None:
     own = request(VnicType.DIRECT, NumaPolicy.LEGACY, numa_policy=NumaPolicy.REQUIRED)
     of_flavor = request(VnicType.DIRECT, NumaPolicy.SOCKET)
     neither = request(VnicType.DIRECT)
-    assert [asked.numa_policy for asked in (own, of_flavor, neither) if asked] == [
+    assert [pci_request.numa_policy for pci_request in (own, of_flavor, neither) if pci_request] == [
         NumaPolicy.REQUIRED,
         NumaPolicy.SOCKET,
         None,
@@ -103,11 +103,11 @@ def test_the_ports_policy_overrides_the_flavors() -> None:
         ({"trusted": "true"}, False),
     ],
 )
-def test_a_port_on_an_overlay_takes_only_what_is_tagged_for_it(tags: dict[str, str | None], taken: bool) -> None:
-    asked = request(VnicType.DIRECT)
-    assert asked is not None
+def test_an_overlay_port_gets_only_devices_tagged_for_overlays(tags: dict[str, str | None], taken: bool) -> None:
+    pci_request = request(VnicType.DIRECT)
+    assert pci_request is not None
     offered = pools_of([device(tags={"remote_managed": "false", **tags})])
-    assert isinstance(fit(offered, [asked]), Refusal) is not taken
+    assert isinstance(fit(offered, [pci_request]), Refusal) is not taken
 
 
 def test_binding_profile_includes_the_known_device_details() -> None:

@@ -139,18 +139,18 @@ def test_fit_agrees_with_a_per_device_model_and_picks_only_valid_devices(
     requests = [_request(position, one) for position, one in enumerate(wanted)]
     cells = None if chosen is None else AffinityCells(frozenset(chosen), {0: 0, 1: 1})
     pools = pools_of(devices)
-    answer = fit(pools, requests, cells)
+    result = fit(pools, requests, cells)
     assert pools == pools_of(devices), "nothing passed in is changed"
     if _feasible(devices, requests, chosen):
-        assert isinstance(answer, Choice)
+        assert isinstance(result, Choice)
     elif len(requests) == 1:  # several requests may fit in preferred order but not in pool order
-        assert isinstance(answer, Refusal)
+        assert isinstance(result, Refusal)
     if cells is None:
-        assert refusal(pools, requests) == (None if isinstance(answer, Choice) else answer)
-    if isinstance(answer, Refusal):
-        assert all(reason.text and reason.rule.startswith("pci.") for reason in answer.reasons)
+        assert refusal(pools, requests) == (None if isinstance(result, Choice) else result)
+    if isinstance(result, Refusal):
+        assert all(reason.text and reason.rule.startswith("pci.") for reason in result.reasons)
         return
-    picked = pick_devices(devices, answer)
+    picked = pick_devices(devices, result)
     assert [len(picked[request.request_id]) for request in requests] == [request.count for request in requests]
     book = by_address(*devices)
     for request in requests:

@@ -21,12 +21,12 @@ NO_CHOICE = ProviderChoice()
 
 def short(
     pools: Sequence[Pool],
-    *asked: dict[str, Any],
+    *requested: dict[str, Any],
     cells: AffinityCells | None = None,
     providers: ProviderChoice = NO_CHOICE,
 ) -> bool:
-    supply = Supply(pools, [request({"alias": f"a{at}", **one}) for at, one in enumerate(asked)], cells, providers)
-    return supply.is_short_of(range(len(asked)))
+    supply = Supply(pools, [request({"alias": f"a{at}", **one}) for at, one in enumerate(requested)], cells, providers)
+    return supply.is_short_of(range(len(requested)))
 
 
 def test_a_device_matching_several_requests_counts_once() -> None:
@@ -40,8 +40,8 @@ def test_a_device_matching_several_requests_counts_once() -> None:
 
 
 def test_only_the_given_requests_count() -> None:
-    asked = [request({"alias": "a", "count": 2, "want": T4}), request({"alias": "b", "want": T4})]
-    supply = Supply([pool("10de:1eb8 type-PCI 0000:17:00.0")], asked, None, NO_CHOICE)
+    requested = [request({"alias": "a", "count": 2, "want": T4}), request({"alias": "b", "want": T4})]
+    supply = Supply([pool("10de:1eb8 type-PCI 0000:17:00.0")], requested, None, NO_CHOICE)
     assert supply.is_short_of([0])
     assert not supply.is_short_of([1])
 
@@ -54,7 +54,7 @@ CARDS = [
 
 
 @pytest.mark.parametrize(
-    ("whole", "parts", "right"),
+    ("whole", "parts", "expected"),
     [
         (3, 0, False),
         (4, 0, True),
@@ -66,10 +66,10 @@ CARDS = [
         (2, 2, False),
     ],
 )
-def test_a_card_counts_as_a_pf_or_as_its_vfs(whole: int, parts: int, right: bool) -> None:
+def test_a_card_counts_as_a_pf_or_as_its_vfs(whole: int, parts: int, expected: bool) -> None:
     """Taking one PF leaves at most eight VFs, and taking two leaves at most four."""
-    asked = [{"count": count, "want": want} for count, want in ((whole, PF), (parts, VF)) if count]
-    assert short(CARDS, *asked) is right
+    requested = [{"count": count, "want": want} for count, want in ((whole, PF), (parts, VF)) if count]
+    assert short(CARDS, *requested) is expected
 
 
 def test_a_requested_pf_costs_the_vfs_of_the_smallest_card() -> None:
@@ -91,7 +91,7 @@ def test_vfs_of_one_card_in_several_pools_are_added_up() -> None:
 @pytest.mark.parametrize(
     ("policy", "usable"), [("required", 1), ("legacy", 1 + 8), ("socket", 1 + 2), ("preferred", 1 + 2 + 4 + 8)]
 )
-def test_only_what_the_policy_ever_allows_counts(policy: str, usable: int) -> None:
+def test_only_devices_that_the_policy_can_allow_count(policy: str, usable: int) -> None:
     nodes = {"node=0": 1, "node=1": 2, "node=2": 4, "": 8}
     pools = [
         pool(f"10de:26ba type-VF 0000:{bus}:00.0 count={count} {node}")

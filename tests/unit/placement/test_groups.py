@@ -13,10 +13,10 @@ from tests.unit.pci.build import cases
 
 @pytest.mark.parametrize("case", cases("placement_groups.yaml"))
 def test_flavor_groups(case: dict[str, Any]) -> None:
-    if "says" in case:
+    if "expected_text" in case:
         with pytest.raises(Invalid) as caught:
             flavor_groups(case["specs"])
-        assert case["says"] in str(caught.value)
+        assert case["expected_text"] in str(caught.value)
         return
     expected = tuple(RequestGroup(name, res, *map(frozenset, sets)) for name, res, *sets in case["groups"])
     assert flavor_groups(case["specs"]) == expected

@@ -30,13 +30,13 @@ def make_device(document: dict[str, Any]) -> PciDevice:
 
 
 def tree_of(case: dict[str, Any]) -> PciTree:
-    seen = {
+    observed = {
         name: ObservedProvider(frozenset(provider.get("traits", ())), provider.get("usage", {}))
         for name, provider in case.get("seen", {}).items()
     }
     lines = specs(*case["specs"], report_in_placement=True)
     # Reversed, because the result must not depend on the order of the rows.
-    return pci_tree("n", [make_device(each) for each in reversed(case["devices"])], lines, seen)
+    return pci_tree("n", [make_device(each) for each in reversed(case["devices"])], lines, observed)
 
 
 @pytest.mark.parametrize("case", [case for case in cases("placement_tree.yaml") if "error" not in case.values[0]])
@@ -66,5 +66,5 @@ def test_refused(case: dict[str, Any]) -> None:
     with pytest.raises(PlacementPciException) as caught:
         tree_of(case)
     assert caught.value.code == case["error"]
-    for word in case["says"]:
+    for word in case["expected_text"]:
         assert word in str(caught.value)

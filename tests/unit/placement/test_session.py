@@ -68,9 +68,9 @@ def test_a_request_carries_token_microversion_and_request_id(recording_server: R
 
 def test_the_client_reconnects_after_a_closed_connection(recording_server: RecordingServer) -> None:
     url, requests = recording_server
-    asked = client(url)
+    placement = client(url)
     for _ in range(3):
-        assert asked.providers() == ()
+        assert placement.providers() == ()
     assert len(requests) == 3
 
 

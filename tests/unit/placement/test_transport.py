@@ -99,9 +99,9 @@ LACKING: dict[str, tuple[Callable[[PlacementClient], object], str]] = {
 
 @pytest.mark.parametrize("request_", LACKING)
 def test_a_missing_key_is_reported_with_the_request(answering: Answering, request_: str) -> None:
-    ask, key = LACKING[request_]
+    send, key = LACKING[request_]
     with pytest.raises(PlacementUnavailable) as refused:
-        ask(client(endpoint_override=answering(b"{}")))
+        send(client(endpoint_override=answering(b"{}")))
     assert f"the endpoint is not a Placement service: its answer to {request_} has no '{key}'" in refused.value.message
 
 
@@ -141,7 +141,7 @@ def test_an_unreachable_endpoint_gives_a_readable_message(url: str, shown: str, 
     assert "HTTPConnectionPool" not in refused.value.message
 
 
-def test_a_silent_server_times_out() -> None:
+def test_an_unresponsive_server_times_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as mute:
         port = mute.getsockname()[1]
         with pytest.raises(PlacementUnavailable, match=r"doesn't answer: timed out$"):

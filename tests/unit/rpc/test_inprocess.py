@@ -91,12 +91,17 @@ def test_every_message_is_an_event(rpc: RpcHarness) -> None:
     rpc.bus.serve("scheduler", {"select": rpc.note})
     cast(rpc.bus, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
     rpc.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
-    sent, asked = rpc.events
+    sent, called = rpc.events
     assert sent == HopEvent(HopKind.CAST, "api", "compute:gpu001", "build", "req-1", "s1", 1000.0)
-    assert (asked.seam, asked.source, asked.target, asked.what) == (HopKind.CALL, "conductor", "scheduler", "select")
-    assert (asked.server, asked.essentials) == ("s1", {"servers": "2"})
-    assert asked.seconds is not None
-    assert 0 <= asked.seconds < WAIT
+    assert (called.seam, called.source, called.target, called.what) == (
+        HopKind.CALL,
+        "conductor",
+        "scheduler",
+        "select",
+    )
+    assert (called.server, called.essentials) == ("s1", {"servers": "2"})
+    assert called.seconds is not None
+    assert 0 <= called.seconds < WAIT
 
 
 def test_a_failed_call_is_an_event_too(rpc: RpcHarness) -> None:

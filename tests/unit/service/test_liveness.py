@@ -64,11 +64,11 @@ def test_the_services_of_a_live_process_cannot_be_taken_over(database: Database)
         refuse_served(database, "me:1:a", 20, 60, pause=pauses)
     with pytest.raises(ServedByAnother):
         refuse_served(database, "me:1:a", 20, 60, "nova-compute", ["box"], pause=pauses)
-    asked = pauses.count
+    pause_count = pauses.count
     refuse_served(database, "me:1:a", 20, 60, "nova-compute", ["other"], pause=pauses)
     refuse_served(database, "me:1:a", 20, 60, "nova-scheduler", ["box"], pause=pauses)
     refuse_served(database, "elsewhere:7:a1", 20, 60, pause=pauses)
-    assert pauses.count == asked == 2
+    assert pauses.count == pause_count == 2
 
 
 def test_a_process_that_was_killed_elsewhere_is_waited_for(database: Database) -> None:

@@ -150,7 +150,7 @@ def test_a_domain_without_devices_has_no_hostdevs() -> None:
         ("<domain type='kvm'><name>a</name><uuid>u</uuid><memory unit='KiB'>lots</memory><vcpu placement='static'>1</vcpu></domain>", "'lots'"),
     ],
 )  # fmt: skip
-def test_what_is_missing_or_malformed_is_named(xml: str, named: str) -> None:
+def test_a_missing_or_malformed_value_is_named(xml: str, named: str) -> None:
     with pytest.raises(GuestXmlInvalid, match=named):
         parse_domain(xml)
 

@@ -130,7 +130,7 @@ def test_any_server_name_makes_a_document(name: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("vcpus", "wishes", "cells", "expected"),
+    ("vcpus", "extra_specs", "cells", "expected"),
     [
         (4, {}, 1, (4, 1, 1)),
         (8, {}, 2, (2, 4, 1)),
@@ -141,12 +141,12 @@ def test_any_server_name_makes_a_document(name: str) -> None:
         (8, {"threads": "2"}, 1, (4, 1, 2)),
     ],
 )
-def test_cpu_topology(vcpus: int, wishes: dict[str, str], cells: int, expected: tuple[int, int, int]) -> None:
-    assert topology_of(vcpus, wishes, cells) == expected
+def test_cpu_topology(vcpus: int, extra_specs: dict[str, str], cells: int, expected: tuple[int, int, int]) -> None:
+    assert topology_of(vcpus, extra_specs, cells) == expected
 
 
-def topology_of(vcpus, wishes, cells=1):
-    flavor = replace(SERVER.flavor, vcpus=vcpus, extra_specs={f"hw:cpu_{part}": n for part, n in wishes.items()})
+def topology_of(vcpus, extra_specs, cells=1):
+    flavor = replace(SERVER.flavor, vcpus=vcpus, extra_specs={f"hw:cpu_{part}": n for part, n in extra_specs.items()})
     return cpu_topology(stored_settings(flavor, {}), vcpus, cells)
 
 
@@ -164,6 +164,6 @@ def test_impossible_cpu_topology_is_refused_but_an_existing_server_only_gets_a_w
     st.dictionaries(st.sampled_from(["sockets", "cores", "threads"]), st.integers(-1, 70).map(str)),
     st.integers(1, 8),
 )
-def test_cpu_topology_always_multiplies_to_the_cpus(vcpus: int, wishes: dict[str, str], cells: int) -> None:
-    sockets, cores, threads = topology_of(vcpus, wishes, cells)
+def test_cpu_topology_always_multiplies_to_the_cpus(vcpus: int, extra_specs: dict[str, str], cells: int) -> None:
+    sockets, cores, threads = topology_of(vcpus, extra_specs, cells)
     assert sockets * cores * threads == vcpus

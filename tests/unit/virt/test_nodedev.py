@@ -261,7 +261,7 @@ def test_a_vdpa_device_behind_an_auxiliary_device_belongs_to_the_function_on_its
 @pytest.mark.parametrize(
     ("in_the_folder", "dev_type"), [(["vdpa0", "net"], "vdpa"), (["net"], "type-VF"), (["vdpa1"], "type-VF")]
 )
-def test_a_vdpa_device_without_its_pci_parent_is_known_by_the_folder_of_its_vf(
+def test_a_vdpa_device_without_its_pci_parent_is_matched_by_the_folder_of_its_vf(
     in_the_folder: list[str], dev_type: str
 ) -> None:
     """libvirt omits the PCI parent where the kernel registers vDPA devices elsewhere, as in the lab."""

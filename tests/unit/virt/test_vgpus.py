@@ -25,8 +25,8 @@ def read(connection: SimulatedConnection, files: SimulatedHostFiles) -> HostVgpu
 
 
 def test_a_card_and_a_virtual_parent_as_a_real_host_shows_them(tmp_path: Path) -> None:
-    seen = read(*opened(tmp_path, f"nodedevs: {LAB}"))
-    card, virtual = seen.parents
+    discovered = read(*opened(tmp_path, f"nodedevs: {LAB}"))
+    card, virtual = discovered.parents
     assert (card.name, card.address, card.card, card.card_address, card.kind) == (
         "pci_0000_42_00_0",
         "0000:42:00.0",
@@ -36,7 +36,7 @@ def test_a_card_and_a_virtual_parent_as_a_real_host_shows_them(tmp_path: Path) -
     )
     assert card.offers == (Offer("labvgpu-2", 11, "Dual port serial"), Offer("labvgpu-1", 23, "Single port serial"))
     assert (virtual.name, virtual.address, virtual.card) == ("mtty_mtty", "mtty_mtty", "mtty_mtty")
-    found = {(one.parent, one.type, one.uuid, one.active) for one in seen.instances}
+    found = {(one.parent, one.type, one.uuid, one.active) for one in discovered.instances}
     assert found == {
         ("mtty_mtty", "mtty-1", "11111111-2222-3333-4444-555555555500", True),
         ("pci_0000_42_00_0", "labvgpu-1", "aaaaaaaa-2222-3333-4444-555555555501", True),
@@ -44,13 +44,13 @@ def test_a_card_and_a_virtual_parent_as_a_real_host_shows_them(tmp_path: Path) -
 
 
 def test_vfs_belong_to_their_card_and_max_instance_comes_from_the_description(tmp_path: Path) -> None:
-    seen = read(*opened(tmp_path, CARD))
-    assert len(seen.parents) == 16
-    assert {parent.card for parent in seen.parents} == {"pci_0000_65_00_0"}
-    assert {parent.card_address for parent in seen.parents} == {"0000:65:00.0"}
-    assert seen.parents[0].name == "pci_0000_65_00_1"
-    assert seen.parents[0].offer("nvidia-712") == Offer("nvidia-712", 1, "A40-12Q", 4)
-    assert [parent.address for parent in seen.parents] == sorted(parent.address for parent in seen.parents)
+    discovered = read(*opened(tmp_path, CARD))
+    assert len(discovered.parents) == 16
+    assert {parent.card for parent in discovered.parents} == {"pci_0000_65_00_0"}
+    assert {parent.card_address for parent in discovered.parents} == {"0000:65:00.0"}
+    assert discovered.parents[0].name == "pci_0000_65_00_1"
+    assert discovered.parents[0].offer("nvidia-712") == Offer("nvidia-712", 1, "A40-12Q", 4)
+    assert [parent.address for parent in discovered.parents] == sorted(parent.address for parent in discovered.parents)
 
 
 def test_a_stopped_mdev_is_not_active(tmp_path: Path) -> None:
@@ -64,9 +64,9 @@ def test_a_stopped_mdev_is_not_active(tmp_path: Path) -> None:
 
 def test_vendor_vgpu_types_are_read_from_the_vfs_files(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, VENDOR)
-    seen = read(connection, files)
-    assert [parent.kind for parent in seen.parents] == [Kind.VFIO] * 4
-    assert seen.parents[0] == Parent(
+    discovered = read(connection, files)
+    assert [parent.kind for parent in discovered.parents] == [Kind.VFIO] * 4
+    assert discovered.parents[0] == Parent(
         "pci_0000_65_00_1",
         "0000:65:00.1",
         "pci_0000_65_00_0",
@@ -74,11 +74,11 @@ def test_vendor_vgpu_types_are_read_from_the_vfs_files(tmp_path: Path) -> None:
         Kind.VFIO,
         (Offer("nvidia-558", 1, "NVIDIA L40S-4Q"), Offer("nvidia-55", 1, "NVIDIA L40S-1B")),
     )
-    assert seen.instances == ()
+    assert discovered.instances == ()
     files.write_text(f"{VF.format(2)}/current_vgpu_type", vendor_number("nvidia-558"))
-    seen = read(connection, files)
-    assert seen.instances == (Instance("pci_0000_65_00_2", "nvidia-558", node_name="pci_0000_65_00_2"),)
-    assert seen.parents[1].offers == (Offer("nvidia-558", 0),)
+    discovered = read(connection, files)
+    assert discovered.instances == (Instance("pci_0000_65_00_2", "nvidia-558", node_name="pci_0000_65_00_2"),)
+    assert discovered.parents[1].offers == (Offer("nvidia-558", 0),)
     assert current_type("0000:65:00.2", files) == "nvidia-558"
     assert current_type("0000:65:00.1", files) is None
     assert current_type("0000:99:00.1", files) is None
@@ -99,12 +99,12 @@ def test_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Pat
         (folder / "creatable_vgpu_types").write_text(table)
         (folder / "current_vgpu_type").write_text("0\n" if number == 1 else "558\n")
     files = LocalHostFiles(root)
-    seen = host_vgpus(connection.node_devices(), files)
-    assert [(parent.address, parent.offers) for parent in seen.parents] == [
+    discovered = host_vgpus(connection.node_devices(), files)
+    assert [(parent.address, parent.offers) for parent in discovered.parents] == [
         ("0000:65:00.1", (Offer("nvidia-557", 1, "NVIDIA L40S-1B"), Offer("nvidia-558", 1, "NVIDIA L40S-4Q"))),
         ("0000:65:00.2", (Offer("nvidia-558", 0),)),
     ]
-    assert [(one.parent, one.type) for one in seen.instances] == [("pci_0000_65_00_2", "nvidia-558")]
+    assert [(one.parent, one.type) for one in discovered.instances] == [("pci_0000_65_00_2", "nvidia-558")]
     files.write_text(type_file("0000:65:00.1"), vendor_number("nvidia-557"))
     assert (root / VF.format(1).lstrip("/") / "current_vgpu_type").read_text() == "557"
     assert current_type("0000:65:00.1", files) == "nvidia-557"
@@ -113,15 +113,15 @@ def test_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Pat
 def test_vendor_files_are_not_read_for_nic_vfs(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, "hardware: [connectx6]")
     assert read(connection, files) == HostVgpus()
-    asked: list[str] = []
+    paths_read: list[str] = []
 
     class Files(SimulatedHostFiles):
         def read_text(self, path: str) -> str | None:
-            asked.append(path)
+            paths_read.append(path)
             return super().read_text(path)
 
     host_vgpus(connection.node_devices(), Files(connection._machine))
-    assert [path for path in asked if "nvidia" in path] == []
+    assert [path for path in paths_read if "nvidia" in path] == []
 
 
 def test_vgpu_facts_identify_virtual_parents_and_cards(tmp_path: Path) -> None:
@@ -151,7 +151,7 @@ def test_virtual_parents_may_have_underscores_of_their_own(name: str, found: boo
 
 
 @pytest.mark.parametrize("parent", ["pci_0000_65_00_1", "mtty_mtty"])
-def test_libvirts_schema_accepts_what_is_defined(parent: str) -> None:
+def test_libvirts_schema_accepts_the_defined_xml(parent: str) -> None:
     schema = etree.RelaxNG(etree.parse("/usr/share/libvirt/schemas/nodedev.rng"))
     document = etree.fromstring(mdev_xml(UUID, parent, "nvidia-712"))
     # The schema requires a name, which a new mdev's document doesn't have yet.

@@ -45,11 +45,11 @@ class AcceleratorDriver(DeviceDriver):
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         inventory.follow_accelerators(self.host, node, self.host.specs.current(), scan.reports, starting=starting)
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
-        return providers.contribute(self.host, node, seen)
+    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+        return providers.contribute(self.host, node, observed)
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
-        providers.reported(self.host, node, uuids, seen)
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
+        providers.reported(self.host, node, uuids, observed)
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
         """Adopt the ARQs that the conductor bound for a build."""

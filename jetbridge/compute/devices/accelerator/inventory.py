@@ -10,7 +10,7 @@ from jetbridge.accelerator.device_spec import AcceleratorSpec, parse_accelerator
 from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back, identity_of
 from jetbridge.accelerator.ownership import Claims, accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.holders import Holders, unknown_holders
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -89,7 +89,7 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
             handle.address,
             handle.attach_type,
             handle.arq_uuid,
-            extra=about(None),
+            extra=log_fields(None),
         )
 
 

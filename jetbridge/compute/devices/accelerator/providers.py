@@ -16,16 +16,16 @@ from jetbridge.pci.device import PciDevice
 KIND = "accelerator"
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
     with host.database.read() as conn:
         found = accelerators.of_host(conn, node.id)
         devices = pci_devices.of_host(conn, node.id) if found else []
-        heal = _heal(conn, found, node, seen) if found and seen else ()
+        heal = _heal(conn, found, node, observed) if found and observed else ()
     return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
 
 
 def reported(
-    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]
+    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]
 ) -> None:
     """Store each accelerator's provider UUID. Binding looks accelerators up by it."""
 
@@ -64,7 +64,7 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
 
 
 def _heal(
-    conn: Connection, found: Sequence[Accelerator], node: ComputeNode, seen: Mapping[str, ObservedProvider]
+    conn: Connection, found: Sequence[Accelerator], node: ComputeNode, observed: Mapping[str, ObservedProvider]
 ) -> tuple[tuple[str, str, str, int], ...]:
     """Return the allocations that this host's servers lack for their accelerators."""
     here = {server.uuid for server in servers.of_node(conn, node.id)}
@@ -79,5 +79,5 @@ def _heal(
     return tuple(
         (server, name, resource_class, amount)
         for (server, name, resource_class), amount in sorted(held.items())
-        if name in seen and seen[name].allocations.get(server, {}).get(resource_class, 0) < amount
+        if name in observed and observed[name].allocations.get(server, {}).get(resource_class, 0) < amount
     )

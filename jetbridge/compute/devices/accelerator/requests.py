@@ -15,7 +15,7 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.compute import store
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.holders import unknown_holders
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import accelerators, compute_nodes, operations, pci_devices, server_arqs, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -96,7 +96,7 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
                 "Server %s is not on host %s but holds accelerators there: releasing them",
                 uuid,
                 host.name,
-                extra=about(None, uuid),
+                extra=log_fields(None, uuid),
             )
             dropped = drop_accelerators(host, None, uuid) or dropped
     return dropped
@@ -115,7 +115,7 @@ def _wait_until_resolved(
     """Wait until every binding has succeeded or failed, and return the server's ARQs by UUID."""
     client = host.bindings.require_client().by(host.source, context, server.uuid)
     wanted = {str(row.arq_uuid) for row in rows}
-    seen = host.events.expect(server.uuid)  # before the query, so that no later event is missed
+    event_count = host.events.expect(server.uuid)  # before the query, so that no later event is missed
     try:
         found = {arq.uuid: arq for arq in client.of_server(server.uuid, only_resolved=True)}
         missing = wanted - found.keys()
@@ -129,7 +129,7 @@ def _wait_until_resolved(
             if not missing or remaining <= 0:
                 break
             still_wanted()
-            seen = host.events.wait(server.uuid, seen, min(remaining, POLL_SECONDS))
+            event_count = host.events.wait(server.uuid, event_count, min(remaining, POLL_SECONDS))
         if missing:
             raise BuildAborted(
                 server=server.uuid,

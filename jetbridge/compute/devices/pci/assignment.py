@@ -10,12 +10,12 @@ from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.devices.pci.one_time_use import after_claim
 from jetbridge.compute.devices.used import device_use
 from jetbridge.compute.fitting import require_discovered
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, pci_devices, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import ComputeResourcesUnavailable
 from jetbridge.model.claim import Claim
-from jetbridge.pci import device as life
+from jetbridge.pci import device as device_states
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.fit import AffinityCells, Choice, Refusal, fit, pick_devices
 from jetbridge.pci.pool import Level, pools_of
@@ -46,7 +46,7 @@ def claim_devices(
             if before[address].instance_uuid == claim.server.uuid:
                 shared[address] = request_id
                 continue
-            devices.update(life.claim(devices, address, claim.server.uuid, request_id))
+            devices.update(device_states.claim(devices, address, claim.server.uuid, request_id))
             devices[address] = replace(after_claim(devices[address]), claim_uuid=claim.uuid)
             taken.append(address)
     claimed = [devices[address] for address in sorted(taken)]
@@ -69,8 +69,8 @@ def claim_one_more(host: AgentHost, tx: HostTransaction, claim: Claim, request: 
             reason=f"the memory of host {node.host} is overcommitted, and a device would pin the server's. Migrate it first"
         )
     present = [
-        replace(device, status=life.Status.AVAILABLE)
-        if life.reserved_for(devices, device, claim.server.uuid)
+        replace(device, status=device_states.Status.AVAILABLE)
+        if device_states.reserved_for(devices, device, claim.server.uuid)
         else device
         for device in devices.values()
     ]
@@ -95,9 +95,13 @@ def affinity_cells(node: ComputeNode, claim: Claim) -> AffinityCells | None:
 def allocate(host: AgentHost, tx: HostTransaction, claim: Claim) -> None:
     before = _by_address(pci_devices.with_relatives(tx.conn, claim.compute_node_id, claim.server.uuid))
     devices = dict(before)
-    claimed = [each for each in before.values() if each.claim_uuid == claim.uuid and each.status is life.Status.CLAIMED]
+    claimed = [
+        each
+        for each in before.values()
+        if each.claim_uuid == claim.uuid and each.status is device_states.Status.CLAIMED
+    ]
     for device in claimed:
-        devices.update(life.allocate(devices, device.address, claim.server.uuid))
+        devices.update(device_states.allocate(devices, device.address, claim.server.uuid))
     _save(host, tx, before, devices, "Allocated", claimed)
 
 
@@ -117,7 +121,7 @@ def free(
         before = _by_address(pci_devices.of_host(tx.conn, node_id))
     devices = dict(before)
     for device in owned:
-        devices.update(life.free(devices, device.address, server_uuid))
+        devices.update(device_states.free(devices, device.address, server_uuid))
     devices.update(after_free(devices, [device.address for device in owned], host.specs.current()))
     _save(host, tx, before, devices, "Freed", owned)
     _record_release(host, tx, node_id, owned, devices)
@@ -125,7 +129,7 @@ def free(
 
 
 def _record_release(
-    host: AgentHost, tx: HostTransaction, node_id: int, owned: Sequence[PciDevice], after: life.Devices
+    host: AgentHost, tx: HostTransaction, node_id: int, owned: Sequence[PciDevice], after: device_states.Devices
 ) -> None:
     """Record the devices for cleaning, even if they are lost or unknown.
 
@@ -144,8 +148,8 @@ def _record_release(
 def _save(
     host: AgentHost,
     tx: HostTransaction,
-    before: life.Devices,
-    after: life.Devices,
+    before: device_states.Devices,
+    after: device_states.Devices,
     verb: str,
     subjects: Sequence[PciDevice],
 ) -> None:
@@ -159,7 +163,7 @@ def _save(
     names, server = ", ".join(device.identity for device in subjects), subjects[0].instance_uuid
     tx.after_commit.append(
         lambda: logger.info(
-            "%s %s on host %s for server %s", verb, names, host.name, server, extra=about(tx.context, server)
+            "%s %s on host %s for server %s", verb, names, host.name, server, extra=log_fields(tx.context, server)
         )
     )
 

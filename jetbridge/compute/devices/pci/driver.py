@@ -20,7 +20,7 @@ from jetbridge.compute.devices.base import (
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.devices.pci import assignment, orphans, partitions, providers
 from jetbridge.compute.devices.pci.held import note_holders
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import pci_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.providers import ProviderRecord
@@ -45,11 +45,11 @@ class PciDriver(DeviceDriver):
 
     kind = providers.KIND
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
-        return providers.contribute(self.host, node, seen)
+    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+        return providers.contribute(self.host, node, observed)
 
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]) -> None:
-        providers.reported(self.host, node, uuids, seen)
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
+        providers.reported(self.host, node, uuids, observed)
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
         for device in assignment.claim_devices(self.host, tx, claim, fit.devices, fit.choice, fit.shared):
@@ -139,7 +139,7 @@ def _warn_of_unknown_node(context: RequestContext | None, claim: Claim, device: 
         device.address,
         claim.host,
         claim.server.uuid,
-        extra=about(context, claim.server.uuid),
+        extra=log_fields(context, claim.server.uuid),
     )
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from jetbridge.compute.devices.used import device_use
 from jetbridge.compute.holders import RUNNING, Holders, holders_of
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, interfaces, pci_devices, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.pci.device import Condition, PciDevice, Status
@@ -95,7 +95,7 @@ def _log_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
         host.name,
         owner,
         use,
-        extra=about(None, device.instance_uuid),
+        extra=log_fields(None, device.instance_uuid),
     )
 
 
@@ -122,5 +122,5 @@ def _log_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, d
             host.name,
             device.instance_uuid,
             running[str(device.instance_uuid)].name,
-            extra=about(None, device.instance_uuid),
+            extra=log_fields(None, device.instance_uuid),
         )

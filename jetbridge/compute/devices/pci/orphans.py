@@ -9,7 +9,7 @@ from jetbridge.compute import claims, store
 from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.devices.pci import assignment
 from jetbridge.compute.holders import Holders, describe_use, holders_of
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import pci_devices
 from jetbridge.model.claim import Claim, Role
 from jetbridge.pci.device import Condition, PciDevice, Status
@@ -56,7 +56,7 @@ def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:
             device.identity,
             host.name,
             held[device.address].name,
-            extra=about(None, uuid),
+            extra=log_fields(None, uuid),
         )
     unused = [device for device in orphans if device not in in_use]
     if not unused:

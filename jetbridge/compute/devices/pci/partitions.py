@@ -10,7 +10,7 @@ from dataclasses import replace
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING, unknown_holders
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.db import compute_nodes, nvlink, pci_devices
 from jetbridge.errors import HostNotFound, HypervisorError, InvalidConfiguration
@@ -68,7 +68,7 @@ def activate(host: AgentHost, claim: Claim) -> None:
         if not overlapping & (active | _recorded(host).keys()):
             host.database.write(lambda conn: nvlink.record(conn, claim.compute_node_id, wanted, uuid))
             if manager.activate(wanted):
-                logger.info("Activated NVLink partition %s on host %s", wanted, host.name, extra=about(None, uuid))
+                logger.info("Activated NVLink partition %s on host %s", wanted, host.name, extra=log_fields(None, uuid))
                 return
             host.database.write(lambda conn: nvlink.forget(conn, claim.compute_node_id, wanted))
         raise refused(f"partition {wanted} or one that overlaps it is in use outside this server. See `fmpm -l`")
@@ -84,7 +84,7 @@ def deactivate(host: AgentHost, server_uuid: str) -> None:
                 _deactivate(host, manager, key, server_uuid)
             except (HypervisorError, InvalidConfiguration) as error:
                 logger.error(
-                    "NVLink partition %s stays active; will retry: %s", key, error, extra=about(None, server_uuid)
+                    "NVLink partition %s stays active; will retry: %s", key, error, extra=log_fields(None, server_uuid)
                 )
 
 
@@ -125,7 +125,7 @@ def _deactivate(host: AgentHost, manager: FabricManager, key: str, owner: str) -
     manager.deactivate(key)
     node = store.node(host)
     host.database.write(lambda conn: nvlink.forget(conn, node.id, key))
-    logger.info("Deactivated NVLink partition %s on host %s", key, host.name, extra=about(None, owner))
+    logger.info("Deactivated NVLink partition %s on host %s", key, host.name, extra=log_fields(None, owner))
     return True
 
 

@@ -26,7 +26,7 @@ logger = logging.getLogger(__name__)
 KIND = "pci"
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
     """Return the providers of the host's PCI devices. Raises ``PlacementPciException`` or a subclass."""
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, node.id)
@@ -40,14 +40,14 @@ def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedPr
             )
         return Contribution(root_traits=_host_traits(devices))
     devices = [replace(each, instance_uuid=consumers.get(each.claim_uuid, each.instance_uuid)) for each in devices]
-    tree = _tree(host, node, devices, _as_recorded(records, devices) if seen is None else seen)
+    tree = _tree(host, node, devices, _as_recorded(records, devices) if observed is None else observed)
     owned = ((str(each.instance_uuid), tree.devices.get(each.address)) for each in devices if each.owned)
     pairs = frozenset((consumer, name) for consumer, name in owned if name)
     return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings, pairs)
 
 
 def reported(
-    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], seen: Mapping[str, ObservedProvider]
+    host: AgentHost, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]
 ) -> None:
     """Store each device's provider and its one-time-use state."""
     if not host.settings.pci_report_in_placement:
@@ -63,7 +63,7 @@ def reported(
     def write(conn: Connection) -> list[PciDevice]:
         compute_nodes.lock(conn, node.id)
         devices = pci_devices.of_host(conn, node.id)
-        linked = _linked(host, node, devices, uuids, seen)
+        linked = _linked(host, node, devices, uuids, observed)
         pci_devices.save(conn, linked, now=host.now())
         reserved = {device.address for device in devices if device.extra_info.get(MARK) == RESERVED}
         lifted = [each.address for each in linked if each.address in reserved and MARK not in each.extra_info]
@@ -73,9 +73,9 @@ def reported(
 
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, node.id)
-    if _linked(host, node, devices, uuids, seen):
+    if _linked(host, node, devices, uuids, observed):
         devices = host.database.write(write)
-    _log_providers(host, _tree(host, node, devices, seen), devices, uuids)
+    _log_providers(host, _tree(host, node, devices, observed), devices, uuids)
 
 
 def _host_traits(devices: Iterable[PciDevice]) -> frozenset[str]:
@@ -84,15 +84,15 @@ def _host_traits(devices: Iterable[PciDevice]) -> frozenset[str]:
 
 
 def _tree(
-    host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], seen: Mapping[str, ObservedProvider]
+    host: AgentHost, node: ComputeNode, devices: Iterable[PciDevice], observed: Mapping[str, ObservedProvider]
 ) -> PciTree:
-    return pci_tree(node.hypervisor_hostname, devices, host.specs.current(), seen)
+    return pci_tree(node.hypervisor_hostname, devices, host.specs.current(), observed)
 
 
 def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]) -> dict[str, ObservedProvider]:
     """Return the providers as the database knows them, to detect a harmful device_spec change without Placement."""
     owned = [device for device in devices if device.owned and device.instance_uuid is not None]
-    seen = {}
+    observed = {}
     for record in records:
         allocations: dict[str, dict[str, int]] = {}
         for device in owned:
@@ -100,8 +100,8 @@ def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
                 for name in record.inventories:
                     held = allocations.setdefault(str(device.instance_uuid), {})
                     held[name] = held.get(name, 0) + 1
-        seen[record.name] = ObservedProvider(record.traits, allocations)
-    return seen
+        observed[record.name] = ObservedProvider(record.traits, allocations)
+    return observed
 
 
 def _linked(
@@ -109,11 +109,11 @@ def _linked(
     node: ComputeNode,
     devices: Iterable[PciDevice],
     uuids: Mapping[str, str],
-    seen: Mapping[str, ObservedProvider],
+    observed: Mapping[str, ObservedProvider],
 ) -> list[PciDevice]:
     """Apply the reported provider UUIDs and reservations, and return the devices that change."""
     devices = list(devices)
-    tree = _tree(host, node, devices, seen)
+    tree = _tree(host, node, devices, observed)
     once = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}
     changed = []
     for device in devices:
@@ -122,10 +122,10 @@ def _linked(
         if name in uuids:
             extra["rp_uuid"] = uuids[name]
         linked = replace(device, extra_info=extra)
-        if name in seen:
+        if name in observed:
             linked = after_report(
                 linked,
-                max(seen[name].reserved.values(), default=0),
+                max(observed[name].reserved.values(), default=0),
                 one_time_use=name in once,
                 cleaner=host.settings.pci_cleaner is not None,
             )

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Mapping
 from dataclasses import replace
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, PortBindingFailed
@@ -58,7 +58,9 @@ def refresh(host: AgentHost) -> None:
                 if free and _is_unchanged(host, uuid, nic):
                     _adopt(host, nic, subnet)
             except (PortBindingFailed, HypervisorError) as error:
-                logger.warning("Could not reserve the address of server %s: %s", uuid, error, extra=about(None, uuid))
+                logger.warning(
+                    "Could not reserve the address of server %s: %s", uuid, error, extra=log_fields(None, uuid)
+                )
 
 
 def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> bool:
@@ -68,9 +70,9 @@ def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> boo
 
 def _adopt(host: AgentHost, nic: NetworkRequest, subnet: Subnet | None) -> None:
     if subnet is None:
-        seen = _neighbours(host, nic.network).get(nic.mac)
-        if seen and not nic.requested_ips:
-            _record(host, nic, (seen,))
+        neighbour = _neighbours(host, nic.network).get(nic.mac)
+        if neighbour and not nic.requested_ips:
+            _record(host, nic, (neighbour,))
     else:
         # A running guest keeps the address that it has leased.
         assign(host, replace(nic, automatic_ips=True) if subnet.address_of(nic.mac) else nic)

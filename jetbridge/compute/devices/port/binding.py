@@ -11,7 +11,7 @@ from typing import Any
 from jetbridge.accelerator import ports as accelerator_ports
 from jetbridge.accelerator.inventory import address_of
 from jetbridge.compute.devices.port import addresses, plugging
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, pci_devices, server_arqs
 from jetbridge.errors import HypervisorError, NetworkServiceFailed, PciDeviceNotFound, PortBindingFailed
 from jetbridge.model.accelerator import ServerArq
@@ -120,7 +120,7 @@ def bind_port(
         server.uuid,
         host.name,
         f" with {function.identity}" if function else "",
-        extra=about(context, server.uuid),
+        extra=log_fields(context, server.uuid),
     )
     return guest_nic(host, server, replace(nic, mac=port.mac, plug=plugging.plug(host, nic, port)), port, function)
 
@@ -170,7 +170,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
             port_id,
             server_uuid,
             host.name,
-            extra=about(context, server_uuid),
+            extra=log_fields(context, server_uuid),
         )
 
 
@@ -208,7 +208,7 @@ def log_changed_ports(host: AgentHost) -> None:
                     host.name,
                     nic.vnic_type,
                     found,
-                    extra=about(None, server_uuid),
+                    extra=log_fields(None, server_uuid),
                 )
 
 

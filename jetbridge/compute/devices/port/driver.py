@@ -10,7 +10,7 @@ from functools import partial
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import AuditFinding, DeviceDriver, GuestDevice, HostView
 from jetbridge.compute.devices.port import addresses, binding, plugging
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -66,7 +66,7 @@ class PortDriver(DeviceDriver):
                     "Ports on host %s belong to server %s, which is not on this host",
                     host.name,
                     uuid,
-                    extra=about(None, uuid),
+                    extra=log_fields(None, uuid),
                 )
                 server = store.server(host, uuid)
                 if server is None:

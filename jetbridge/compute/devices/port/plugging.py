@@ -6,7 +6,7 @@ import logging
 import time
 from collections.abc import Callable
 
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces
 from jetbridge.errors import PortBindingFailed
 from jetbridge.model.network import Plug, Port
@@ -61,7 +61,7 @@ def wait_until_active(host: AgentHost, server_uuid: str, check_cancelled: Callab
     timeout = host.settings.vif_plugging_timeout
     if host.neutron is None or not timeout:
         return
-    deadline, seen = time.monotonic() + timeout, host.events.expect(server_uuid)
+    deadline, event_count = time.monotonic() + timeout, host.events.expect(server_uuid)
     try:
         while down := [
             port for port in host.ports.ports_of(server_uuid) if port.admin_state_up and port.status != "ACTIVE"
@@ -75,11 +75,14 @@ def wait_until_active(host: AgentHost, server_uuid: str, check_cancelled: Callab
                 failure = PortBindingFailed(port=down[0].id, host=host.name, reason=reason)
                 if host.settings.vif_plugging_is_fatal:
                     raise failure
-                logger.warning("%s", failure.message, extra=about(None, server_uuid))
+                logger.warning("%s", failure.message, extra=log_fields(None, server_uuid))
                 return
             logger.info(
-                "Waiting up to %.0f s for Neutron to activate port %s", left, down[0].id, extra=about(None, server_uuid)
+                "Waiting up to %.0f s for Neutron to activate port %s",
+                left,
+                down[0].id,
+                extra=log_fields(None, server_uuid),
             )
-            seen = host.events.wait(server_uuid, seen, min(left, POLL_SECONDS))
+            event_count = host.events.wait(server_uuid, event_count, min(left, POLL_SECONDS))
     finally:
         host.events.forget(server_uuid)

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from jetbridge.accelerator.ownership import Claims
 from jetbridge.compute.devices.base import Contribution
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import (
     accelerators,
     claims,
@@ -53,13 +53,13 @@ def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: s
     return host_vgpus(documents, host.files)
 
 
-def current_shares(host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus) -> tuple[Share, ...]:
+def current_shares(host: AgentHost, conn: Connection, node_id: int, discovered: HostVgpus) -> tuple[Share, ...]:
     """Return each card's capacity, from the scan and the database."""
     excluded = {device.address for device in pci_devices.of_host(conn, node_id)}
     excluded |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
     excluded |= device_health.problems(conn, node_id).keys()
     excluded |= {use.parent_addr or use.address for use in used_devices.of_node(conn, node_id).values()}
-    return shares(read_vgpu_config(host), seen, vgpus.of_node(conn, node_id), excluded)
+    return shares(read_vgpu_config(host), discovered, vgpus.of_node(conn, node_id), excluded)
 
 
 def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
@@ -79,18 +79,18 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
             logger.warning("Host %s: %s", host.name, warning)
     if documents is None:
         return
-    seen = host_vgpus(documents, host.files)
+    discovered = host_vgpus(documents, host.files)
     with host.database.read() as conn:
         stored = vgpu_cards.of_node(conn, node.id)
-        wanted = _cards(host, conn, node.id, seen, documents)
+        wanted = _cards(host, conn, node.id, discovered, documents)
     if starting:
-        _warn_of_unused_options(host, config, wanted, seen)
+        _warn_of_unused_options(host, config, wanted, discovered)
     if stored == wanted:
         return
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, node.id)
-        vgpu_cards.replace(conn, node.id, _cards(host, conn, node.id, seen, documents))
+        vgpu_cards.replace(conn, node.id, _cards(host, conn, node.id, discovered, documents))
 
     host.database.write(write)
     for card in wanted:
@@ -100,18 +100,20 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
 
 
 def _cards(
-    host: AgentHost, conn: Connection, node_id: int, seen: HostVgpus, documents: Sequence[str]
+    host: AgentHost, conn: Connection, node_id: int, discovered: HostVgpus, documents: Sequence[str]
 ) -> tuple[Card, ...]:
     recorded, enabled = vgpus.of_node(conn, node_id), host.settings.enabled_mdev_types
-    if not (seen.parents or recorded or enabled):
+    if not (discovered.parents or recorded or enabled):
         return ()
-    cards = cards_of(seen, current_shares(host, conn, node_id, seen), recorded)
+    cards = cards_of(discovered, current_shares(host, conn, node_id, discovered), recorded)
     present = {parse_node_device(document).name for document in documents} if enabled else set()
-    return with_history(cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(seen, recorded)})
+    return with_history(
+        cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(discovered, recorded)}
+    )
 
 
-def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], seen: HostVgpus) -> None:
-    present = {address for parent in seen.parents for address in (parent.address, parent.card_address)}
+def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence[Card], discovered: HostVgpus) -> None:
+    present = {address for parent in discovered.parents for address in (parent.address, parent.card_address)}
     for address, name in config.by_address.items():
         if address not in present:
             logger.warning(
@@ -120,7 +122,7 @@ def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence
                 host.name,
                 name,
                 address,
-                extra=about(None),
+                extra=log_fields(None),
             )
     offered = {kind.type for card in cards for kind in card.types if kind.resource_class is not None}
     known = sorted({kind.type for card in cards for kind in card.types})
@@ -135,11 +137,11 @@ def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence
             host.name,
             name,
             why,
-            extra=about(None),
+            extra=log_fields(None),
         )
 
 
-def contribute(host: AgentHost, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
+def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
     with host.database.read() as conn:
         cards = vgpu_cards.of_node(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)

@@ -47,15 +47,15 @@ class VgpuDriver(DeviceDriver):
         documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
         cards.note_cards(self.host, node, documents, starting=starting)
 
-    def providers(self, node: ComputeNode, seen: Mapping[str, ObservedProvider] | None) -> Contribution:
-        return cards.contribute(self.host, node, seen)
+    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+        return cards.contribute(self.host, node, observed)
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Plan:
         wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
         return wanted, cards.read_vgpus(self.host, context, claim.server.uuid) if wanted else HostVgpus()
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Plan) -> None:
-        host, node_id, (wanted, seen) = self.host, claim.compute_node_id, plan
+        host, node_id, (wanted, discovered) = self.host, claim.compute_node_id, plan
         reserved: list[Vgpu] = []
         owned = vgpus.of_claim(tx.conn, fit.predecessor) if fit.predecessor else ()
         for full in wanted:
@@ -64,7 +64,7 @@ class VgpuDriver(DeviceDriver):
             ]
             fit.shared.update((vgpu.uuid, None) for vgpu in reused)
             request = replace(full, amount=full.amount - len(reused))
-            shares = cards.current_shares(host, tx.conn, node_id, seen)
+            shares = cards.current_shares(host, tx.conn, node_id, discovered)
             chosen = choose(request, shares, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
             reserved += chosen
@@ -114,7 +114,7 @@ class VgpuDriver(DeviceDriver):
         idle = [vgpu for vgpu in self._all(view) if vgpu.server not in view.busy]
         if not idle:
             return ()
-        seen, held = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
+        discovered, held = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
         findings = []
         for vgpu in idle:
             owner, holder = vgpu.server, held.get(vgpu.held_as)
@@ -122,7 +122,7 @@ class VgpuDriver(DeviceDriver):
                 findings.append(
                     AuditFinding("vgpus", vgpu.uuid, f"is held by server {owner}, which is not on this host")
                 )
-            elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in seen.instances):
+            elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in discovered.instances):
                 findings.append(AuditFinding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
             if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:
                 whose = "nobody's" if owner is None else f"server {owner}'s"

@@ -12,7 +12,7 @@ from dataclasses import replace
 from jetbridge.compute.devices.base import HostTransaction
 from jetbridge.compute.devices.vgpu.cards import provider_name, read_vgpus
 from jetbridge.compute.holders import unknown_holders
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, providers, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorError, InvalidLibvirtMdevConfig, PlacementOutdated
@@ -95,11 +95,11 @@ def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple
     with host.database.read() as conn:
         owned = vgpus.of_claim(conn, claim)
     if owned:
-        seen = read_vgpus(host, context, claim.server.uuid)
-        owned = tuple(_follow_driver(host, claim, seen, vgpu) for vgpu in owned)
+        discovered = read_vgpus(host, context, claim.server.uuid)
+        owned = tuple(_follow_driver(host, claim, discovered, vgpu) for vgpu in owned)
         for vgpu in owned:
             try:
-                _create(host, context, seen, vgpu)
+                _create(host, context, discovered, vgpu)
             except HypervisorError as error:
                 if (cause := _explain(read_vgpus(host, context, claim.server.uuid), vgpu)) is None:
                     raise
@@ -122,10 +122,12 @@ def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
         ) from error
 
 
-def _have_capacity(seen: HostVgpus, owned: Iterable[Vgpu]) -> bool:
+def _have_capacity(discovered: HostVgpus, owned: Iterable[Vgpu]) -> bool:
     """Return whether the cards can create more vGPUs of these types."""
     wanted = {(vgpu.card, vgpu.type) for vgpu in owned}
-    available = {(parent.card, offer.type) for parent in seen.parents for offer in parent.offers if offer.available > 0}
+    available = {
+        (parent.card, offer.type) for parent in discovered.parents for offer in parent.offers if offer.available > 0
+    }
     return wanted <= available
 
 
@@ -161,15 +163,15 @@ def guest_vgpus(host: AgentHost, owned: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]
 def log_change(host: AgentHost, context: RequestContext | None, verb: str, owned: Sequence[Vgpu], server: str) -> None:
     if owned:
         names = ", ".join(f"{vgpu.type} {vgpu.uuid} on {vgpu.parent}" for vgpu in owned)
-        logger.info("%s %s of host %s for server %s", verb, names, host.name, server, extra=about(context, server))
+        logger.info("%s %s of host %s for server %s", verb, names, host.name, server, extra=log_fields(context, server))
 
 
 # --- one vGPU ---
 
 
-def instance_of(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> Instance | None:
+def instance_of(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> Instance | None:
     """Return the vGPU's instance on the host, or None. Raises ``InvalidLibvirtMdevConfig`` if its UUID occurs twice."""
-    found = [instance for instance in seen.instances if vgpu.is_(instance)]
+    found = [instance for instance in discovered.instances if vgpu.is_(instance)]
     if len(found) > 1:
         places = ", ".join(instance.node_name for instance in found)
         raise InvalidLibvirtMdevConfig(
@@ -179,15 +181,15 @@ def instance_of(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> Instance | None
     return found[0] if found else None
 
 
-def _follow_driver(host: AgentHost, claim: Claim, seen: HostVgpus, vgpu: Vgpu) -> Vgpu:
+def _follow_driver(host: AgentHost, claim: Claim, discovered: HostVgpus, vgpu: Vgpu) -> Vgpu:
     """Record the vGPU's new kind if a driver upgrade switched its type between mdev and vendor VFIO.
 
     The next start redefines the guest.
     """
-    parent = next((each for each in seen.parents if each.name == vgpu.parent), None)
+    parent = next((each for each in discovered.parents if each.name == vgpu.parent), None)
     if parent is None or parent.kind is vgpu.kind or parent.offer(vgpu.type) is None:
         return vgpu
-    remove_unassigned(host, seen, vgpu)
+    remove_unassigned(host, discovered, vgpu)
     changed = replace(vgpu, kind=parent.kind)
 
     def write(conn: Connection) -> None:
@@ -201,17 +203,17 @@ def _follow_driver(host: AgentHost, claim: Claim, seen: HostVgpus, vgpu: Vgpu) -
     return changed
 
 
-def _explain(seen: HostVgpus, vgpu: Vgpu) -> str | None:
+def _explain(discovered: HostVgpus, vgpu: Vgpu) -> str | None:
     """Return the cause and fix of a failed creation, if the card shows them.
 
     The driver says only "Input/output error".
     """
-    parent = next((each for each in seen.parents if each.name == vgpu.parent), None)
+    parent = next((each for each in discovered.parents if each.name == vgpu.parent), None)
     if parent is None and vgpu.parent != vgpu.card:  # the error names the missing VFs
         return None
-    if problem := shortage(seen, vgpu.card, vgpu.type):
+    if problem := shortage(discovered, vgpu.card, vgpu.type):
         return problem.text
-    of_card = [each for each in seen.parents if each.card == vgpu.card]
+    of_card = [each for each in discovered.parents if each.card == vgpu.card]
     if parent is not None and any(each.offer(vgpu.type) for each in of_card):
         return None
     return (
@@ -220,8 +222,8 @@ def _explain(seen: HostVgpus, vgpu: Vgpu) -> str | None:
     )
 
 
-def _create(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vgpu: Vgpu) -> None:
-    if vgpu.parent != vgpu.card and all(parent.name != vgpu.parent for parent in seen.parents):
+def _create(host: AgentHost, context: RequestContext | None, discovered: HostVgpus, vgpu: Vgpu) -> None:
+    if vgpu.parent != vgpu.card and all(parent.name != vgpu.parent for parent in discovered.parents):
         card = address_of(vgpu.card)
         raise HypervisorError(
             operation=f"creating a vGPU on {vgpu.address}",
@@ -232,9 +234,9 @@ def _create(host: AgentHost, context: RequestContext | None, seen: HostVgpus, vg
     if vgpu.kind is Kind.VFIO:
         _set_type(host, context, vgpu)
         return
-    instance = instance_of(host, seen, vgpu)
+    instance = instance_of(host, discovered, vgpu)
     if instance is not None and instance.parent != vgpu.parent:  # its card was renumbered
-        remove_unassigned(host, seen, vgpu)
+        remove_unassigned(host, discovered, vgpu)
         instance = None
     if instance is None:
         with host.library(context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid):
@@ -285,12 +287,12 @@ def _set_state(host: AgentHost, owned: Iterable[Vgpu], state: State, *, before: 
         host.database.write(lambda conn: vgpus.set_state(conn, changed, state, before=before, now=host.now()))
 
 
-def remove_unassigned(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
+def remove_unassigned(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> None:
     """Remove an unassigned vGPU that Jetbridge created."""
     if vgpu.kind is Kind.VFIO:
         _clear(host, None, vgpu)
         return
-    instance = instance_of(host, seen, vgpu)
+    instance = instance_of(host, discovered, vgpu)
     if instance is not None:
         with host.library(None, "destroy_mdev", device=instance.node_name):
             host.connection.destroy_mdev(instance.node_name)

@@ -9,10 +9,10 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.vgpu import lifecycle as life
+from jetbridge.compute.devices.vgpu import lifecycle
 from jetbridge.compute.devices.vgpu.cards import read_vgpu_config, read_vgpus
 from jetbridge.compute.holders import Holders, holders_of
-from jetbridge.compute.host import AgentHost, about
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidLibvirtMdevConfig
@@ -40,7 +40,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
     except InvalidLibvirtMdevConfig as error:
         logger.error("The vGPUs of host %s are not reconciled: %s", host.name, error.message)
         return
-    seen = read_vgpus(host)
+    discovered = read_vgpus(host)
     held = holders_of(host, host.connection.domains())
     _free_orphans(host, node_id, recorded, held)
     with host.database.read() as conn:
@@ -48,9 +48,9 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
     for vgpu in recorded:
         try:
             if vgpu.server is None:
-                _reconcile_unassigned(host, node_id, config, seen, vgpu, held)
+                _reconcile_unassigned(host, node_id, config, discovered, vgpu, held)
             else:
-                _restore(host, seen, vgpu)
+                _restore(host, discovered, vgpu)
         except (HypervisorError, InvalidLibvirtMdevConfig) as error:
             logger.error(
                 "vGPU %s (%s) on %s of host %s: %s; tried again in the next pass",
@@ -59,7 +59,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
                 vgpu.parent,
                 host.name,
                 error.message,
-                extra=about(None, vgpu.server),
+                extra=log_fields(None, vgpu.server),
             )
 
 
@@ -79,23 +79,25 @@ def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], held:
                 server,
                 host.name,
                 running[0].name,
-                extra=about(None, server),
+                extra=log_fields(None, server),
             )
             continue
         with host.locks.try_hold(server) as free:
             if free and not store.is_busy(host, server):
-                store.locked(host, None, node_id, partial(life.free, host, node_id, server, claim_uuid))
+                store.locked(host, None, node_id, partial(lifecycle.free, host, node_id, server, claim_uuid))
 
 
 def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Sequence[str]:
     """Create the vGPUs that a host reboot removed, before capacity is counted. Return the current node devices."""
     with host.database.read() as conn:
         recorded = vgpus.of_node(conn, node_id)
-    seen = host_vgpus(documents, host.files) if recorded else HostVgpus()
-    missing = [vgpu for vgpu in lost(seen, recorded) if any(parent.name == vgpu.parent for parent in seen.parents)]
+    discovered = host_vgpus(documents, host.files) if recorded else HostVgpus()
+    missing = [
+        vgpu for vgpu in lost(discovered, recorded) if any(parent.name == vgpu.parent for parent in discovered.parents)
+    ]
     for vgpu in missing:
         with suppress(HypervisorError, InvalidLibvirtMdevConfig):  # reconciliation retries and logs it
-            _restore(host, seen, vgpu)
+            _restore(host, discovered, vgpu)
     if missing:
         with suppress(HypervisorError):
             current = host.connection.node_devices()
@@ -104,25 +106,25 @@ def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Se
     return documents
 
 
-def _restore(host: AgentHost, seen: HostVgpus, vgpu: Vgpu) -> None:
+def _restore(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> None:
     """Create a server's missing vGPU again. A VF whose type was removed on purpose stays as it is."""
     if vgpu.server is None or (vgpu.kind is Kind.VFIO and vgpu.state is not State.READY):
         return
-    instance = life.instance_of(host, seen, vgpu)
+    instance = lifecycle.instance_of(host, discovered, vgpu)
     if instance is not None and instance.active and instance.parent == vgpu.parent and vgpu.state is State.READY:
         return
     with host.locks.try_hold(vgpu.server) as free:
         if free and not store.is_busy(host, vgpu.server):
             for claim in store.local_claims(host, vgpu.server):
                 if claim.uuid == vgpu.claim_uuid:
-                    life.make(host, None, claim)
+                    lifecycle.make(host, None, claim)
 
 
 def _reconcile_unassigned(
     host: AgentHost,
     node_id: int,
     config: VgpuConfig,
-    seen: HostVgpus,
+    discovered: HostVgpus,
     vgpu: Vgpu,
     held: Holders,
 ) -> None:
@@ -135,8 +137,8 @@ def _reconcile_unassigned(
             return
         vgpu = replace(vgpu, state=State.READY)
         logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
-    instance = life.instance_of(host, seen, vgpu)
-    wanted = vgpu.kind is Kind.MDEV and vgpu.state in life.ALIVE and _is_offered(config, seen, vgpu)
+    instance = lifecycle.instance_of(host, discovered, vgpu)
+    wanted = vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.ALIVE and _is_offered(config, discovered, vgpu)
     if wanted and instance is not None and instance.parent == vgpu.parent:
         if not instance.active:
             with host.library(None, "start_mdev", device=instance.node_name):
@@ -149,14 +151,14 @@ def _reconcile_unassigned(
     if not _set_state_if_unassigned(host, node_id, vgpu, State.REMOVING):
         return  # a server claimed the vGPU meanwhile
     # rescan: a short-lived server may have created the vGPU since the first scan
-    life.remove_unassigned(host, read_vgpus(host), vgpu)
+    lifecycle.remove_unassigned(host, read_vgpus(host), vgpu)
     host.database.write(lambda conn: vgpus.delete(conn, [vgpu.uuid]))
 
 
 def _mark_held(host: AgentHost, node_id: int, vgpu: Vgpu, holder: DomainInfo) -> None:
     """Mark an unassigned vGPU that a foreign guest uses as held."""
     if vgpu.state is State.HELD or (
-        vgpu.state in life.ALIVE and not _set_state_if_unassigned(host, node_id, vgpu, State.HELD)
+        vgpu.state in lifecycle.ALIVE and not _set_state_if_unassigned(host, node_id, vgpu, State.HELD)
     ):
         return
     logger.error(
@@ -182,7 +184,7 @@ def _set_state_if_unassigned(host: AgentHost, node_id: int, vgpu: Vgpu, state: S
     return host.database.write(write)
 
 
-def _is_offered(config: VgpuConfig, seen: HostVgpus, vgpu: Vgpu) -> bool:
-    parent = next((parent for parent in seen.parents if parent.name == vgpu.parent), None)
+def _is_offered(config: VgpuConfig, discovered: HostVgpus, vgpu: Vgpu) -> bool:
+    parent = next((parent for parent in discovered.parents if parent.name == vgpu.parent), None)
     kind = config.type_of(parent) if parent is not None and parent.kind is vgpu.kind else None
     return kind is not None and kind.id == vgpu.type

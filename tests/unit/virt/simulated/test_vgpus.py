@@ -70,7 +70,7 @@ def test_a_function_carries_one_type_at_a_time(tmp_path: Path) -> None:
     assert left(connection, "pci_0000_3b_00_0") == {"nvidia-222": 15, "nvidia-223": 0}
 
 
-def test_a_restart_of_the_host_leaves_what_is_defined(tmp_path: Path) -> None:
+def test_a_host_restart_keeps_persistent_definitions(tmp_path: Path) -> None:
     connection, _ = opened(tmp_path, WHOLE)
     name = connection.create_mdev(mdev("pci_0000_3b_00_0", "nvidia-222", 1))
     uuid = "c0ffee00-0000-4000-8000-000000000001"
@@ -102,8 +102,8 @@ def test_an_mdev_that_does_not_start_with_its_host_has_no_path(tmp_path: Path) -
 def test_a_vendors_type_is_set_on_a_vf(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, VENDOR)
     assert creatable(files, 1) == ["558", "55"]
-    give = hostdev("0000:65:00.1", "no")
-    connection.define_domain(domain(A, extra=give))
+    device = hostdev("0000:65:00.1", "no")
+    connection.define_domain(domain(A, extra=device))
     with pytest.raises(HypervisorError, match="No such device"):
         connection.start_domain(A)
     with pytest.raises(HypervisorError, match="Input/output error"):
