@@ -68,7 +68,7 @@ class ServerBindings:
     ) -> tuple[ServerArq, ...]:
         """Create and record the ARQs of the given profiles. Raises ``AcceleratorRequestOpFailed``."""
         client = self.require_client()
-        made: list[ServerArq] = []
+        created: list[ServerArq] = []
         for each in wanted:
             intent = ServerArq(server, build_id, each.profile, project, port_id=each.port_id, claim_uuid=claim_uuid)
             self.database.write(lambda conn, intent=intent: server_arqs.insert(conn, [intent], now=self.now()))  # type: ignore[misc]
@@ -80,8 +80,8 @@ class ServerBindings:
                     op="create",
                     reason=f"device profile {each.profile!r} of port {each.port_id} asks for {len(rows)} devices, not one",
                 )
-            made += rows
-        return tuple(made)
+            created += rows
+        return tuple(created)
 
     def bind(self, server: str, hostname: str, providers: Mapping[str, Sequence[str]]) -> None:
         """Bind all of the server's ARQs to their chosen providers, which are keyed by requester id.
@@ -167,15 +167,15 @@ class ServerBindings:
         profiles = {intent.profile for intent in intents}
         with self.database.read() as conn:
             rows = server_arqs.everything(conn)
-        mine = {intent.id for intent in intents}
-        if any(row.arq_uuid is None and row.profile in profiles and row.id not in mine for row in rows):
+        intent_ids = {intent.id for intent in intents}
+        if any(row.arq_uuid is None and row.profile in profiles and row.id not in intent_ids for row in rows):
             return False
         known = {row.arq_uuid for row in rows}
         unknown = [arq for arq in candidates if arq.profile in profiles and arq.uuid not in known]
         if not unknown:
             return True
-        owner, made = _owner(client, unknown[0].profile)
-        lost = [*made, *(arq.uuid for arq in unknown if owner is not None and arq.project_id == owner)]
+        owner, created = _owner(client, unknown[0].profile)
+        lost = [*created, *(arq.uuid for arq in unknown if owner is not None and arq.project_id == owner)]
         if lost:
             logger.warning("Deleting orphaned accelerator requests: %s", ", ".join(lost))
             client.delete(lost)
@@ -203,8 +203,8 @@ def _owner(client: AcceleratorClient, profile: str) -> tuple[str | None, list[st
     owner = client.project()
     if owner is not None or client.is_anonymous:
         return owner, []
-    made = client.create(profile)
-    return made[0].project_id, [arq.uuid for arq in made]
+    created = client.create(profile)
+    return created[0].project_id, [arq.uuid for arq in created]
 
 
 def _row(intent: ServerArq, arq: BoundArq) -> ServerArq:

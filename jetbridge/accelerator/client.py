@@ -107,12 +107,12 @@ class AcceleratorClient:
     def create(self, profile: str) -> tuple[BoundArq, ...]:
         """Create one ARQ per device of the profile. Raises ``AcceleratorRequestOpFailed``, also if none is created."""
         try:
-            made = self._send("POST", "/accelerator_requests", body={"device_profile_name": profile}).get("arqs")
+            created = self._send("POST", "/accelerator_requests", body={"device_profile_name": profile}).get("arqs")
         except _Refused as refused:
             raise AcceleratorRequestOpFailed(op="create", reason=refused.why) from refused
-        if not made:
+        if not created:
             raise AcceleratorRequestOpFailed(op="create", reason=f"device profile {profile!r} produced no requests")
-        return _arqs("create", made)
+        return _arqs("create", created)
 
     def bind(self, bindings: Mapping[str, Binding]) -> None:
         """Bind all of a server's ARQs in one call.

@@ -238,10 +238,10 @@ class AcceleratorService:
         """Delete a server's ARQs, if any. Raises ``Forbidden``, and ``Conflict`` if its guest may be using one."""
         _require_service(context, "delete a server's accelerator requests")
         with self._database.read() as conn:
-            mine = arqs.listing(conn, instance_uuid=instance_uuid)
-            for arq in mine:
+            owned = arqs.listing(conn, instance_uuid=instance_uuid)
+            for arq in owned:
                 _check_delete(conn, context, arq.uuid)
-        for arq in mine:
+        for arq in owned:
             self._database.write(lambda conn, arq=arq: _delete(conn, arq.uuid, context))  # type: ignore[misc]
 
 

@@ -111,5 +111,5 @@ def _intended(entry: Entry) -> str | None:
     return next((setting.label for setting in misplaced if setting), None)
 
 
-def _listed(words: Iterable[str]) -> str:
-    return ", ".join(dict.fromkeys(words))
+def _listed(names: Iterable[str]) -> str:
+    return ", ".join(dict.fromkeys(names))

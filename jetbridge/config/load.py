@@ -133,9 +133,9 @@ def _age(setting: Setting, entry: Entry) -> int:
 
 def _setting_of(entry: Entry) -> Setting | None:
     if named := family_of(entry.section):
-        family, about = named
+        family, suffix = named
         setting = family.setting(entry.name)
-        return replace(setting, group=family.prefix + about) if setting else None
+        return replace(setting, group=family.prefix + suffix) if setting else None
     return options.lookup(entry.section, entry.name) or options.lookup_old(entry.section, entry.name)
 
 
@@ -171,6 +171,6 @@ def _apply(settings: Settings, setting: Setting, entries: Sequence[Entry]) -> Se
     origins = {**settings.origins, (setting.group, setting.name): ", ".join(files)}
     name = setting.field
     if named := family_of(setting.group):
-        family, about = named
-        name, value = family.field, family.with_option(getattr(settings, family.field), about, name, value)
+        family, suffix = named
+        name, value = family.field, family.with_option(getattr(settings, family.field), suffix, name, value)
     return replace(settings, **{name: value}, origins=origins)

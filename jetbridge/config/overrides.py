@@ -46,12 +46,12 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             )
         for name, value in values.items():
             if named is not None:
-                family, about = named
+                family, suffix = named
                 setting = replace(_named_setting(family, section, name, origin), group=section)
                 parsed = converted(setting, _texts(setting, value, origin), origin)
                 known = changes.get(family.field, getattr(settings, family.field))
-                changes[family.field] = family.with_option(known, about, setting.field, parsed)
-                origins[family.prefix + about, setting.name] = origin
+                changes[family.field] = family.with_option(known, suffix, setting.field, parsed)
+                origins[family.prefix + suffix, setting.name] = origin
                 continue
             setting = _setting(section, name, origin)
             changes[setting.field] = converted(setting, _texts(setting, value, origin), origin)

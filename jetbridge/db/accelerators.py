@@ -126,11 +126,11 @@ def save(conn: Connection, changed: Iterable[Accelerator], *, now: datetime | No
             conn.execute(accelerators.update().where(_t.id == accelerator.id).values(updated_at=at, **values))
             key = accelerator.id
         else:
-            made = conn.execute(
+            inserted = conn.execute(
                 accelerators.insert().values(uuid=accelerator.uuid, enabled=True, created_at=at, **values)
             )
-            assert made.inserted_primary_key is not None
-            key = int(made.inserted_primary_key[0])
+            assert inserted.inserted_primary_key is not None
+            key = int(inserted.inserted_primary_key[0])
         for each in accelerator.handles:
             _save_handle(conn, replace(each, accelerator_id=key), at)
 

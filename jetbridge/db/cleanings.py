@@ -103,8 +103,8 @@ def last(conn: Connection, compute_node_ids: Collection[int]) -> dict[tuple[int,
 
 def purge(conn: Connection, before: datetime) -> int:
     """Delete the cleanings that finished before that time, except failed ones. Return their number."""
-    gone = conn.execute(device_cleanings.delete().where(_t.finished_at < before, _t.state != FAILED))
-    return gone.rowcount
+    deleted = conn.execute(device_cleanings.delete().where(_t.finished_at < before, _t.state != FAILED))
+    return deleted.rowcount
 
 
 def _last(conn: Connection, compute_node_ids: Collection[int]) -> dict[tuple[int, str], Cleaning]:

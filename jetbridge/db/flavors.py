@@ -185,8 +185,8 @@ def remove_project(conn: Connection, flavorid: str, project_id: str) -> None:
     """Raises ``NotFound`` for the flavor or the access."""
     flavor = get(conn, flavorid)
     table = flavor_projects
-    gone = conn.execute(table.delete().where(table.c.flavor_id == flavor.id, table.c.project_id == project_id))
-    if gone.rowcount == 0:
+    deleted = conn.execute(table.delete().where(table.c.flavor_id == flavor.id, table.c.project_id == project_id))
+    if deleted.rowcount == 0:
         raise NotFound(f"Flavor access not found for {flavorid} / {project_id} combination.")
 
 

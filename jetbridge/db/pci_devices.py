@@ -153,14 +153,14 @@ def save(
     devices = list(changed)
     fresh = [device for device in devices if device.id is None and device.status is not Status.REMOVED]
     kept = [device for device in devices if device.id is not None and device.status is not Status.REMOVED]
-    gone = [device for device in devices if device.id is not None and device.status is Status.REMOVED]
+    removed = [device for device in devices if device.id is not None and device.status is Status.REMOVED]
     # Deleting first: the same save may replace a row by a new one at the same address.
-    if gone:
-        conn.execute(_CHANGE.values(_gone(at)), [{"row_id": device.id} for device in gone])
+    if removed:
+        conn.execute(_CHANGE.values(_gone(at)), [{"row_id": device.id} for device in removed])
     rows = [{"row_id": device.id, "updated_at": at, **_changes(device, before.get(device.address))} for device in kept]
     for _, alike in groupby(rows, key=tuple):  # rows that change in the same columns
         conn.execute(_CHANGE, list(alike))
-    stored = kept + [replace(device, status=Status.DELETED, instance_uuid=None, request_id=None) for device in gone]
+    stored = kept + [replace(device, status=Status.DELETED, instance_uuid=None, request_id=None) for device in removed]
     if fresh:
         conn.execute(pci_devices.insert(), [{"created_at": at, "deleted": 0, **_columns(device)} for device in fresh])
         stored += _read_back(conn, fresh)

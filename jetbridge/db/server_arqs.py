@@ -56,8 +56,8 @@ def assign(conn: Connection, instance_uuid: str, claim_uuid: str) -> None:
 def attached_to(conn: Connection, instance_uuids: Collection[str]) -> dict[str, list[ServerArq]]:
     """Return, by server, the requests whose device may be in the guest."""
     found: dict[str, list[ServerArq]] = {}
-    mine = _t.instance_uuid.in_(list(instance_uuids)), _t.attach_type.is_not(None)
-    for row in conn.execute(sa.select(server_arqs).where(*mine).order_by(_t.id)):
+    conditions = _t.instance_uuid.in_(list(instance_uuids)), _t.attach_type.is_not(None)
+    for row in conn.execute(sa.select(server_arqs).where(*conditions).order_by(_t.id)):
         found.setdefault(row.instance_uuid, []).append(_arq(row))
     return found
 
@@ -84,9 +84,9 @@ def note_event(
 
     Return the request, or None if the server has no such request.
     """
-    mine = (_t.instance_uuid == instance_uuid, _t.arq_uuid == arq_uuid)
-    conn.execute(server_arqs.update().where(*mine).values(event=event, updated_at=now or utcnow()))
-    row = conn.execute(sa.select(server_arqs).where(*mine)).first()
+    conditions = (_t.instance_uuid == instance_uuid, _t.arq_uuid == arq_uuid)
+    conn.execute(server_arqs.update().where(*conditions).values(event=event, updated_at=now or utcnow()))
+    row = conn.execute(sa.select(server_arqs).where(*conditions)).first()
     return None if row is None else _arq(row)
 
 

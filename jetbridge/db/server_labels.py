@@ -38,8 +38,8 @@ def metadata_of(conn: Connection, uuids: Sequence[str]) -> dict[str, dict[str, s
 
 def set_metadata(conn: Connection, uuid: str, values: Mapping[str, str], *, replace: bool = False) -> None:
     """Add or replace the given keys. With ``replace``, delete all other keys."""
-    gone = instance_metadata.delete().where(_m.instance_uuid == uuid)
-    conn.execute(gone if replace else gone.where(_m.key.in_(list(values))))
+    delete_all = instance_metadata.delete().where(_m.instance_uuid == uuid)
+    conn.execute(delete_all if replace else delete_all.where(_m.key.in_(list(values))))
     if values:
         rows = [{"instance_uuid": uuid, "key": key, "value": value} for key, value in values.items()]
         conn.execute(instance_metadata.insert(), rows)
@@ -47,8 +47,8 @@ def set_metadata(conn: Connection, uuid: str, values: Mapping[str, str], *, repl
 
 def delete_metadata(conn: Connection, uuid: str, key: str) -> bool:
     """Delete a key and return whether it existed."""
-    gone = conn.execute(instance_metadata.delete().where(_m.instance_uuid == uuid, _m.key == key))
-    return gone.rowcount == 1
+    deleted = conn.execute(instance_metadata.delete().where(_m.instance_uuid == uuid, _m.key == key))
+    return deleted.rowcount == 1
 
 
 def tags_of(conn: Connection, uuids: Sequence[str]) -> dict[str, tuple[str, ...]]:

@@ -284,9 +284,9 @@ def settle(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
     """Place a new server on a host and set it to spawning. Return False if it no longer awaits a host."""
-    where = {"host": host, "node": node, "compute_node_id": compute_node_id}
+    location = {"host": host, "node": node, "compute_node_id": compute_node_id}
     spawning = {"task_state": BUILD.task, "updated_at": now or utcnow()}
-    return conn.execute(_SETTLE, {"of": uuid, **where, **spawning}).rowcount == 1
+    return conn.execute(_SETTLE, {"of": uuid, **location, **spawning}).rowcount == 1
 
 
 def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool:
@@ -301,13 +301,13 @@ def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime
     False if the server was missing or already deleted.
     """
     at = now or utcnow()
-    gone = conn.execute(_SOFT_DELETE, {"of": uuid, "at": at})
+    deleted = conn.execute(_SOFT_DELETE, {"of": uuid, "at": at})
     conn.execute(_RELEASE_CLAIMS, {"of": uuid})
     server_labels.replace_tags(conn, uuid, ())
     if nics:
         interfaces.forget(conn, uuid)
     actions.finish_all(conn, uuid, now=at)
-    return gone.rowcount == 1
+    return deleted.rowcount == 1
 
 
 def pci_requests(conn: Connection, uuid: str) -> tuple[PciRequest, ...]:

@@ -98,8 +98,8 @@ def _config(settings: Settings) -> dict[str, dict[str, Any]]:
         if _OPTIONS.fullmatch(setting.label) and (value := getattr(settings, setting.field)) != default_of(setting):
             config.setdefault(setting.group, {})[setting.name] = value
     for family in FAMILIES:
-        for about, section in getattr(settings, family.field).items():
-            config[family.prefix + about] = {name: value for name, value in asdict(section).items() if value}
+        for suffix, section in getattr(settings, family.field).items():
+            config[family.prefix + suffix] = {name: value for name, value in asdict(section).items() if value}
     return config
 
 

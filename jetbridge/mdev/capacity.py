@@ -103,10 +103,10 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
     first = parents[0]
     names = {parent.name for parent in parents}
     here = [instance for instance in instances if instance.parent in names and instance.type == kind.id]
-    mine = [vgpu for vgpu in ours if (vgpu.card, vgpu.type) == (first.card, kind.id)]
+    of_type = [vgpu for vgpu in ours if (vgpu.card, vgpu.type) == (first.card, kind.id)]
     foreign = [instance for instance in here if instance.active and not any(vgpu.is_(instance) for vgpu in ours)]
     missing = Counter(
-        vgpu.parent for vgpu in mine if not any(instance.active and vgpu.is_(instance) for instance in here)
+        vgpu.parent for vgpu in of_type if not any(instance.active and vgpu.is_(instance) for instance in here)
     )
     free_slots: dict[str, int] = {}
     limit = None
@@ -118,19 +118,19 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
         limit = offer.limit  # a per-card limit, so every function reports the same value
     creatable = sum(free_slots.values())
     if limit is not None:
-        creatable = min(creatable, max(0, limit - len(foreign) - len(mine)))
+        creatable = min(creatable, max(0, limit - len(foreign) - len(of_type)))
     share = Share(
         card=first.card,
         card_address=first.card_address,
         kind=first.kind,
         type=kind,
-        used=sum(1 for vgpu in mine if vgpu.server is not None),
+        used=sum(1 for vgpu in of_type if vgpu.server is not None),
         idle=0,
         foreign=len(foreign),
         creatable=creatable,
         room=free_slots,
     )
-    return replace(share, idle=len(idle_of(share, mine)))
+    return replace(share, idle=len(idle_of(share, of_type)))
 
 
 def _capped(found: Sequence[Share], host: HostVgpus, ours: Sequence[Vgpu]) -> tuple[Share, ...]:
@@ -151,6 +151,6 @@ def _capped(found: Sequence[Share], host: HostVgpus, ours: Sequence[Vgpu]) -> tu
 
 
 def _existing(type_id: str, instances: Iterable[Instance], ours: Sequence[Vgpu]) -> int:
-    mine = [vgpu for vgpu in ours if vgpu.type == type_id]
-    others = [i for i in instances if i.type == type_id and i.active and not any(vgpu.is_(i) for vgpu in mine)]
-    return len(mine) + len(others)
+    of_type = [vgpu for vgpu in ours if vgpu.type == type_id]
+    others = [i for i in instances if i.type == type_id and i.active and not any(vgpu.is_(i) for vgpu in of_type)]
+    return len(of_type) + len(others)

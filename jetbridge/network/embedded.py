@@ -61,21 +61,21 @@ class EmbeddedPorts:
 
     def create_network(self, network: Network) -> Network:
         """Create a network, with an id derived from its name. Raises ``Conflict`` if the name is taken."""
-        made = replace(network, id=network_id(network.name))
+        created = replace(network, id=network_id(network.name))
 
         def write(conn: Connection) -> None:
             objects.NETWORKS.admit(conn, self._settings)
-            provider_networks.create(conn, made)
+            provider_networks.create(conn, created)
 
         self._database.write(write)
-        return self.network(made.id)
+        return self.network(created.id)
 
     def update_network(self, key: str, changes: provider_networks.Changes) -> Network:
         """Change a network. A host's network is recorded at its first change. Raises ``NotFound``."""
         network = self.network(key)
 
         def write(conn: Connection) -> None:
-            if all(made.id != network.id for made in provider_networks.listing(conn)):
+            if all(stored.id != network.id for stored in provider_networks.listing(conn)):
                 provider_networks.create(conn, network)
             provider_networks.update(conn, network.id, **changes)
 
@@ -96,7 +96,7 @@ class EmbeddedPorts:
     def _made(self, key: str) -> Network:
         network = self.network(key)
         with self._database.read() as conn:
-            if all(made.id != network.id for made in provider_networks.listing(conn)):
+            if all(stored.id != network.id for stored in provider_networks.listing(conn)):
                 raise Forbidden(
                     f"Network {network.name} is defined on hosts: remove it there with `virsh net-undefine`, or delete the bridge."
                 )
@@ -123,14 +123,14 @@ class EmbeddedPorts:
 
     def create_port(self, port: Port) -> Port:
         """Create a port, generating a MAC address if it has none. Raises ``Conflict`` if the network has that address."""
-        made = replace(port, mac=port.mac or mac_address(port.id))
+        created = replace(port, mac=port.mac or mac_address(port.id))
 
         def write(conn: Connection) -> None:
-            objects.PORTS.admit(conn, self._settings, made.project_id)
-            rows.create(conn, made)
+            objects.PORTS.admit(conn, self._settings, created.project_id)
+            rows.create(conn, created)
 
         self._database.write(write)
-        return made
+        return created
 
     def update_port(self, port_id: str, **changes: Any) -> Port:
         """Change fields of a port. Raises ``NotFound``.
@@ -171,7 +171,7 @@ class EmbeddedPorts:
             for port in rows.listing(conn, device_id=binding.server_uuid):
                 if (port.network_id, port.mac) == (new.network_id, new.mac):
                     return port
-            made = _bound(
+            created = _bound(
                 Port(
                     id=str(uuid.uuid4()),
                     network_id=new.network_id,
@@ -182,8 +182,8 @@ class EmbeddedPorts:
                 _network(conn, new.network_id),
                 binding,
             )
-            rows.create(conn, made)
-            return made
+            rows.create(conn, created)
+            return created
 
         return self._database.write(write)
 

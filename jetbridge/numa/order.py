@@ -33,7 +33,7 @@ def ordered_cells(
     if len(host.cells) <= len(guest.cells):
         return host.cells
     shared = guest.cpu_policy in (None, CpuPolicy.SHARED)
-    serving = {id(pool) for _, mine in wanted for pool in mine}
+    serving = {id(pool) for _, matching in wanted for pool in matching}
     here = {cell.id: [pool for pool in pools if pool.numa_node == cell.id] for cell in host.cells}
     has = {cell.id: _served(cell.id, wanted) for cell in host.cells}
 
@@ -53,4 +53,4 @@ def ordered_cells(
 
 def _served(cell: int, wanted: Sequence[tuple[int, Sequence[Pool]]]) -> int:
     """Count the requested devices that the node has. A device that suits several requests counts for each."""
-    return sum(min(count, sum(pool.count for pool in mine if pool.numa_node == cell)) for count, mine in wanted)
+    return sum(min(count, sum(pool.count for pool in matching if pool.numa_node == cell)) for count, matching in wanted)

@@ -150,19 +150,19 @@ def _clean(value: str | None) -> str | None:
     return None if value is None else str(value).strip()
 
 
-def _one_of(setting: FlavorImageSetting, value: str, words: Iterable[str]) -> str:
-    """Return ``value`` if it is in ``words``. Otherwise raise an error that names the flavor or image field."""
-    if value in words:
+def _one_of(setting: FlavorImageSetting, value: str, choices: Iterable[str]) -> str:
+    """Return ``value`` if it is in ``choices``. Otherwise raise an error that names the flavor or image field."""
+    if value in choices:
         return value
     fault = setting if value == setting.value else FlavorImageSetting(setting.name, None, setting.image)
-    raise fault.refusal(f"use one of {', '.join(words)}")
+    raise fault.refusal(f"use one of {', '.join(choices)}")
 
 
 def _cpu_policy(setting: FlavorImageSetting) -> CpuPolicy | None:
     """Return the flavor's policy, or else the image's. The image may not demand more pinning than the flavor."""
-    words = [str(policy) for policy in CpuPolicy]
+    choices = [str(policy) for policy in CpuPolicy]
     flavor, image = (
-        None if text is None else CpuPolicy(_one_of(setting, text, words)) for text in (setting.flavor, setting.image)
+        None if text is None else CpuPolicy(_one_of(setting, text, choices)) for text in (setting.flavor, setting.image)
     )
     if flavor is CpuPolicy.SHARED and image in (CpuPolicy.MIXED, CpuPolicy.DEDICATED):
         raise setting.image_refusal("use a flavor that doesn't fix the CPU policy, or one that pins")
@@ -176,10 +176,10 @@ def _cpu_policy(setting: FlavorImageSetting) -> CpuPolicy | None:
 
 
 def _thread_policy(setting: FlavorImageSetting, pins: bool) -> ThreadPolicy | None:
-    words = [str(policy) for policy in ThreadPolicy]
+    choices = [str(policy) for policy in ThreadPolicy]
     for text in (setting.flavor, setting.image):
         if text is not None:
-            _one_of(setting, text, words)
+            _one_of(setting, text, choices)
     value = setting.value
     if value is None:
         return None

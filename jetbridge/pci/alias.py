@@ -125,8 +125,8 @@ def _hex_id(content: Any) -> str | None:
     return None if isinstance(content, str) and re.fullmatch("[0-9a-fA-F]{4}", content) else "four hexadecimal digits"
 
 
-def _one_of(*words: str) -> Callable[[Any], str | None]:
-    return lambda content: None if content in words else f"one of {', '.join(words)}"
+def _one_of(*choices: str) -> Callable[[Any], str | None]:
+    return lambda content: None if content in choices else f"one of {', '.join(choices)}"
 
 
 def _boolean_text(content: Any) -> str | None:

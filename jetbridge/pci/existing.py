@@ -53,9 +53,9 @@ def in_all(
     maps request ids to their Placement resource class; devices of other classes do not count.
     """
     texts: dict[str, str | None] = {}
-    for request, of_it, exposed in _by_request(requests, existing, classes or {}):
+    for request, matching, exposed in _by_request(requests, existing, classes or {}):
         alias, named = str(request.alias_name), " or ".join(sorted(_types(request)))
-        texts[alias] = _counted(alias, exposed) if exposed else _withheld(alias, of_it, named) if of_it else None
+        texts[alias] = _counted(alias, exposed) if exposed else _withheld(alias, matching, named) if matching else None
     return texts
 
 
@@ -77,11 +77,11 @@ def _by_request(
     kinds = existing() if aliased else ()
     for request in aliased:
         wanted, named = classes.get(request.request_id), _types(request)
-        of_it = [kind for kind in kinds if any(_is_of(kind, alternative, wanted) for alternative in request.spec)]
+        matching = [kind for kind in kinds if any(_is_of(kind, alternative, wanted) for alternative in request.spec)]
         yield (
             request,
-            of_it,
-            [kind for kind in of_it if (kind.dev_type in named if named else kind.dev_type not in EXPLICIT_TYPES)],
+            matching,
+            [kind for kind in matching if (kind.dev_type in named if named else kind.dev_type not in EXPLICIT_TYPES)],
         )
 
 

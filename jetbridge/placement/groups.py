@@ -175,10 +175,10 @@ def provider_choice(
     """
     by_request = {
         request.request_id: tuple(
-            provider for group in mine for provider in chosen.get(group.requester_id, (NO_PROVIDER,))
+            provider for group in matching for provider in chosen.get(group.requester_id, (NO_PROVIDER,))
         )
         for request in requests
-        if (mine := groups_of(request, groups))
+        if (matching := groups_of(request, groups))
     }
     return ProviderChoice(by_request) if by_request else None
 

@@ -106,7 +106,7 @@ def pci_tree(
             draft.held.append(device)
         else:
             _add(draft, device, spec)
-    warnings += [words for draft in drafts.values() if (words := _of_several_kinds(draft))]
+    warnings += [warning for draft in drafts.values() if (warning := _of_several_kinds(draft))]
     for name, provider in observed.items():
         if provider.usage and all(draft.name != name for draft in drafts.values()):
             warnings.append(f"provider {name} stays although its device is gone: {_users(provider)} still uses it")

@@ -44,7 +44,7 @@ def placement_adapter(settings: Settings, embedded: Endpoint | None = None) -> a
             default_microversion=MICROVERSION,
             raise_exc=False,
         )
-    made = adapter.Adapter(
+    new_adapter = adapter.Adapter(
         session.Session(
             auth=_auth(settings), session=pooled_connection(), verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS
         ),
@@ -57,8 +57,8 @@ def placement_adapter(settings: Settings, embedded: Endpoint | None = None) -> a
     )
     if settings.placement_auth_type == "none":
         # Reshaping needs the service role. Without Keystone, Placement takes the roles from this header.
-        made.additional_headers["X-Roles"] = "admin,service"
-    return made
+        new_adapter.additional_headers["X-Roles"] = "admin,service"
+    return new_adapter
 
 
 def _auth(settings: Settings) -> BaseAuthPlugin:

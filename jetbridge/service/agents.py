@@ -172,7 +172,7 @@ class Agents:
                 conn, list(fresh), COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
             )
         )
-        gone = resources.dead_owners()
+        dead = resources.dead_owners()
         settings = next(iter(fresh.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
         threads = ThreadPoolExecutor(min(len(fresh), settings.workers), thread_name_prefix="start")
@@ -180,7 +180,7 @@ class Agents:
         with resources.reports.held():
             try:
                 for name, outcome in [
-                    (name, threads.submit(agent.start, gone, succeeds=name in self._served))
+                    (name, threads.submit(agent.start, dead, succeeds=name in self._served))
                     for name, agent in fresh.items()
                 ]:
                     with naming_host(name):
@@ -191,7 +191,7 @@ class Agents:
         self._served.update(fresh)
         interval = max(settings.update_resources_interval, 1, len(self._agents) / MAX_PASSES_PER_SECOND)
         for number, agent in enumerate(fresh.values()):
-            agent.resume_workflows(gone)  # only now: a step may call another host of this process
+            agent.resume_workflows(dead)  # only now: a step may call another host of this process
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
             self._watch(agent, interval, after=interval * (number + 1) / len(fresh))
             self._resume_later(agent.host.name, unresumed[agent.host.name], resume.RETRY_SECONDS)

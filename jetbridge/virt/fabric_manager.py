@@ -55,12 +55,12 @@ class FabricManager:
         self._call(f"-d {partition_id}", accept=(*_NOT_ACTIVE, _BAD_PARAMETER))
 
     def _call(self, arguments: str, accept: Container[int] = ()) -> tuple[int, str]:
-        words = [*shlex.split(self.command), *arguments.split()]
+        argv = [*shlex.split(self.command), *arguments.split()]
         for pause in (0, *_RETRY_SECONDS):
             time.sleep(pause)
             try:
                 done = subprocess.run(
-                    words, input="", capture_output=True, errors="replace", timeout=_TIMEOUT_SECONDS, check=False
+                    argv, input="", capture_output=True, errors="replace", timeout=_TIMEOUT_SECONDS, check=False
                 )
             except (OSError, subprocess.TimeoutExpired) as error:
                 raise self._error(arguments, str(error)) from error

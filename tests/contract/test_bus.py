@@ -63,14 +63,14 @@ class RpcHarness:
 @pytest.fixture(params=["inprocess", "rabbitmq"])
 def rpc(request: pytest.FixtureRequest) -> Iterator[RpcHarness]:
     if request.param == "inprocess":
-        made = RpcHarness(None)
-        yield made
-        made.close()
+        created = RpcHarness(None)
+        yield created
+        created.close()
         return
     node: RabbitNode = request.getfixturevalue("rabbit")
-    made = RpcHarness(node.url)
-    yield made
-    made.close()
+    created = RpcHarness(node.url)
+    yield created
+    created.close()
     node.forget("conductor", "scheduler", "compute.gpu001", "compute.gpu002")
 
 

@@ -42,10 +42,10 @@ class Bench:
 
     def port(self, kind: VnicType = VnicType.DIRECT, **more: Any) -> str:
         if isinstance(self.service, EmbeddedPorts):
-            made = self.service.create_port(
+            created = self.service.create_port(
                 Port(f"port-{len(self.service.ports())}", self.network_id, "p1", "", vnic_type=kind, **more)
             )
-            return made.id
+            return created.id
         given = {"binding:vnic_type": kind.value, "binding:profile": dict(more.pop("profile", {})), **more}
         return str(self.service.port(self.network_id, **given)["id"])
 
@@ -64,8 +64,8 @@ def bench(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Bench]:
         return
     database = new_database(tmp_path / "jetbridge.sqlite3")
     embedded = EmbeddedPorts(database)
-    made = embedded.create_network(Network("", "data", "p1", True, "vlan", "n1", 42))
-    yield Bench(embedded, made.id, embedded)
+    created = embedded.create_network(Network("", "data", "p1", True, "vlan", "n1", 42))
+    yield Bench(embedded, created.id, embedded)
     database.close()
 
 
@@ -120,21 +120,21 @@ def test_a_port_takes_over_the_mac_address_of_a_whole_card(bench: Bench) -> None
 
 def test_creating_a_servers_port_is_idempotent(bench: Bench) -> None:
     new = NewPort(bench.network_id, "p1", "fa:16:3e:00:01:01", ("10.0.0.9",))
-    made = bench.ports.make(new, Binding("s1", "h1"))
-    assert bench.ports.make(new, Binding("s1", "h1")) == made
-    assert (made.mac, made.fixed_ips, made.project_id, made.vnic_type) == (
+    created = bench.ports.make(new, Binding("s1", "h1"))
+    assert bench.ports.make(new, Binding("s1", "h1")) == created
+    assert (created.mac, created.fixed_ips, created.project_id, created.vnic_type) == (
         new.mac,
         new.fixed_ips,
         "p1",
         VnicType.NORMAL,
     )
     for _ in range(2):
-        bench.ports.release(made.id, "s1", delete=True)
+        bench.ports.release(created.id, "s1", delete=True)
     assert list(bench.ports.ports_of("s1")) == []
     with pytest.raises(NotFound):
-        bench.ports.port(made.id)
+        bench.ports.port(created.id)
     with pytest.raises(NotFound):
-        bench.ports.bind(made.id, Binding("s1", "h1"))
+        bench.ports.bind(created.id, Binding("s1", "h1"))
 
 
 def test_an_accelerator_port_keeps_its_device_profile_and_drops_its_request_on_release(bench: Bench) -> None:
@@ -223,8 +223,8 @@ def test_a_revision_conflict_or_a_lost_response_is_retried_without_a_second_port
     service.taken_after_read[port["id"]] = ""
     assert ports.bind(port["id"], Binding("s1", "h1")).device_id == "s1"
     service.lost_responses.add("POST")
-    made = ports.make(NewPort(network, "p1", "fa:16:3e:00:01:01"), Binding("s2", "h1"))
-    assert (list(service.ports), service.lost_responses) == ([port["id"], made.id], set())
+    created = ports.make(NewPort(network, "p1", "fa:16:3e:00:01:01"), Binding("s2", "h1"))
+    assert (list(service.ports), service.lost_responses) == ([port["id"], created.id], set())
 
 
 def test_a_port_that_neutron_stored_but_has_not_bound_yet_is_bound_by_the_retry(external_neutron):

@@ -56,8 +56,8 @@ def test_a_profile_is_found_by_name(cyborg: Cyborg, profile: str) -> None:
 
 def test_requests_are_created_bound_reported_by_event_and_deleted(cyborg: Cyborg, profile: str, server: str) -> None:
     project = new_id()
-    made = cyborg.bindings.create(server, 1, project, [RequestedProfile(profile)])
-    assert [row.requester_id for row in made] == ["device_profile_0", "device_profile_1"]
+    created = cyborg.bindings.create(server, 1, project, [RequestedProfile(profile)])
+    assert [row.requester_id for row in created] == ["device_profile_0", "device_profile_1"]
     assert {arq.state for arq in cyborg.client.unbound()} == {ArqState.INITIAL}
     cyborg.bindings.bind(server, HOST, providers(cyborg))
     arqs = cyborg.client.of_server(server, only_resolved=True)

@@ -15,7 +15,7 @@ from tests.system.child import SENT
 
 def arm(step: str, moment: str, skip: str) -> None:
     """Make this process kill itself at the given step and moment, after passing it ``skip`` times."""
-    made = Process.__init__
+    created = Process.__init__
     left = [int(skip)]
 
     def observe(name: str, when: str) -> None:
@@ -26,7 +26,7 @@ def arm(step: str, moment: str, skip: str) -> None:
             os.kill(os.getpid(), signal.SIGKILL)
 
     def make(self: Process, *arguments: Any, **options: Any) -> None:
-        made(self, *arguments, **options)
+        created(self, *arguments, **options)
         self._observe = observe
         self._events = lambda event: observe(event.what, SENT)
 

@@ -30,12 +30,12 @@ ON_THE_HOST = [
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    made = KillableCloud(tmp_path)
-    made.write_fleet(HOSTS)
-    made.start()
-    Accelerators(made).prepare()
-    yield made
-    made.stop()
+    created = KillableCloud(tmp_path)
+    created.write_fleet(HOSTS)
+    created.start()
+    Accelerators(created).prepare()
+    yield created
+    created.stop()
 
 
 def make_port(cloud: KillableCloud) -> str:

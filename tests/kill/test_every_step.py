@@ -26,10 +26,10 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    made = KillableCloud(tmp_path)
-    made.write_fleet(FLEET)
-    yield made
-    made.stop()
+    created = KillableCloud(tmp_path)
+    created.write_fleet(FLEET)
+    yield created
+    created.stop()
 
 
 POINTS = [(flow, point) for flow, found in points.discovered().items() for point in found]

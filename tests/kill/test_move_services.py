@@ -23,16 +23,16 @@ SOURCE, TARGET = "compute", "compute-2"
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, rabbit, database_server):
     settings = replace(QUICK, database_connection=database_server("postgresql").new_database())
-    made = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
-    made.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
-    made.make_schema()
+    created = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
+    created.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
+    created.make_schema()
     try:
-        made.start()
+        created.start()
         for role in ("conductor-2", "scheduler-2"):
-            made.kill(role)
-        yield made
+            created.kill(role)
+        yield created
     finally:
-        made.stop()
+        created.stop()
 
 
 @pytest.fixture

@@ -49,12 +49,12 @@ def test_every_step_is_killed_at_every_site():
 
 @pytest.fixture
 def cloud(tmp_path):
-    made = KillableCloud(tmp_path)
-    made.write_fleet(every_kind())
-    made.start()
-    prepare(made)
-    yield made
-    made.stop()
+    created = KillableCloud(tmp_path)
+    created.write_fleet(every_kind())
+    created.start()
+    prepare(created)
+    yield created
+    created.stop()
 
 
 def argument(cloud, action):

@@ -25,10 +25,10 @@ MOMENTS = {
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    made = KillableCloud(tmp_path)
-    made.write_fleet(FLEET)
-    yield made
-    made.stop()
+    created = KillableCloud(tmp_path)
+    created.write_fleet(FLEET)
+    yield created
+    created.stop()
 
 
 def name(kill_point: KillPoint) -> str:

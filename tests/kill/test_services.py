@@ -92,18 +92,18 @@ def cloud(
 ) -> Iterator[KillableServices]:
     """Start one cloud for the module. Each test begins and ends with no servers."""
     url = database_server("postgresql").new_database()
-    made = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
-    made.write_fleet(points.FLEET)
-    made.make_schema()
+    created = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
+    created.write_fleet(points.FLEET)
+    created.make_schema()
     try:
-        made.start()
+        created.start()
         for role in ("conductor-2", "scheduler-2"):  # so that the armed instance gets every message
-            made.processes[role].send_signal(signal.SIGTERM)
-            made.processes.pop(role).wait(DEADLINE)
-        made.flavors = {flow: points.make_flavor(made, flow) for flow in points.FLOWS}
-        yield made
+            created.processes[role].send_signal(signal.SIGTERM)
+            created.processes.pop(role).wait(DEADLINE)
+        created.flavors = {flow: points.make_flavor(created, flow) for flow in points.FLOWS}
+        yield created
     finally:
-        made.stop()
+        created.stop()
 
 
 @pytest.fixture

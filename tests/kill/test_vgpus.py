@@ -37,10 +37,10 @@ DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in Moment), KillPoint(
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    made = KillableCloud(tmp_path)
-    made.write_fleet({"hosts": [HOST]})
-    yield made
-    made.stop()
+    created = KillableCloud(tmp_path)
+    created.write_fleet({"hosts": [HOST]})
+    yield created
+    created.stop()
 
 
 def name(kill_point: KillPoint) -> str:

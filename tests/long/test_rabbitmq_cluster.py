@@ -28,9 +28,9 @@ def start(cluster):
         stack.callback(cluster.forget, "conductor")
 
         def process(options):
-            made = stack.enter_context(closing(Process(cluster.url, queues=options)))
-            made.bus.start()
-            return made
+            created = stack.enter_context(closing(Process(cluster.url, queues=options)))
+            created.bus.start()
+            return created
 
         yield process
 

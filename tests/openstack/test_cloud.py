@@ -56,15 +56,15 @@ def image(openstack):
 @pytest.fixture(scope="module")
 def vlan(openstack):
     """A provider network that an RBAC rule shares with Alice's project only."""
-    made = network(openstack, "admin", **{"provider:network_type": "vlan", "provider:physical_network": "n1"})
+    created = network(openstack, "admin", **{"provider:network_type": "vlan", "provider:physical_network": "n1"})
     rule = {
         "object_type": "network",
-        "object_id": made,
+        "object_id": created,
         "action": "access_as_shared",
         "target_tenant": openstack.session("alice").get_project_id(),
     }
     openstack.api("admin", "neutron").post("/rbac-policies", json={"rbac_policy": rule})
-    return made
+    return created
 
 
 @pytest.fixture
@@ -79,23 +79,24 @@ def allocations(openstack, server):
 @pytest.fixture
 def boot(cloud, openstack, image):
     """Request a server. Afterwards, delete it and check that nothing of it is left."""
-    made = []
+    created = []
 
     def request(user="alice", refused=None, **fields):
         body = {"server": {"name": "train", "flavorRef": "gpu", "imageRef": image, "networks": "none", **fields}}
         response = cloud.client.post("/servers", json=body, headers=token(openstack, user))
         if response.is_success:
-            made.append(response.json()["server"]["id"])
+            created.append(response.json()["server"]["id"])
         assert response.status_code == (refused or 202), response.text
-        return response.text if refused else made[-1]
+        return response.text if refused else created[-1]
 
     yield request
     admin = token(openstack, "admin")
-    for server in made:
+    for server in created:
         cloud.client.delete(f"/servers/{server}", headers=admin)
     cloud.until(lambda: not cloud.sql("SELECT id FROM instances WHERE deleted = 0"), "the servers are deleted")
     cloud.until(
-        lambda: not any(ports_of(openstack, each) or allocations(openstack, each) for each in made), "all is released"
+        lambda: not any(ports_of(openstack, each) or allocations(openstack, each) for each in created),
+        "all is released",
     )
     assert (set(cloud.statuses()), cloud.domains(HOST)) == ({"available"}, {})
 
@@ -264,8 +265,8 @@ def test_device_quotas_come_from_unified_limits(cloud, openstack, endpoint, boot
         ("registered_limits", {"default_limit": 2}),
         ("limits", {"project_id": project, "resource_limit": 1}),
     ):
-        (made,) = keystone.post(f"/{kind}", json={kind: [resource | fields]}).json()[kind]
-        request.addfinalizer(lambda path=f"/{kind}/{made['id']}": keystone.delete(path))
+        (created,) = keystone.post(f"/{kind}", json={kind: [resource | fields]}).json()[kind]
+        request.addfinalizer(lambda path=f"/{kind}/{created['id']}": keystone.delete(path))
     own = upload(openstack, "bob")
     assert "CUSTOM_PCI_10DE_1EB8" in boot("bob", refused=403, imageRef=own, min_count=2)
     boot("bob", imageRef=own)

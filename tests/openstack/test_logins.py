@@ -17,8 +17,8 @@ from tests.system.cloud import running
 def cloud(openstack, tmp_path_factory):
     with running(
         tmp_path_factory.mktemp("logins"), gpu_fleet(openstack, unique("gpu")), settings_for(openstack)
-    ) as made:
-        yield made
+    ) as created:
+        yield created
 
 
 def test_the_error_for_a_wrong_service_user_names_its_configuration_section(openstack):

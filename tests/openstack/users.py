@@ -49,9 +49,11 @@ def upload(openstack, user, data=bytes(4096), **fields):
 
 def network(openstack, user, **fields):
     """Create a network whose subnet has no DHCP."""
-    made = openstack.create(user, "neutron", "network", **{"name": unique("net")} | fields)["id"]
-    openstack.create(user, "neutron", "subnet", network_id=made, ip_version=4, cidr="192.0.2.0/24", enable_dhcp=False)
-    return made
+    created = openstack.create(user, "neutron", "network", **{"name": unique("net")} | fields)["id"]
+    openstack.create(
+        user, "neutron", "subnet", network_id=created, ip_version=4, cidr="192.0.2.0/24", enable_dhcp=False
+    )
+    return created
 
 
 def ports_of(openstack, server):

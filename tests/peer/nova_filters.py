@@ -37,12 +37,12 @@ def pools_of(text):
 
 
 def host_states(hosts, aggregates):
-    made = [objects.Aggregate(metadata=metadata) for metadata in aggregates]
+    created = [objects.Aggregate(metadata=metadata) for metadata in aggregates]
     states = []
     for host in hosts:
         state = host_manager.HostState(host["name"], host["name"], "cell1")
         vars(state).update(host["facts"])
-        state.aggregates = [made[index] for index in host["aggregates"]]
+        state.aggregates = [created[index] for index in host["aggregates"]]
         state.instances = dict.fromkeys(host["servers"])
         state.service = {"disabled": False, "forced_down": False, "last_seen_up": timeutils.utcnow()}
         if "devices" in host:

@@ -235,15 +235,15 @@ def time_filter_pass(states, requests, repeat):
 
 def time_pools(specs, devices):
     rows = [device_of(row) for row in devices]
-    made = []
+    created = []
 
     def once():
         summary = stats.PciDeviceStats(objects.NUMATopology(cells=[]), dev_filter=whitelist.Whitelist(specs))
         for row in rows:
             summary.add_device(row)
-        made[:] = [len(summary.pools)]
+        created[:] = [len(summary.pools)]
 
-    return {"seconds": _cpu(once, 1), "pools": made[0]}
+    return {"seconds": _cpu(once, 1), "pools": created[0]}
 
 
 def time_numa(host, guest, specs, devices, requests, repeat):

@@ -32,12 +32,12 @@ class Neutron:
         self.refusing: int | None = None
 
     def network(self, name: str, **more: Any) -> str:
-        made = {"id": str(uuid.uuid4()), "name": name, "project_id": "p1", "shared": True, **more}
-        self.networks[made["id"]] = made
-        return str(made["id"])
+        created = {"id": str(uuid.uuid4()), "name": name, "project_id": "p1", "shared": True, **more}
+        self.networks[created["id"]] = created
+        return str(created["id"])
 
     def port(self, network_id: str, **more: Any) -> dict[str, Any]:
-        made = {
+        created = {
             "id": str(uuid.uuid4()),
             "network_id": network_id,
             "project_id": "p1",
@@ -51,9 +51,9 @@ class Neutron:
             "revision_number": 1,
             **more,
         }
-        self.ports[made["id"]] = made
-        self._wire(made)
-        return made
+        self.ports[created["id"]] = created
+        self._wire(created)
+        return created
 
     def _wire(self, port: dict[str, Any]) -> None:
         host, network = port["binding:host_id"], self.networks[port["network_id"]]

@@ -28,26 +28,26 @@ def openstack(cloud: Cloud) -> Iterator[OpenStack]:
 
 
 def test_device_profiles(openstack: OpenStack) -> None:
-    made = openstack.json(
+    created = openstack.json(
         "accelerator", "device", "profile", "create", "infer", json.dumps(GROUPS), "--description", "for inference"
     )
-    assert (made["name"], made["description"]) == ("infer", "for inference")
-    assert openstack.json("accelerator", "device", "profile", "show", "infer")["uuid"] == made["uuid"]
+    assert (created["name"], created["description"]) == ("infer", "for inference")
+    assert openstack.json("accelerator", "device", "profile", "show", "infer")["uuid"] == created["uuid"]
     listed = openstack.json("accelerator", "device", "profile", "list")
     assert [(profile["name"], profile["groups"]) for profile in listed] == [("infer", GROUPS)]
     wrong = json.dumps([{"resources:GPUS": "1"}])
     assert "'GPUS'" in openstack.refused("accelerator", "device", "profile", "create", "wrong", wrong)
-    openstack.ok("accelerator", "device", "profile", "delete", made["uuid"])
+    openstack.ok("accelerator", "device", "profile", "delete", created["uuid"])
     openstack.refused("accelerator", "device", "profile", "show", "infer")
 
 
 def test_requests(openstack: OpenStack) -> None:
     openstack.ok("accelerator", "device", "profile", "create", "train", json.dumps(GROUPS))
-    made = openstack.json("accelerator", "arq", "create", "train")
-    assert (made["state"], made["device_profile_name"]) == ("Initial", "train")
-    assert [arq["uuid"] for arq in openstack.json("accelerator", "arq", "list")] == [made["uuid"]]
-    assert openstack.json("accelerator", "arq", "show", made["uuid"])["state"] == "Initial"
+    created = openstack.json("accelerator", "arq", "create", "train")
+    assert (created["state"], created["device_profile_name"]) == ("Initial", "train")
+    assert [arq["uuid"] for arq in openstack.json("accelerator", "arq", "list")] == [created["uuid"]]
+    assert openstack.json("accelerator", "arq", "show", created["uuid"])["state"] == "Initial"
     assert "train" in openstack.refused("accelerator", "device", "profile", "delete", "train")
-    openstack.ok("accelerator", "arq", "delete", made["uuid"])
+    openstack.ok("accelerator", "arq", "delete", created["uuid"])
     assert openstack.json("accelerator", "arq", "list") == []
     openstack.ok("accelerator", "device", "profile", "delete", "train")

@@ -110,13 +110,13 @@ def leaves_nothing(cloud: Cloud) -> Iterator[None]:
 
 def make_port(openstack: OpenStack, profile: str | None, kind: str = "accelerator-direct") -> dict[str, Any]:
     more = () if profile is None else ("--device-profile", profile)
-    made: dict[str, Any] = openstack.json("port", "create", "--network", "data", "--vnic-type", kind, *more, "p")
-    return made
+    created: dict[str, Any] = openstack.json("port", "create", "--network", "data", "--vnic-type", kind, *more, "p")
+    return created
 
 
 def create(openstack: OpenStack, cloud: Cloud, *words: str, flavor: str = "plain") -> dict[str, Any]:
-    made = openstack.json("server", "create", "--flavor", flavor, "--image", cloud.image(), *words, "s")
-    return cloud.wait(made["id"], "ACTIVE", "ERROR")
+    created = openstack.json("server", "create", "--flavor", flavor, "--image", cloud.image(), *words, "s")
+    return cloud.wait(created["id"], "ACTIVE", "ERROR")
 
 
 def boot(openstack: OpenStack, cloud: Cloud, *words: str, flavor: str = "plain") -> dict[str, Any]:

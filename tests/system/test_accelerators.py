@@ -114,9 +114,9 @@ class Accelerators:
 @pytest.fixture(scope="module")
 def accelerators(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Accelerators]:
     with deployed(request, tmp_path_factory.mktemp("accelerators"), HOSTS) as cloud:
-        made = Accelerators(cloud)
-        made.prepare()
-        yield made
+        created = Accelerators(cloud)
+        created.prepare()
+        yield created
 
 
 def gone(accelerators: Accelerators, server: str) -> None:

@@ -39,11 +39,11 @@ def act(teams, made, **body):
 
 
 def aggregate(teams, name, *hosts, **metadata):
-    made = teams.ok("POST", "/os-aggregates", {"aggregate": {"name": name}})["aggregate"]
+    created = teams.ok("POST", "/os-aggregates", {"aggregate": {"name": name}})["aggregate"]
     for one in hosts:
-        act(teams, made, add_host={"host": one}).raise_for_status()
-    act(teams, made, set_metadata={"metadata": metadata}).raise_for_status()
-    return made
+        act(teams, created, add_host={"host": one}).raise_for_status()
+    act(teams, created, set_metadata={"metadata": metadata}).raise_for_status()
+    return created
 
 
 def group(teams, policy, user="ana", **rules):
@@ -53,9 +53,9 @@ def group(teams, policy, user="ana", **rules):
 
 def test_a_flavor_follows_aggregate_metadata_although_its_filter_is_not_listed(teams):
     flavor = teams.cloud.flavor("new", {**GPU, "aggregate_instance_extra_specs:kind": "new", "colour": "red"})
-    made = aggregate(teams, "new", "h3", kind="new")
+    created = aggregate(teams, "new", "h3", kind="new")
     assert [host_of(teams.boot(flavor)) for _ in range(2)] == ["h3", "h3"]
-    act(teams, made, set_metadata={"metadata": {"kind": None}})
+    act(teams, created, set_metadata={"metadata": {"kind": None}})
     assert "aggregate_instance_extra_specs:kind=new" in teams.boot(flavor)["fault"]["message"]
 
 
@@ -96,16 +96,16 @@ def test_a_server_stays_in_its_requested_zone(teams):
 
 
 def test_invalid_changes_leave_an_aggregate_as_it_was(teams):
-    made = aggregate(teams, "a", "h1")
+    created = aggregate(teams, "a", "h1")
     before = teams.ok("GET", "/os-aggregates")
     responses = [
         teams.send("POST", "/os-aggregates", {"aggregate": {"name": "a"}}),
         teams.send("POST", "/os-aggregates", {"aggregate": {"name": "b", "availability_zone": "x:y"}}),
-        teams.send("DELETE", f"/os-aggregates/{made['id']}"),
-        act(teams, made, add_host={"host": "h1"}),
-        act(teams, made, add_host={"host": "unknown"}),
-        act(teams, made, set_metadata={"metadata": {"ram_weight_multiplier": "nan"}}),
-        act(teams, made),
+        teams.send("DELETE", f"/os-aggregates/{created['id']}"),
+        act(teams, created, add_host={"host": "h1"}),
+        act(teams, created, add_host={"host": "unknown"}),
+        act(teams, created, set_metadata={"metadata": {"ram_weight_multiplier": "nan"}}),
+        act(teams, created),
     ]
     assert [response.status_code for response in responses] == [409, 400, 400, 409, 404, 400, 400]
     assert teams.ok("GET", "/os-aggregates") == before
@@ -116,12 +116,12 @@ def test_membership_is_mirrored_to_placement_and_repaired(teams):
     placement = service.placement
     root = placement.provider_named("h2").uuid
     placement.set_membership(root, foreign, member=True)
-    made = aggregate(teams, "mirrored", "h2")
-    assert host_of(teams.boot(teams.cloud.flavor("member", {f"member_of:{made['uuid']}": "required"}))) == "h2"
-    placement.set_membership(root, made["uuid"], member=False)
+    created = aggregate(teams, "mirrored", "h2")
+    assert host_of(teams.boot(teams.cloud.flavor("member", {f"member_of:{created['uuid']}": "required"}))) == "h2"
+    placement.set_membership(root, created["uuid"], member=False)
     MirrorRepair(service.database, placement).run()
-    assert placement.aggregates(root) == {foreign, made["uuid"]}
-    act(teams, made, remove_host={"host": "h2"})
+    assert placement.aggregates(root) == {foreign, created["uuid"]}
+    act(teams, created, remove_host={"host": "h2"})
     assert placement.aggregates(root) == {foreign}
 
 

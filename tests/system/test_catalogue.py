@@ -30,8 +30,8 @@ BY_ALIAS: dict[str, Any] = {
 def boot(cloud: Cloud, flavor: str, count: int = 1) -> list[dict[str, Any]]:
     """Boot ``count`` servers in one request, and return them once they are ACTIVE or ERROR."""
     cloud.boot(flavor, min_count=count, max_count=count)
-    made = cloud.sql("SELECT uuid FROM instances WHERE deleted = 0 ORDER BY id DESC LIMIT :count", count=count)
-    return [cloud.wait(server_id, "ACTIVE", "ERROR") for (server_id,) in made]
+    created = cloud.sql("SELECT uuid FROM instances WHERE deleted = 0 ORDER BY id DESC LIMIT :count", count=count)
+    return [cloud.wait(server_id, "ACTIVE", "ERROR") for (server_id,) in created]
 
 
 def delete(cloud: Cloud, servers: list[dict[str, Any]]) -> None:

@@ -24,9 +24,9 @@ PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 
 @pytest.fixture
 def cloud(launch):
-    made = launch(every_kind())
-    prepare(made)
-    return made
+    created = launch(every_kind())
+    prepare(created)
+    return created
 
 
 def back_up(cloud):

@@ -230,7 +230,7 @@ def test_a_claim_on_a_second_host_survives_reconciliation_and_a_restart(cloud):
 
 def test_refusals_name_the_fix_and_change_nothing(cloud):
     guest = Guest.boot(cloud, gpus(1), disk=2)
-    for body, status, words in (
+    for body, status, expected_text in (
         ({"resize": {"flavorRef": flavor(cloud, {})}}, 400, "shrink the root disk from 2 to 1 GiB"),
         ({"resize": {"flavorRef": "unknown"}}, 400, "could not be found"),
         ({"migrate": {"host": "h1"}}, 400, "Name another host"),
@@ -241,7 +241,7 @@ def test_refusals_name_the_fix_and_change_nothing(cloud):
         ({"os-migrateLive": {}}, 400, "cold migration"),
     ):
         response = cloud.client.post(f"/servers/{guest.id}/action", json=body)
-        assert (response.status_code, words in response.text) == (status, True), response.text
+        assert (response.status_code, expected_text in response.text) == (status, True), response.text
     assert cloud.sql("SELECT action FROM instance_actions WHERE instance_uuid = :id", id=guest.id) == [("create",)]
     assert [guest.attempt("os-resetState", {"state": state}) for state in ("error", "active")] == ["ERROR", "ACTIVE"]
 

@@ -52,13 +52,13 @@ def test_a_server_on_ports_of_a_network_service(cloud: Cloud, service: tuple[Neu
     server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port["id"]}, {"uuid": data}])
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
-    given, made = service[0].ports.values()
+    given, created = service[0].ports.values()
     assert given["binding:profile"]["pci_slot"] == cloud.owned(server_id)[0]
-    assert {port["binding:host_id"] for port in (given, made)} == {server["OS-EXT-SRV-ATTR:host"]}
+    assert {port["binding:host_id"] for port in (given, created)} == {server["OS-EXT-SRV-ATTR:host"]}
     vf, normal = nics(cloud, server)
     assert (vf.get("type"), vf.find("vlan/tag").get("id")) == ("hostdev", "42")
     assert normal.find("source").get("bridge") == "br-int"
-    assert normal.find("virtualport/parameters").get("interfaceid") == made["id"]
+    assert normal.find("virtualport/parameters").get("interfaceid") == created["id"]
     path = f"/servers/{server_id}/os-interface"
     assert cloud.client.delete(f"{path}/{given['id']}").status_code == 202
     cloud.until(lambda: cloud.owned(server_id) == [], "the port is out")

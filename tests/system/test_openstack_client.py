@@ -45,8 +45,8 @@ def gpu_flavor(openstack: OpenStack) -> str:
 
 def test_flavors(openstack: OpenStack) -> None:
     size = ("--ram", "512", "--vcpus", "2", "--disk", "1")
-    made = openstack.json("flavor", "create", *size, "--id", "tiny-id", "--description", "small one", "tiny")
-    assert (made["id"], made["ram"], made["vcpus"], made["description"]) == ("tiny-id", 512, 2, "small one")
+    created = openstack.json("flavor", "create", *size, "--id", "tiny-id", "--description", "small one", "tiny")
+    assert (created["id"], created["ram"], created["vcpus"], created["description"]) == ("tiny-id", 512, 2, "small one")
     openstack.ok("flavor", "set", "--property", "pci_passthrough:alias=GPU:1", "--property", "hw:numa_nodes=1", "tiny")
     assert openstack.ok("flavor", "show", "tiny", "-c", "properties", "-f", "value").strip() == (
         "{'hw:numa_nodes': '1', 'pci_passthrough:alias': 'GPU:1'}"
@@ -67,10 +67,10 @@ def test_a_wrong_alias_is_refused_when_the_flavor_is_set(openstack: OpenStack, g
 
 def test_a_server_from_boot_to_delete(openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str) -> None:
     boot = ("server", "create", "--flavor", gpu_flavor, "--image", image, "--nic", "none", "--wait")
-    made = openstack.json(*boot, "--tag", "red", "--description", "mine", "--property", "k=v", "life")
-    assert made["status"] == "ACTIVE"
-    assert made["OS-EXT-SRV-ATTR:instance_name"].startswith("instance-")
-    server_id, its_host = made["id"], made["OS-EXT-SRV-ATTR:host"]
+    created = openstack.json(*boot, "--tag", "red", "--description", "mine", "--property", "k=v", "life")
+    assert created["status"] == "ACTIVE"
+    assert created["OS-EXT-SRV-ATTR:instance_name"].startswith("instance-")
+    server_id, its_host = created["id"], created["OS-EXT-SRV-ATTR:host"]
     assert [status for status, owner in cloud.devices().values() if owner == server_id] == ["allocated"]
 
     (listed,) = openstack.json("server", "list", "--long", "--name", "life")
@@ -111,8 +111,8 @@ def test_many_at_once_and_a_named_host(openstack: OpenStack, cloud: Cloud, image
     assert (listed["many-1"], listed["many-2"]) == ("ACTIVE", "ACTIVE")
     openstack.ok("server", "delete", "--wait", "many-1", "many-2")
     for words in (("--availability-zone", "nova:gpu002"), ("--host", "gpu002")):
-        made = openstack.json(*boot, *words, "here")
-        assert made["OS-EXT-SRV-ATTR:host"] == "gpu002"
+        created = openstack.json(*boot, *words, "here")
+        assert created["OS-EXT-SRV-ATTR:host"] == "gpu002"
         openstack.ok("server", "delete", "--wait", "here")
 
 

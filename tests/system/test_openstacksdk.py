@@ -35,14 +35,14 @@ def sdk(cloud: Cloud) -> Connection:
 
 @pytest.fixture(scope="module")
 def flavor(sdk: Connection) -> Any:
-    made = sdk.compute.create_flavor(name="gpu.small", ram=512, vcpus=1, disk=1)
-    sdk.compute.create_flavor_extra_specs(made, {"pci_passthrough:alias": "GPU:1"})
-    return made
+    created = sdk.compute.create_flavor(name="gpu.small", ram=512, vcpus=1, disk=1)
+    sdk.compute.create_flavor_extra_specs(created, {"pci_passthrough:alias": "GPU:1"})
+    return created
 
 
 def test_a_server_through_the_compute_proxy(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
-    made = sdk.compute.create_server(name="sdk", image_id=cloud.image(), flavor_id=flavor.id, networks="none")
-    server = sdk.compute.wait_for_server(made, wait=60)
+    created = sdk.compute.create_server(name="sdk", image_id=cloud.image(), flavor_id=flavor.id, networks="none")
+    server = sdk.compute.wait_for_server(created, wait=60)
     assert server.status == "ACTIVE"
     assert server.hypervisor_hostname == "gpu001"
     assert server.flavor.original_name == "gpu.small"

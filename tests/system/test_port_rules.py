@@ -148,11 +148,11 @@ def test_an_attached_port_follows_its_numa_policy_for_the_guests_node(openstack:
 
 
 def test_networks_and_ports_are_listed_shown_and_deleted(openstack: OpenStack, cloud: Cloud) -> None:
-    made = openstack.json("network", "create", *PROVIDER, "n9", "--provider-segment", "9", "gone")
-    assert made["id"] in [each["ID"] for each in openstack.json("network", "list")]
+    created = openstack.json("network", "create", *PROVIDER, "n9", "--provider-segment", "9", "gone")
+    assert created["id"] in [each["ID"] for each in openstack.json("network", "list")]
     shown = openstack.json("network", "show", "gone")
     wire = [shown[f"provider:{name}"] for name in ("network_type", "physical_network", "segmentation_id")]
-    assert (shown["id"], wire) == (made["id"], ["vlan", "n9", 9])
+    assert (shown["id"], wire) == (created["id"], ["vlan", "n9", 9])
     port = make_port(openstack, "gone", kind="macvtap")
     assert [each["ID"] for each in openstack.json("port", "list", "--network", "gone")] == [port]
     assert openstack.json("port", "show", port)["binding_vnic_type"] == "macvtap"

@@ -117,15 +117,15 @@ def leaves_nothing(cloud: Cloud) -> Iterator[None]:
 
 
 def make_port(openstack: OpenStack, kind: str, network: str = "data", *more: str) -> dict[str, Any]:
-    made: dict[str, Any] = openstack.json(
+    created: dict[str, Any] = openstack.json(
         "port", "create", "--network", network, "--vnic-type", kind, *more, f"{kind}-port"
     )
-    return made
+    return created
 
 
 def boot(openstack: OpenStack, cloud: Cloud, *words: str, flavor: str = "plain") -> dict[str, Any]:
-    made = openstack.json("server", "create", "--flavor", flavor, "--image", cloud.image(), *words, "s")
-    server = cloud.wait(made["id"], "ACTIVE", "ERROR")
+    created = openstack.json("server", "create", "--flavor", flavor, "--image", cloud.image(), *words, "s")
+    server = cloud.wait(created["id"], "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
     return server
 
@@ -265,10 +265,10 @@ def test_trusted_and_overlay_ports_get_only_devices_tagged_for_them(openstack: O
         ("direct", "data", ("--binding-profile", "trusted=true")),
     ):
         port = make_port(openstack, kind, network, *profile)
-        made = openstack.json(
+        created = openstack.json(
             "server", "create", "--flavor", "plain", "--image", cloud.image(), "--port", port["id"], "x"
         )
-        fault = cloud.wait(made["id"], "ERROR", "ACTIVE")["fault"]["message"]
+        fault = cloud.wait(created["id"], "ERROR", "ACTIVE")["fault"]["message"]
         assert "PciPassthroughFilter" in fault
 
 

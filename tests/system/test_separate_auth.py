@@ -45,14 +45,14 @@ def cloud(tmp_path: Path, rabbit: RabbitNode, users: Users) -> Iterator[Separate
     for group in ("cyborg", "placement"):
         ours |= {f"{group}_auth_type": "http_basic", f"{group}_username": "jetbridge", f"{group}_password": "s"}
     settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path, **ours)
-    made = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
-    made.write_fleet(fleet(accelerated("h1", gpu(1), gpu(2))))
+    created = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
+    created.write_fleet(fleet(accelerated("h1", gpu(1), gpu(2))))
     try:
-        made.start()
-        made.client.headers.update(users.root)
-        yield made
+        created.start()
+        created.client.headers.update(users.root)
+        yield created
     finally:
-        made.stop()
+        created.stop()
 
 
 def arqs(cloud: SeparateCloud, headers: Headers) -> list[dict[str, Any]]:

@@ -129,8 +129,8 @@ def flavor(cloud: Cloud, extra_specs: dict[str, str]) -> str:
 
 def boot(cloud: Cloud, on: str, extra_specs: dict[str, str], count: int = 1) -> list[dict[str, Any]]:
     flavor_id = flavor(cloud, extra_specs)
-    made = [cloud.boot(flavor_id, availability_zone=f"nova:{on}") for _ in range(count)]
-    return [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in made]
+    created = [cloud.boot(flavor_id, availability_zone=f"nova:{on}") for _ in range(count)]
+    return [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in created]
 
 
 def refusal(servers: list[dict[str, Any]]) -> str:
@@ -219,8 +219,8 @@ def test_a_vendor_vfio_card_sets_a_vfs_type_at_boot_and_clears_it_at_delete(clea
 def test_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Cloud) -> None:
     flavor_id = flavor(clean, FOUR)
     clean.boot(flavor_id, name="m", min_count=2, max_count=2, availability_zone="nova:pair")
-    made = [row[0] for row in clean.sql("SELECT uuid FROM instances WHERE deleted = 0")]
-    servers = [clean.wait(server_id, "ACTIVE", "ERROR") for server_id in made]
+    created = [row[0] for row in clean.sql("SELECT uuid FROM instances WHERE deleted = 0")]
+    servers = [clean.wait(server_id, "ACTIVE", "ERROR") for server_id in created]
     assert statuses(servers) == ["ACTIVE", "ACTIVE"]
     assert usages(clean)["pair_pci_0000_3b_00_0"] == usages(clean)["pair_pci_0000_5e_00_0"] == (4, 4)
     expected = "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
@@ -394,17 +394,17 @@ def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(boot_and_delete, range(100 if request.config.getoption("--long") else 20)))
-    made = made_on(clean, "busy")
-    assert made >= before
-    assert len(made - before) <= 4
-    assert FOREIGN in made
+    created = made_on(clean, "busy")
+    assert created >= before
+    assert len(created - before) <= 4
+    assert FOREIGN in created
     ours = {
         row[0]
         for row in clean.sql(
             "SELECT v.uuid FROM vgpus v JOIN compute_nodes n ON n.id = v.compute_node_id WHERE n.host = 'busy'"
         )
     }
-    assert ours == made - {FOREIGN}
+    assert ours == created - {FOREIGN}
     journal = simulated(clean, "busy").journal_path.read_text()
     assert "destroy_mdev" not in journal
     simulated(clean, "busy").destroy_mdev(name)

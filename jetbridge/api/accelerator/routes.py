@@ -121,8 +121,8 @@ def _add_profiles(routes: APIRouter, service: AcceleratorService) -> None:
     ) -> Any:
         wanted = new[0]
         groups = [{key: str(value) for key, value in group.items()} for group in wanted.groups]
-        made = service.create_profile(context, wanted.name, groups, wanted.description, wanted.uuid)
-        return profile_view(made, _url(request))
+        created = service.create_profile(context, wanted.name, groups, wanted.description, wanted.uuid)
+        return profile_view(created, _url(request))
 
     @routes.delete("/v2/device_profiles/{key}", status_code=204)
     def delete(key: str, context: ContextOf) -> None:
@@ -154,8 +154,8 @@ def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
 
     @routes.post("/v2/accelerator_requests", status_code=201)
     def create(new: NewArqs, request: Request, context: ContextOf) -> Any:
-        made = service.create(context, new.device_profile_name, new.device_profile_group_id)
-        return {"arqs": [arq_view(arq, _url(request)) for arq in made]}
+        created = service.create(context, new.device_profile_name, new.device_profile_group_id)
+        return {"arqs": [arq_view(arq, _url(request)) for arq in created]}
 
     @routes.patch("/v2/accelerator_requests", status_code=202)
     def patch(patches: Annotated[Patches, Body()], context: ContextOf) -> Any:

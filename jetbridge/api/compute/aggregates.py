@@ -73,9 +73,9 @@ def create(body: CreateAggregate, call: ComputeCall) -> dict[str, Any]:
         db.lock(conn)
         objects.AGGREGATES.admit(conn, call.services.settings)
         empty = db.create(conn, call.services.new_id(), body.aggregate.name)
-        made = _with_metadata(empty, {ZONE_KEY: body.aggregate.availability_zone})
-        db.save(conn, empty, made)
-        return made
+        created = _with_metadata(empty, {ZONE_KEY: body.aggregate.availability_zone})
+        db.save(conn, empty, created)
+        return created
 
     view = _view(call, call.services.database.write(write))
     return {"aggregate": {key: value for key, value in view.items() if key not in ("hosts", "metadata")}}

@@ -147,10 +147,10 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
             min_root_gb=listing.min_disk,
             page=page,
         )
-    shown, more = cut(rows, page)
-    content: dict[str, Any] = {"flavors": [view(call, flavor) for flavor in shown]}
+    items, more = cut(rows, page)
+    content: dict[str, Any] = {"flavors": [view(call, flavor) for flavor in items]}
     if more:
-        content["flavors_links"] = next_link(request, call, path, shown[-1].flavorid)
+        content["flavors_links"] = next_link(request, call, path, items[-1].flavorid)
     return content
 
 

@@ -81,14 +81,14 @@ def _list(listing: HypervisorListing, request: Request, call: Call, path: str, v
             nodes = _matching(nodes, listing.hypervisor_hostname_pattern)
         more = False
         if "limit" in known:
-            shown, more = cut(_after(call, nodes, listing.marker), page)
+            items, more = cut(_after(call, nodes, listing.marker), page)
         else:
-            shown = nodes
+            items = nodes
         with_servers = "with_servers" in known and listing.with_servers
-        hosts = _hosts(call, conn, shown, with_servers=with_servers)
+        hosts = _hosts(call, conn, items, with_servers=with_servers)
     content: dict[str, Any] = {"hypervisors": [view(call, host) for host in hosts]}
     if more:
-        content["hypervisors_links"] = next_link(request, call, path, _key(call, shown[-1]))
+        content["hypervisors_links"] = next_link(request, call, path, _key(call, items[-1]))
     return content
 
 

@@ -64,9 +64,9 @@ def _list(
     markers = [None, *(image.id for image in images)]
     if listing.marker not in markers:
         raise Invalid(f"marker [{listing.marker}] not found: give the id of an image.")
-    shown, more = cut(list(filter(listing.matches, images[markers.index(listing.marker) :])), page_of(listing, {}))
-    following = {"images_links": next_link(request, call, path, shown[-1].id)} if more else {}
-    return {"images": [view(call, image) for image in shown], **following}
+    items, more = cut(list(filter(listing.matches, images[markers.index(listing.marker) :])), page_of(listing, {}))
+    following = {"images_links": next_link(request, call, path, items[-1].id)} if more else {}
+    return {"images": [view(call, image) for image in items], **following}
 
 
 @router.get("/images/{image_id}", dependencies=IMAGES)

@@ -57,11 +57,11 @@ def index(
     )
     page = page_of(listing, {})
     rows = [action for action in _after(found, listing.marker) if _touched_within(action, since, before)]
-    shown, more = cut(rows, page)
-    content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in shown]}
+    items, more = cut(rows, page)
+    content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in items]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
-        content["links"] = next_link(request, call, path, shown[-1].request_id)
+        content["links"] = next_link(request, call, path, items[-1].request_id)
     return content
 
 
@@ -96,10 +96,10 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
         (action,) = _visible(call, conn, [action])
-    shown = _action(call, action)
+    view = _action(call, action)
     if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
-        shown["events"] = [_event(call, server, event) for event in events]
-    return {"instanceAction": shown}
+        view["events"] = [_event(call, server, event) for event in events]
+    return {"instanceAction": view}
 
 
 def _action(call: Call, action: Action) -> dict[str, Any]:

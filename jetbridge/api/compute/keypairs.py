@@ -92,18 +92,18 @@ def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[s
         objects.KEYS.admit(conn, call.services.settings, pair.user_id)
         return db.create(conn, pair)
 
-    made = call.services.database.write(write)
-    shown = {
-        "name": made.name,
-        "public_key": made.public_key,
-        "fingerprint": made.fingerprint,
-        "user_id": made.user_id,
-        "type": made.type,
+    created = call.services.database.write(write)
+    view = {
+        "name": created.name,
+        "public_key": created.public_key,
+        "fingerprint": created.fingerprint,
+        "user_id": created.user_id,
+        "type": created.type,
     }
     if private is not None:
-        shown["private_key"] = private
+        view["private_key"] = private
     response.status_code = 201 if call.at_least(TYPE_SINCE) else 200
-    return {"keypair": call.shape("keypair", shown)}
+    return {"keypair": call.shape("keypair", view)}
 
 
 @router.get("/os-keypairs", dependencies=[needs("os_compute_api:os-keypairs:index")])
@@ -114,10 +114,10 @@ def index(listing: Annotated[KeyPairListing, Query()], request: Request, call: C
     page = page_of(listing if paged else Listing(), {})
     with call.services.database.read() as conn:
         rows = db.find(conn, _user(call, listing.user_id), page)
-    shown, more = cut(rows, page)
-    content: dict[str, Any] = {"keypairs": [{"keypair": call.shape("keypair", _brief(pair))} for pair in shown]}
+    items, more = cut(rows, page)
+    content: dict[str, Any] = {"keypairs": [{"keypair": call.shape("keypair", _brief(pair))} for pair in items]}
     if more and paged:
-        content["keypairs_links"] = next_link(request, call, "/os-keypairs", shown[-1].name)
+        content["keypairs_links"] = next_link(request, call, "/os-keypairs", items[-1].name)
     return content
 
 
@@ -170,11 +170,11 @@ def _check_name(call: Call, name: str) -> None:
 
 def fingerprint(public_key: str) -> str:
     """Return the MD5 fingerprint that the Compute API uses. Raises ``Invalid`` if this is not an SSH public key."""
-    words = public_key.split()
+    parts = public_key.split()
     try:
-        data = base64.b64decode(words[1], validate=True)
-        if not words[0].startswith("sk-"):
-            serialization.load_ssh_public_key(" ".join(words[:2]).encode())
+        data = base64.b64decode(parts[1], validate=True)
+        if not parts[0].startswith("sk-"):
+            serialization.load_ssh_public_key(" ".join(parts[:2]).encode())
         digest = hashlib.md5(data, usedforsecurity=False).hexdigest()
     except (IndexError, ValueError, binascii.Error, UnsupportedAlgorithm):
         raise Invalid(

@@ -51,10 +51,10 @@ def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeC
         if all(view[name] == query[name] for name in _FILTERS if name in query)
         and query.get("host") in (None, view["source_compute"], view["dest_compute"])
     ]
-    shown, more = cut(matching, page_of(listing, {}))
-    content: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in shown]}
+    items, more = cut(matching, page_of(listing, {}))
+    content: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in items]}
     if more:
-        content["migrations_links"] = next_link(request, call, "/os-migrations", shown[-1]["uuid"])
+        content["migrations_links"] = next_link(request, call, "/os-migrations", items[-1]["uuid"])
     return content
 
 

@@ -151,9 +151,9 @@ def create(call: Call, planned: Plan) -> tuple[Server, ...]:
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         return tuple(_keep(call, conn, planned, *draft) for draft in drafts)
 
-    made = call.services.database.write(write)
-    warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, made[0].uuid)
-    return made
+    created = call.services.database.write(write)
+    warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, created[0].uuid)
+    return created
 
 
 def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:

@@ -181,8 +181,8 @@ def _deleted(filters: Filters, since: datetime | None, vm_states: frozenset[VmSt
 def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[TaskState | None] | None]:
     vm_states: set[VmState] | None = None
     tasks: set[TaskState | None] | None = None
-    words = filters.texts("status")
-    for word in words:
+    statuses = filters.texts("status")
+    for word in statuses:
         states = states_of(word)
         if states is None:
             if filters.call.at_least(38):
@@ -193,7 +193,7 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
         if VmState.DELETED in matching and not filters.unrestricted:
             raise Forbidden("Only administrators may list deleted instances")
         if tasks is not None and tasks != set(with_tasks):
-            raise Invalid(f"The statuses {', '.join(words)} can't be asked together: ask one at a time.")
+            raise Invalid(f"The statuses {', '.join(statuses)} can't be asked together: ask one at a time.")
         vm_states = {*(vm_states or ()), *matching}
         tasks = set(with_tasks)
     vm_state, task_state = filters.text("vm_state"), filters.text("task_state")

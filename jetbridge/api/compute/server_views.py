@@ -235,15 +235,15 @@ def _image(call: Call, server: Server) -> Any:
 
 
 def _fault(call: Call, fault: Fault) -> dict[str, Any]:
-    shown: dict[str, Any] = {
+    view: dict[str, Any] = {
         "code": fault.code,
         "created": timestamp(fault.created_at),
         "message": fault.message,
     }
     # The details of internal errors name hosts, so only administrators see them.
     if fault.details and (fault.code != 500 or call.allowed("os_compute_api:servers:show:fault_details")):
-        shown["details"] = fault.details
-    return shown
+        view["details"] = fault.details
+    return view
 
 
 def _host_status(call: Call, server: Server, agents: Mapping[str, Service]) -> str:

@@ -61,8 +61,8 @@ def refuse_locked(call: Call, server: Server) -> None:
 )
 def create(body: CreateServer, call: ComputeCall) -> Response:
     planned = server_create.plan(call, body)
-    made = server_create.create(call, planned)
-    for server in made:
+    created = server_create.create(call, planned)
+    for server in created:
         logger.info(
             "[%s] server %s (%s) accepted: flavor %s, image %s",
             call.context.request_id,
@@ -71,11 +71,11 @@ def create(body: CreateServer, call: ComputeCall) -> Response:
             planned.flavor.name,
             planned.image.id,
         )
-    _schedule(call, [server.uuid for server in made])
+    _schedule(call, [server.uuid for server in created])
     if planned.new.return_reservation_id:
         return JSONResponse({"reservation_id": planned.reservation_id}, 202)
-    response = JSONResponse({"server": server_views.created(call, made[0])}, 202)
-    response.headers["Location"] = f"{call.url}/servers/{made[0].uuid}"
+    response = JSONResponse({"server": server_views.created(call, created[0])}, 202)
+    response.headers["Location"] = f"{call.url}/servers/{created[0].uuid}"
     return response
 
 

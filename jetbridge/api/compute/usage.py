@@ -64,8 +64,10 @@ def _servers(call: Call, query: UsageQuery, period: Period, project: str | None)
     """Return the servers that existed during the period, paginated from ``PAGES_SINCE``."""
     with call.services.database.read() as conn:
         living = servers.find(conn, ServerFilter(project_id=project))
-        gone = servers.find(conn, ServerFilter(project_id=project, deleted=True, changes_since=period.start))
-    found = sorted((server for server in (*living, *gone) if period.hours_of(server)), key=lambda server: server.uuid)
+        deleted = servers.find(conn, ServerFilter(project_id=project, deleted=True, changes_since=period.start))
+    found = sorted(
+        (server for server in (*living, *deleted) if period.hours_of(server)), key=lambda server: server.uuid
+    )
     if not call.at_least(PAGES_SINCE):
         return found
     return [server for server in found if server.uuid > (query.marker or "")][: query.limit or MAX_LIMIT]

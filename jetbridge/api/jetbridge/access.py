@@ -24,8 +24,8 @@ def find_server(services: ApiServices, context: RequestContext, key: str, *, del
         except ServerNotFound:
             named = rows.by_name(conn, key, project_id=project)
         if not named and deleted_too:
-            gone = rows.find(conn, ServerFilter(project_id=project, name=key, deleted=True))
-            named = tuple(server for server in gone if server.display_name == key)[:1]
+            deleted = rows.find(conn, ServerFilter(project_id=project, name=key, deleted=True))
+            named = tuple(server for server in deleted if server.display_name == key)[:1]
     if not named:
         raise ServerNotFound(server=key)
     if len(named) > 1:

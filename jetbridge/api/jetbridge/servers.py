@@ -94,8 +94,8 @@ def router(services: ApiServices) -> APIRouter:
         server = find_server(services, context, key, deleted_too=True)
         services.settle_spans()
         with services.database.read() as conn:
-            about = {*spans.requests_about(conn, server.uuid), server.request_id or ""}
-            found = spans.of_requests(conn, about)
+            request_ids = {*spans.requests_about(conn, server.uuid), server.request_id or ""}
+            found = spans.of_requests(conn, request_ids)
         by_request: dict[str, list[Span]] = {}
         for span in found:
             by_request.setdefault(str(span.request_id), []).append(span)

@@ -105,10 +105,10 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         if project != context.project:
             policy.require(context, "create_port:tenant_id")
         network = visible_network(embedded, context, fields.network_id)
-        made = embedded.create_port(
+        created = embedded.create_port(
             Port(id=new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
         )
-        return JSONResponse({"port": port_view(made, context)}, status_code=201)
+        return JSONResponse({"port": port_view(created, context)}, status_code=201)
 
     @routes.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
     def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:

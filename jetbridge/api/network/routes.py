@@ -132,8 +132,8 @@ def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
 
     @routes.post("/v2.0/networks", dependencies=[needs("create_network")])
     def create(body: NewNetwork, context: ContextOf) -> Any:
-        made = embedded.create_network(_network(body.network, context.project))
-        return JSONResponse({"network": network_view(made, context)}, status_code=201)
+        created = embedded.create_network(_network(body.network, context.project))
+        return JSONResponse({"network": network_view(created, context)}, status_code=201)
 
     @routes.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
     def update(key: str, body: UpdateNetwork, context: ContextOf) -> Any:

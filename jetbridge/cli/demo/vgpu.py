@@ -50,15 +50,15 @@ def _boot(run: DemoRun, host: str) -> str:
     }
     deadline = time.monotonic() + READY_SECONDS
     while True:
-        made: str = run.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
-        server = _until(run, made, "ACTIVE")
+        created: str = run.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+        server = _until(run, created, "ACTIVE")
         if server is not None and server["status"] == "ACTIVE":
-            return made
+            return created
         if time.monotonic() > deadline:
             fault = (server or {}).get("fault", {}).get("message", "no reason was given")
             raise CliError(f"the server with a vGPU went to ERROR: {fault}")
-        run.client.send("DELETE", f"{COMPUTE}/servers/{made}", {})
-        _until(run, made, None)
+        run.client.send("DELETE", f"{COMPUTE}/servers/{created}", {})
+        _until(run, created, None)
 
 
 def _until(run: DemoRun, server: str, wanted: str | None) -> Mapping[str, Any] | None:

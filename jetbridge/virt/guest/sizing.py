@@ -85,8 +85,8 @@ def _with_width_limit(guest: GuestSpec, limit: int | None, options: GuestOptions
     return replace(guest, cpu=replace(cpu, address_mode="emulate", address_bits=limit))
 
 
-def _with_arguments(guest: GuestSpec, *words: str) -> GuestSpec:
-    return replace(guest, qemu_arguments=(*guest.qemu_arguments, *map(QemuArgument, words)))
+def _with_arguments(guest: GuestSpec, *arguments: str) -> GuestSpec:
+    return replace(guest, qemu_arguments=(*guest.qemu_arguments, *map(QemuArgument, arguments)))
 
 
 def _with_window(guest: GuestSpec, facts: Facts, options: GuestOptions) -> tuple[GuestSpec, tuple[str, ...]]:

@@ -303,8 +303,8 @@ class SimulatedConnection:
 
     def destroy_mdev(self, name: str) -> None:
         with self._call("destroy_mdev", device=name), self._machine.changing() as memory:
-            gone = mdevs.remove(memory, name)
-        if gone:
+            removed = mdevs.remove(memory, name)
+        if removed:
             self._machine.emit(HypervisorEvent("device-removed", name))
 
     def stop_mdev(self, name: str) -> None:
@@ -323,8 +323,12 @@ class SimulatedConnection:
         with self._call("create_root_disk", domain=disk.domain):
             if disk.base is not None and not disk.base.exists():
                 raise Refused(f"qemu-img: Could not open '{disk.base}': No such file or directory")
-            about = {"base": str(disk.base) if disk.base else None, "format": disk.base_format, "size_gb": disk.size_gb}
-            return self._write_marker(disk.domain, _ROOT_DISK, about)
+            fields = {
+                "base": str(disk.base) if disk.base else None,
+                "format": disk.base_format,
+                "size_gb": disk.size_gb,
+            }
+            return self._write_marker(disk.domain, _ROOT_DISK, fields)
 
     def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:
         with self._call("create_config_drive", domain=domain):
@@ -414,10 +418,10 @@ class SimulatedConnection:
     def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
         return existing(self.folders.path(domain), _ROOT_DISK, _CONFIG_DRIVE)
 
-    def _write_marker(self, domain: str, name: str, about: Mapping[str, object]) -> Path:
+    def _write_marker(self, domain: str, name: str, fields: Mapping[str, object]) -> Path:
         """Write a small JSON file in place of a real disk."""
         path = self.folders.path(domain) / name
-        write(path, os.O_TRUNC, json.dumps({"simulated": name, **about}, indent=1) + "\n")
+        write(path, os.O_TRUNC, json.dumps({"simulated": name, **fields}, indent=1) + "\n")
         return path
 
     def _write_console(self, domain: str, text: str, *, new: bool = False) -> None:

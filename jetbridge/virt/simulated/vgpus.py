@@ -15,21 +15,21 @@ from jetbridge.virt.vgpus import NO_TYPE, type_file
 
 def available_types(hardware: Hardware, memory: Memory) -> Mapping[str, tuple[tuple[str, int], ...]]:
     """Return the available (type, count) pairs of each parent whose counts changed since boot, by node device name."""
-    made: dict[str, Counter[str]] = {}
+    created: dict[str, Counter[str]] = {}
     for mdev in memory.mdevs.values():
         if mdev.active:
-            made.setdefault(mdev.parent, Counter())[mdev.type] += 1
-    if not made:
+            created.setdefault(mdev.parent, Counter())[mdev.type] += 1
+    if not created:
         return {}
     found = {}
     on_cards: dict[str, Counter[str]] = {}
     for part in hardware.parts.values():
-        if part.node.name in made:
-            on_cards.setdefault(card_of(part), Counter()).update(made[part.node.name])
+        if part.node.name in created:
+            on_cards.setdefault(card_of(part), Counter()).update(created[part.node.name])
     for part in hardware.parts.values():
         if part.mdev_types and card_of(part) in on_cards:
-            found[part.node.name] = _left(part, made.get(part.node.name, Counter()), on_cards[card_of(part)])
-    for name, types in made.items():
+            found[part.node.name] = _left(part, created.get(part.node.name, Counter()), on_cards[card_of(part)])
+    for name, types in created.items():
         if name not in found:
             found[name] = _left_of_real(hardware, name, types)
     return found
@@ -74,8 +74,8 @@ def _left(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[
     return tuple(left)
 
 
-def _left_of_real(hardware: Hardware, name: str, made: Counter[str]) -> tuple[tuple[str, int], ...]:
+def _left_of_real(hardware: Hardware, name: str, created: Counter[str]) -> tuple[tuple[str, int], ...]:
     """Return the available counts of a recorded parent, assuming that its types are independent."""
     documents = [*hardware.others, *(part.document for part in hardware.parts.values() if part.node.name == name)]
     node = next(node for node in map(parse_node_device, documents) if node.name == name)
-    return tuple((kind.id, max(0, kind.available - made[kind.id])) for kind in node.mdev_types)
+    return tuple((kind.id, max(0, kind.available - created[kind.id])) for kind in node.mdev_types)

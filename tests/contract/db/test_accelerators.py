@@ -115,10 +115,10 @@ def test_requests_are_visible_only_to_their_project(database: Database) -> None:
 
 
 def test_a_request_changes_state_only_along_allowed_transitions(database: Database) -> None:
-    (made,) = database.write(lambda conn: arqs.create(conn, [arq()]))
+    (created,) = database.write(lambda conn: arqs.create(conn, [arq()]))
 
     def move(state: ArqState, **values: str | None) -> bool:
-        return database.write(lambda conn: arqs.change(conn, made.uuid, state, **values))
+        return database.write(lambda conn: arqs.change(conn, created.uuid, state, **values))
 
     assert not move(ArqState.BOUND)
     assert move(ArqState.BIND_STARTED, hostname="gpu1", instance_uuid="i")
@@ -128,18 +128,18 @@ def test_a_request_changes_state_only_along_allowed_transitions(database: Databa
         (bound,) = arqs.listing(conn, instance_uuid="i")
     assert (bound.state, bound.hostname) == (ArqState.BOUND, "gpu1")
     assert move(ArqState.UNBOUND, hostname=None, instance_uuid=None)
-    assert database.write(lambda conn: arqs.delete(conn, made.uuid))
-    assert not database.write(lambda conn: arqs.delete(conn, made.uuid))
+    assert database.write(lambda conn: arqs.delete(conn, created.uuid))
+    assert not database.write(lambda conn: arqs.delete(conn, created.uuid))
 
 
 def test_profiles_are_found_by_name_and_uuid(database: Database) -> None:
     profile = DeviceProfile(new(), "infer", ({"resources:PGPU": "1"},), "for inference")
-    made = database.write(lambda conn: device_profiles.create(conn, profile))
-    assert (made.groups, made.description) == (profile.groups, profile.description)
+    created = database.write(lambda conn: device_profiles.create(conn, profile))
+    assert (created.groups, created.description) == (profile.groups, profile.description)
     with pytest.raises(Conflict):
         database.write(lambda conn: device_profiles.create(conn, DeviceProfile(new(), "infer", ())))
     with database.read() as conn:
-        assert device_profiles.get(conn, "infer") == device_profiles.get(conn, profile.uuid) == made
+        assert device_profiles.get(conn, "infer") == device_profiles.get(conn, profile.uuid) == created
         assert device_profiles.listing(conn, ["other"]) == ()
     database.write(lambda conn: device_profiles.delete(conn, "infer"))
     with database.read() as conn, pytest.raises(NotFound):

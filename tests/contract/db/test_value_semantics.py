@@ -52,13 +52,13 @@ def test_names_are_compared_and_sorted_bytewise(database: Database) -> None:
 def test_keys_that_differ_only_by_case_are_distinct(database: Database) -> None:
     specs = {"hw:numa_nodes": "1", "HW:numa_nodes": "2", "hw:numa_nodes ": "3"}
     database.write(lambda conn: flavors.create(conn, flavor(extra_specs=specs)))
-    made = [
+    created = [
         database.write(lambda conn, name=name: keypairs.create(conn, KeyPair(name, "u", "ssh", "f", "k"), now=NOW)).name
         for name in ("key", "Key")
     ]
     with database.read() as conn:
         assert flavors.get(conn, "gpu.small").extra_specs == specs
-        assert sorted(each.name for each in keypairs.find(conn, "u")) == sorted(made)
+        assert sorted(each.name for each in keypairs.find(conn, "u")) == sorted(created)
         assert keypairs.find(conn, "U") == ()
 
 

@@ -256,8 +256,8 @@ def test_only_requests_without_a_build_or_host_are_dropped_as_orphans(harness: H
     harness.bindings.bind(on_host, "gpu1", {"device_profile_0": [one], "device_profile_1": [two]})
 
     def write(conn: Connection) -> None:
-        made = servers.create(conn, replace(server_row("s1"), uuid=placed))
-        servers.place(conn, made.uuid, "gpu1", "gpu1", compute_nodes.of_host(conn, "gpu1").id)
+        created = servers.create(conn, replace(server_row("s1"), uuid=placed))
+        servers.place(conn, created.uuid, "gpu1", "gpu1", compute_nodes.of_host(conn, "gpu1").id)
         operations.start(conn, built, "conductor", now=utcnow())
 
     harness.database.write(write)

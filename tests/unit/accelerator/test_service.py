@@ -90,11 +90,11 @@ class Harness:
 def harness(tmp_path: Path) -> Iterator[Harness]:
     database = new_database(tmp_path / "jetbridge.sqlite3")
     notified: list[BoundEvent] = []
-    made = Harness(
+    created = Harness(
         database, AcceleratorService(database, lambda context, events: notified.extend(events), new_id), notified
     )
-    made.node_id = database.write(lambda conn: compute_nodes.upsert(conn, node("gpu1"))).id
-    yield made
+    created.node_id = database.write(lambda conn: compute_nodes.upsert(conn, node("gpu1"))).id
+    yield created
     database.close()
 
 
@@ -259,11 +259,11 @@ def attached_arq(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
     (arq,) = harness.arqs(ANN)
 
     def boot(conn: Connection) -> str:
-        made = servers.create(conn, server("s1"))
-        servers.place(conn, made.uuid, "gpu1", "gpu1", harness.node_id)
-        servers.update(conn, made.uuid, task_state=task)
-        server_arqs.insert(conn, [ServerArq(made.uuid, 1, "infer", "physics", "device_profile_0", None, arq.uuid)])
-        return made.uuid
+        created = servers.create(conn, server("s1"))
+        servers.place(conn, created.uuid, "gpu1", "gpu1", harness.node_id)
+        servers.update(conn, created.uuid, task_state=task)
+        server_arqs.insert(conn, [ServerArq(created.uuid, 1, "infer", "physics", "device_profile_0", None, arq.uuid)])
+        return created.uuid
 
     uuid_ = harness.database.write(boot)
     harness.bind([arq], [card.rp_uuid], uuid_)
@@ -294,9 +294,9 @@ def test_manually_bound_request_can_be_unbound_and_deleted(harness: Harness) -> 
     (arq,) = harness.arqs(ANN)
 
     def boot(conn: Connection) -> str:
-        made = servers.create(conn, server("s1", launched_at=utcnow()))
-        servers.place(conn, made.uuid, "gpu1", "gpu1", harness.node_id)
-        return made.uuid
+        created = servers.create(conn, server("s1", launched_at=utcnow()))
+        servers.place(conn, created.uuid, "gpu1", "gpu1", harness.node_id)
+        return created.uuid
 
     uuid_ = harness.database.write(boot)
     for _ in range(2):

@@ -71,11 +71,11 @@ def test_versions(api: Api) -> None:
 
 
 def test_profiles(api: Api) -> None:
-    made = profile(api)
-    assert (made["name"], made["groups"], made["description"]) == ("infer", GROUPS, None)
-    for key in ("infer", made["uuid"]):
-        assert api.get(f"{API}/device_profiles/{key}").json() == {"device_profile": made}
-    assert api.get(f"{API}/device_profiles", params={"name": "infer"}).json() == {"device_profiles": [made]}
+    created = profile(api)
+    assert (created["name"], created["groups"], created["description"]) == ("infer", GROUPS, None)
+    for key in ("infer", created["uuid"]):
+        assert api.get(f"{API}/device_profiles/{key}").json() == {"device_profile": created}
+    assert api.get(f"{API}/device_profiles", params={"name": "infer"}).json() == {"device_profiles": [created]}
     assert api.get(f"{API}/device_profiles", params={"name": "other"}).json() == {"device_profiles": []}
     taken = error_message(api.post(f"{API}/device_profiles", json=[{"name": "infer", "groups": GROUPS}]), 409)
     assert "A device profile with name 'infer' already exists: choose another name" in taken

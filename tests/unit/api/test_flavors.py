@@ -165,8 +165,8 @@ def test_wrong_values_are_refused_by_name(shared: Cloud, field: str, value: obje
 
 def test_numbers_may_be_written_as_text_and_an_id_is_made(cloud: Cloud) -> None:
     body = {"name": "f", "ram": "512", "vcpus": "2", "disk": "0", "id": None}
-    made = cloud.request("POST", "/flavors", {"flavor": body}).json()["flavor"]
-    assert (made["ram"], made["vcpus"], len(made["id"])) == (512, 2, 36)
+    created = cloud.request("POST", "/flavors", {"flavor": body}).json()["flavor"]
+    assert (created["ram"], created["vcpus"], len(created["id"])) == (512, 2, 36)
 
 
 def test_lists_filter_sort_and_page(cloud: Cloud) -> None:

@@ -19,21 +19,21 @@ def make(cloud: Cloud, *, version: str = "2.1", headers: Any = None, **pair: Any
 
 
 def test_an_imported_key_is_stored(cloud: Cloud) -> None:
-    made = make(cloud, public_key=ED25519).json()["keypair"]
-    assert made["public_key"] == ED25519
-    assert made["fingerprint"] == FINGERPRINT
-    assert "private_key" not in made
+    created = make(cloud, public_key=ED25519).json()["keypair"]
+    assert created["public_key"] == ED25519
+    assert created["fingerprint"] == FINGERPRINT
+    assert "private_key" not in created
     shown = cloud.get("/os-keypairs/k").json()["keypair"]
-    assert shown["fingerprint"] == made["fingerprint"]
+    assert shown["fingerprint"] == created["fingerprint"]
     assert cloud.get("/os-keypairs").json()["keypairs"][0]["keypair"]["name"] == "k"
     assert make(cloud, public_key=ED25519).status_code == 409
 
 
 def test_a_generated_public_key_matches_its_private_key(cloud: Cloud) -> None:
-    made = make(cloud).json()["keypair"]
-    private = serialization.load_ssh_private_key(made["private_key"].encode(), None)
+    created = make(cloud).json()["keypair"]
+    private = serialization.load_ssh_private_key(created["private_key"].encode(), None)
     public = private.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
-    assert made["public_key"].startswith(public.decode())
+    assert created["public_key"].startswith(public.decode())
     assert "private_key" not in cloud.get("/os-keypairs/k").json()["keypair"]
 
 
@@ -88,14 +88,14 @@ def test_keys_belong_to_users(tmp_path: Path) -> None:
     admin = users.add("admin", "a", "admin", "admin")
     alice, bob = users.add("alice", "a", "red", "member"), users.add("bob", "b", "red", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
-        made = make(cloud, public_key=ED25519, version="2.10", headers=alice).json()["keypair"]
+        created = make(cloud, public_key=ED25519, version="2.10", headers=alice).json()["keypair"]
         assert cloud.get("/os-keypairs/k", headers=bob).status_code == 404
         assert make(cloud, public_key=ED25519, headers=bob).status_code == 200
-        path = f"/os-keypairs/k?user_id={made['user_id']}"
+        path = f"/os-keypairs/k?user_id={created['user_id']}"
         assert cloud.get(path, version="2.10", headers=bob).status_code == 403
-        assert cloud.get(path, version="2.10", headers=admin).json()["keypair"]["user_id"] == made["user_id"]
+        assert cloud.get(path, version="2.10", headers=admin).json()["keypair"]["user_id"] == created["user_id"]
         assert cloud.request("DELETE", path, version="2.10", headers=bob).status_code == 403
         assert cloud.request("DELETE", path, version="2.10", headers=admin).status_code == 204
-        other = {"name": "n", "public_key": ED25519, "user_id": made["user_id"]}
+        other = {"name": "n", "public_key": ED25519, "user_id": created["user_id"]}
         assert make(cloud, **other, version="2.10", headers=bob).status_code == 403
         assert make(cloud, **other, version="2.9", headers=admin).status_code == 400

@@ -37,8 +37,8 @@ def make_port(api: Api, **more: Any) -> dict[str, Any]:
     api.post("/network/v2.0/networks", json={"network": VLAN})
     response = api.post("/network/v2.0/ports", json={"port": {"network_id": network_id("data"), **more}})
     assert response.status_code == 201, response.text
-    made: dict[str, Any] = response.json()["port"]
-    return made
+    created: dict[str, Any] = response.json()["port"]
+    return created
 
 
 @pytest.mark.parametrize("collection", network.COLLECTIONS)
@@ -51,9 +51,9 @@ def test_creating_an_unsupported_resource_is_refused_and_points_to_neutron(api: 
 
 def test_a_network_is_created_listed_updated_and_deleted(api: Api) -> None:
     assert api.get("/network/v2.0/networks").json() == {"networks": []}
-    made = api.post("/network/v2.0/networks", json={"network": VLAN})
-    assert made.status_code == 201
-    shown = made.json()["network"]
+    created = api.post("/network/v2.0/networks", json={"network": VLAN})
+    assert created.status_code == 201
+    shown = created.json()["network"]
     assert {name: shown[name] for name in VLAN} == VLAN
     assert api.get("/network/v2.0/networks?name=data").json()["networks"] == [shown]
     assert api.get("/network/v2.0/networks?name=other").json()["networks"] == []
@@ -94,11 +94,11 @@ def test_a_port_is_created_listed_updated_and_deleted(api: Api) -> None:
         "port_security_enabled": False,
         "security_groups": [],
     }
-    made = make_port(api, **wanted)
-    assert {name: made[name] for name in wanted} == {**wanted, "mac_address": "fa:16:3e:00:00:09"}
-    assert (made["status"], made["device_id"], made["binding:vif_type"]) == ("DOWN", "", "unbound")
-    path = f"/network/v2.0/ports/{made['id']}"
-    assert api.get("/network/v2.0/ports?binding:vnic_type=direct").json()["ports"] == [made]
+    created = make_port(api, **wanted)
+    assert {name: created[name] for name in wanted} == {**wanted, "mac_address": "fa:16:3e:00:00:09"}
+    assert (created["status"], created["device_id"], created["binding:vif_type"]) == ("DOWN", "", "unbound")
+    path = f"/network/v2.0/ports/{created['id']}"
+    assert api.get("/network/v2.0/ports?binding:vnic_type=direct").json()["ports"] == [created]
     changes = {"name": "q", "binding:vnic_type": "macvtap", "binding:profile": {}, "numa_affinity_policy": None}
     changed = api.put(path, json={"port": changes}).json()["port"]
     assert {name: changed[name] for name in changes} == changes
@@ -157,17 +157,17 @@ def test_provider_and_binding_fields_are_only_for_admins(tmp_path: Path) -> None
             api.post("/network/v2.0/networks", json={"network": VLAN}, auth=ann), 403
         )
         shared = {**VLAN, "shared": True}
-        made = api.post("/network/v2.0/networks", json={"network": shared}, auth=root).json()["network"]
-        visible = api.get(f"/network/v2.0/networks/{made['id']}", auth=ann).json()["network"]
+        created = api.post("/network/v2.0/networks", json={"network": shared}, auth=root).json()["network"]
+        visible = api.get(f"/network/v2.0/networks/{created['id']}", auth=ann).json()["network"]
         assert not [name for name in visible if name.startswith("provider:")]
-        profile = {"network_id": made["id"], "binding:profile": {"trusted": "true"}}
+        profile = {"network_id": created["id"], "binding:profile": {"trusted": "true"}}
         assert "binding:profile" in error_message(
             api.post("/network/v2.0/ports", json={"port": profile}, auth=ann), 403
         )
-        foreign = {"network_id": made["id"], "project_id": "other"}
+        foreign = {"network_id": created["id"], "project_id": "other"}
         assert "tenant_id" in error_message(api.post("/network/v2.0/ports", json={"port": foreign}, auth=ann), 403)
-        port = api.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=ann).json()["port"]
+        port = api.post("/network/v2.0/ports", json={"port": {"network_id": created["id"]}}, auth=ann).json()["port"]
         assert "binding:host_id" not in port
         assert api.get("/network/v2.0/ports", auth=ann).json()["ports"] == [port]
-        hidden = api.post("/network/v2.0/ports", json={"port": {"network_id": made["id"]}}, auth=root).json()["port"]
+        hidden = api.post("/network/v2.0/ports", json={"port": {"network_id": created["id"]}}, auth=root).json()["port"]
         error_message(api.get(f"/network/v2.0/ports/{hidden['id']}", auth=ann), 404)

@@ -148,8 +148,8 @@ def test_locks(tmp_path: Path) -> None:
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
         cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin)
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-        made = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
-        server_id = made.json()["server"]["id"]
+        created = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
+        server_id = created.json()["server"]["id"]
         cloud.active(server_id)
 
         reason = {"lock": {"locked_reason": "audit"}}

@@ -95,11 +95,11 @@ def test_many_servers_of_one_request(cloud: Cloud) -> None:
     (payload,) = cloud.inbox.wait("build_servers")
     uuids = payload["server_uuids"]
     with cloud.database.read() as conn:
-        made = [servers.get(conn, uuid) for uuid in uuids]
+        created = [servers.get(conn, uuid) for uuid in uuids]
         ids = {request.request_id for uuid in uuids for request in servers.pci_requests(conn, uuid)}
-    assert [server.display_name for server in made] == ["web-1", "web-2", "web-3"]
-    assert [server.launch_index for server in made] == [0, 1, 2]
-    assert {server.reservation_id for server in made} == {reservation}
+    assert [server.display_name for server in created] == ["web-1", "web-2", "web-3"]
+    assert [server.launch_index for server in created] == [0, 1, 2]
+    assert {server.reservation_id for server in created} == {reservation}
     assert len(ids) == 3
     assert len(cloud.get(f"/servers?reservation_id={reservation}").json()["servers"]) == 3
 

@@ -281,8 +281,8 @@ def test_only_admins_see_the_details_of_an_internal_fault(tmp_path: Path) -> Non
         flavor = {"name": "small", "id": "small", "ram": 512, "vcpus": 1, "disk": 1}
         cloud.request("POST", "/flavors", {"flavor": flavor}, headers=admin)
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-        made = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
-        server_id = made.json()["server"]["id"]
+        created = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
+        server_id = created.json()["server"]["id"]
         cloud.become(server_id, vm_state=VmState.ERROR, task_state=None)
         cloud.database.write(lambda conn: faults.add(conn, server_id, 500, "m", details="gpu001: secret"))
         assert "secret" not in cloud.get(f"/servers/{server_id}", headers=alice).text

@@ -58,7 +58,7 @@ class Bench:
 
     def server(self, *requests: PciRequest, flavor: Flavor | None = None, **spec: Any) -> Server:
         flavor = flavor or Flavor(id=1, flavorid="f", name="f", vcpus=1, memory_mb=512, root_gb=1)
-        made = Server(
+        created = Server(
             id=0,
             uuid=str(uuid.uuid4()),
             display_name="s",
@@ -71,11 +71,11 @@ class Bench:
             image_ref=None,
             created_at=utcnow(),
         )
-        frozen = RequestSpec(made.uuid, ADMIN_ID, flavor, None, pci_requests=requests, **spec)
+        frozen = RequestSpec(created.uuid, ADMIN_ID, flavor, None, pci_requests=requests, **spec)
 
         def write(conn: Connection) -> Server:
             request_specs.create(conn, frozen)
-            return servers.create(conn, made, pci_requests=requests, numa_topology=frozen.numa_topology)
+            return servers.create(conn, created, pci_requests=requests, numa_topology=frozen.numa_topology)
 
         return self.host.database.write(write)
 

@@ -71,92 +71,96 @@ def condition(bench: Bench) -> Condition:
 
 
 def test_a_device_is_available_again_after_the_cleaner_succeeds(bench: MakeBench, tmp_path: Path) -> None:
-    made = with_released_device(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
-    assert condition(made) is Condition.CLEANING
+    created = with_released_device(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
+    assert condition(created) is Condition.CLEANING
     pool, notified = ManualPool(), list[str]()
-    cleaning.clean_waiting(made.host, pool, lambda: notified.append("changed"))
-    cleaning.clean_waiting(made.host, pool, lambda: notified.append("changed"))
+    cleaning.clean_waiting(created.host, pool, lambda: notified.append("changed"))
+    cleaning.clean_waiting(created.host, pool, lambda: notified.append("changed"))
     assert len(pool.tasks) == 1, "it runs already"
-    assert (last_cleaning(made).state, last_cleaning(made).owner, last_cleaning(made).command) == (
+    assert (last_cleaning(created).state, last_cleaning(created).owner, last_cleaning(created).command) == (
         "running",
         "test",
         f"{tmp_path}/wipe --full",
     )
-    assert condition(made) is Condition.CLEANING
+    assert condition(created) is Condition.CLEANING
     pool.tasks.pop()()
     assert (tmp_path / "log").read_text() == f"wiped --full {ADDRESS}\n"
-    assert (last_cleaning(made).state, last_cleaning(made).exit_code, last_cleaning(made).output) == (
+    assert (last_cleaning(created).state, last_cleaning(created).exit_code, last_cleaning(created).output) == (
         "done",
         0,
         f"wiped --full {ADDRESS}",
     )
-    assert condition(made) is Condition.OK
+    assert condition(created) is Condition.OK
     assert notified == ["changed"]
-    cleaning.clean_waiting(made.host, pool, lambda: None)
+    cleaning.clean_waiting(created.host, pool, lambda: None)
     assert pool.tasks == []
 
 
 def test_a_failed_cleaner_keeps_the_device_unavailable_until_it_is_rerun(
     bench: MakeBench, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    made = with_released_device(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    found = last_cleaning(made)
+    created = with_released_device(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    found = last_cleaning(created)
     assert (found.state, found.exit_code, found.reason) == ("failed", 3, "the cleaner ended with exit code 3")
     assert found.output is not None
     assert found.output.splitlines()[-1] == "cannot reset"
     assert len(found.output.splitlines()) == 20
     assert f"jetbridge devices clean h1 {ADDRESS}" in caplog.text
     # The cleaner is not retried automatically, and the device stays unavailable.
-    cleaning.clean_waiting(made.host, lambda work: pytest.fail("it failed"), lambda: None)
-    assert condition(made) is Condition.CLEANING
+    cleaning.clean_waiting(created.host, lambda work: pytest.fail("it failed"), lambda: None)
+    assert condition(created) is Condition.CLEANING
     script(tmp_path, "exit 0")
-    assert cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=False) == "running"
-    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
+    assert cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=False) == "running"
+    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
 
 
 @pytest.mark.parametrize("by_hand", [True, False])
 def test_an_operator_can_mark_a_device_clean(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
     """This works with ``by_hand``, or when the host has no cleaner."""
-    made = with_released_device(bench, script(tmp_path, "exit 1"))
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    host = made.host if by_hand else replace(made.host, settings=replace(made.host.settings, pci_cleaner=None))
+    created = with_released_device(bench, script(tmp_path, "exit 1"))
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    host = created.host if by_hand else replace(created.host, settings=replace(created.host.settings, pci_cleaner=None))
     notified: list[str] = []
     assert cleaning.clean(host, ADDRESS, run_now, lambda: notified.append("changed"), by_hand=by_hand) == "done"
-    assert (last_cleaning(made).state, last_cleaning(made).owner, condition(made)) == ("done", None, Condition.OK)
+    assert (last_cleaning(created).state, last_cleaning(created).owner, condition(created)) == (
+        "done",
+        None,
+        Condition.OK,
+    )
     assert notified == ["changed"]
     assert cleaning.clean(host, ADDRESS, run_now, lambda: notified.append("again"), by_hand=by_hand) == "not waiting"
     assert notified == ["changed"]
 
 
 def test_cleaning_an_unknown_owned_or_already_cleaning_device_is_refused(bench: MakeBench, tmp_path: Path) -> None:
-    made = with_released_device(bench, script(tmp_path, "exit 0"))
+    created = with_released_device(bench, script(tmp_path, "exit 0"))
     with pytest.raises(NotFound, match=r"0000:99:00\.0 of host h1"):
-        cleaning.clean(made.host, "0000:99:00.0", run_now, lambda: None, by_hand=True)
-    cleaning.clean_waiting(made.host, lambda work: None, lambda: None)
+        cleaning.clean(created.host, "0000:99:00.0", run_now, lambda: None, by_hand=True)
+    cleaning.clean_waiting(created.host, lambda work: None, lambda: None)
     for by_hand in (True, False):
         with pytest.raises(Conflict, match="is being cleaned"):
-            cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
-    cleaning.resume(made.host, (), starting=True)
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    owner = made.server(request())
-    tracker.claim(made.host, CONTEXT, owner.uuid, made.selection())
+            cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
+    cleaning.resume(created.host, (), starting=True)
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    owner = created.server(request())
+    tracker.claim(created.host, CONTEXT, owner.uuid, created.selection())
     with pytest.raises(Conflict, match=owner.uuid):
-        cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=True)
+        cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=True)
 
 
 def test_without_a_cleaner_a_released_device_is_available_at_once(bench: MakeBench) -> None:
-    made = with_released_device(bench, None)
-    assert condition(made) is Condition.OK
-    cleaning.clean_waiting(made.host, lambda work: pytest.fail("there is none"), lambda: None)
+    created = with_released_device(bench, None)
+    assert condition(created) is Condition.OK
+    cleaning.clean_waiting(created.host, lambda work: pytest.fail("there is none"), lambda: None)
 
 
 def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp_path: Path) -> None:
-    made = with_released_device(bench, script(tmp_path, "exit 0"))
-    cleaning.clean_waiting(made.host, lambda work: None, lambda: None)
+    created = with_released_device(bench, script(tmp_path, "exit 0"))
+    cleaning.clean_waiting(created.host, lambda work: None, lambda: None)
     # The dead process's cleaner is still running.
-    with made.host.database.read() as conn:
-        mark = f"{compute_nodes.get(conn, made.node_id).uuid}/{last_cleaning(made).id}"
+    with created.host.database.read() as conn:
+        mark = f"{compute_nodes.get(conn, created.node_id).uuid}/{last_cleaning(created).id}"
     with subprocess.Popen(
         [sys.executable, "-c", "print(flush=True); input()"],
         stdin=subprocess.PIPE,
@@ -166,30 +170,30 @@ def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp
         assert left.stdout is not None
         left.stdout.readline()  # until the child has started, /proc may show an empty environment
         # A cleaning whose owner is still alive is left alone.
-        cleaning.resume(made.host, ("somebody else",), starting=False)
-        assert last_cleaning(made).state == "running"
-        cleaning.resume(replace(made.host, owner="new"), ("test",), starting=False)
+        cleaning.resume(created.host, ("somebody else",), starting=False)
+        assert last_cleaning(created).state == "running"
+        cleaning.resume(replace(created.host, owner="new"), ("test",), starting=False)
         assert left.wait(30) == -signal.SIGKILL
-    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
+    assert (last_cleaning(created).state, condition(created)) == ("cut", Condition.CLEANING)
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
 
 
 def test_a_cleaning_whose_result_could_not_be_stored_is_rerun(bench: MakeBench, tmp_path: Path) -> None:
     """Its record would otherwise stay running, which blocks even a manual cleaning."""
-    made, pool = with_released_device(bench, script(tmp_path, f"echo wiped >> {tmp_path}/log")), ManualPool()
-    cleaning.clean_waiting(made.host, pool, lambda: None)
-    cleaning.resume(made.host, (), starting=False)
+    created, pool = with_released_device(bench, script(tmp_path, f"echo wiped >> {tmp_path}/log")), ManualPool()
+    cleaning.clean_waiting(created.host, pool, lambda: None)
+    cleaning.resume(created.host, (), starting=False)
     refuse = "CREATE TRIGGER full BEFORE UPDATE ON device_cleanings BEGIN SELECT RAISE(ABORT, 'no room'); END"
-    made.host.database.write(lambda conn: conn.execute(sa.text(refuse)))
+    created.host.database.write(lambda conn: conn.execute(sa.text(refuse)))
     with pytest.raises(DBAPIError, match="no room"):
         pool.tasks.pop()()
-    made.host.database.write(lambda conn: conn.execute(sa.text("DROP TRIGGER full")))
-    assert last_cleaning(made).state == "running"
-    cleaning.resume(made.host, (), starting=False)
-    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
+    created.host.database.write(lambda conn: conn.execute(sa.text("DROP TRIGGER full")))
+    assert last_cleaning(created).state == "running"
+    cleaning.resume(created.host, (), starting=False)
+    assert (last_cleaning(created).state, condition(created)) == ("cut", Condition.CLEANING)
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
     assert (tmp_path / "log").read_text() == "wiped\nwiped\n"
 
 
@@ -222,26 +226,26 @@ def test_nul_bytes_in_cleaner_output_are_replaced(tmp_path: Path) -> None:
 
 def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path: Path) -> None:
     """The interruption is not a failure of the device, and the next start cleans it."""
-    made = with_released_device(
+    created = with_released_device(
         bench, script(tmp_path, f"cd {tmp_path}; echo begun >> log; touch running; test -e quick || sleep 50")
     )
     pool = ManualPool()
-    cleaning.clean_waiting(made.host, pool, lambda: None)
+    cleaning.clean_waiting(created.host, pool, lambda: None)
     thread = threading.Thread(target=pool.tasks.pop())
     thread.start()
     end = time.monotonic() + 30
     while not (tmp_path / "running").exists():
         assert time.monotonic() < end
         time.sleep(0.01)
-    made.host.stopping.set()
+    created.host.stopping.set()
     thread.join(30)
     assert not thread.is_alive()
-    assert (last_cleaning(made).state, condition(made)) == ("cut", Condition.CLEANING)
+    assert (last_cleaning(created).state, condition(created)) == ("cut", Condition.CLEANING)
     (tmp_path / "quick").touch()
-    started = replace(made.host, stopping=threading.Event())
+    started = replace(created.host, stopping=threading.Event())
     cleaning.resume(started, (), starting=True)
     cleaning.clean_waiting(started, run_now, lambda: None)
-    assert (last_cleaning(made).state, condition(made)) == ("done", Condition.OK)
+    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
     assert (tmp_path / "log").read_text() == "begun\nbegun\n"
 
 
@@ -272,26 +276,27 @@ def test_a_cleaned_vf_leaves_its_siblings_alone(bench: MakeBench, tmp_path: Path
         "product_id": "1521",
         "pf": {"vfs": 2, "max_vfs": 2, "vf_product_id": "1520"},
     }
-    made = bench(devices=[nic], device_spec=[{"vendor_id": "8086", "product_id": "1520"}])
-    made = Bench(
-        replace(made.host, settings=replace(made.host.settings, pci_cleaner=script(tmp_path, "exit 0"))), made.folder
+    created = bench(devices=[nic], device_spec=[{"vendor_id": "8086", "product_id": "1520"}])
+    created = Bench(
+        replace(created.host, settings=replace(created.host.settings, pci_cleaner=script(tmp_path, "exit 0"))),
+        created.folder,
     )
-    server = made.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
-    (claimed,) = tracker.claim(made.host, CONTEXT, server.uuid, made.selection()).devices
-    tracker.release(made.host, CONTEXT, server.uuid, made.node_id)
-    found = {address: (each.status, each.condition) for address, each in made.devices().items()}
+    server = created.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
+    (claimed,) = tracker.claim(created.host, CONTEXT, server.uuid, created.selection()).devices
+    tracker.release(created.host, CONTEXT, server.uuid, created.node_id)
+    found = {address: (each.status, each.condition) for address, each in created.devices().items()}
     assert found.pop(claimed.address) == (Status.AVAILABLE, Condition.CLEANING)
     assert list(found.values()) == [(Status.AVAILABLE, Condition.OK)]
-    cleaning.clean_waiting(made.host, run_now, lambda: None)
-    assert made.devices()[claimed.address].condition is Condition.OK
+    cleaning.clean_waiting(created.host, run_now, lambda: None)
+    assert created.devices()[claimed.address].condition is Condition.OK
 
 
 @pytest.mark.parametrize("by_hand", [False, True])
 def test_the_record_names_the_server_that_had_the_device(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
-    made = with_released_device(bench, script(tmp_path, "true"))
-    with made.host.database.read() as conn:
-        server = used_devices.of_node(conn, made.node_id)[ADDRESS].instance_uuid
+    created = with_released_device(bench, script(tmp_path, "true"))
+    with created.host.database.read() as conn:
+        server = used_devices.of_node(conn, created.node_id)[ADDRESS].instance_uuid
     assert len(server) == 36
-    cleaning.clean(made.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
-    assert last_cleaning(made).instance_uuid == server
-    assert condition(made) is Condition.OK
+    cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
+    assert last_cleaning(created).instance_uuid == server
+    assert condition(created) is Condition.OK

@@ -26,31 +26,31 @@ def delete(bench: Bench, uuid: str) -> list[Any]:
 
 
 def test_deleting_a_local_server_removes_its_row_and_frees_its_device(bench: MakeBench) -> None:
-    made = bench(devices=[GPU])
-    server = made.server(request())
-    tracker.claim(made.host, CONTEXT, server.uuid, made.selection())
-    assert delete(made, server.uuid) == []
-    with made.host.database.read() as conn:
+    created = bench(devices=[GPU])
+    server = created.server(request())
+    tracker.claim(created.host, CONTEXT, server.uuid, created.selection())
+    assert delete(created, server.uuid) == []
+    with created.host.database.read() as conn:
         assert servers.get_many(conn, [server.uuid]) == {}
-    assert [device.status for device in made.devices().values()] == [Status.AVAILABLE]
+    assert [device.status for device in created.devices().values()] == [Status.AVAILABLE]
 
 
 def test_a_server_without_a_host_is_deleted_by_the_receiving_agent(bench: MakeBench) -> None:
-    made = bench(devices=[GPU])
-    server = made.server(request())
-    assert delete(made, server.uuid) == []
-    with made.host.database.read() as conn:
+    created = bench(devices=[GPU])
+    server = created.server(request())
+    assert delete(created, server.uuid) == []
+    with created.host.database.read() as conn:
         assert servers.get_many(conn, [server.uuid]) == {}
 
 
 def test_the_delete_of_a_server_on_another_host_is_forwarded(bench: MakeBench) -> None:
-    made = bench(devices=[GPU])
-    server = made.server(request())
-    made.host.database.write(lambda conn: servers.place(conn, server.uuid, "other", "other", made.node_id + 1))
-    assert delete(made, server.uuid) == [{"server_uuid": server.uuid}]
-    assert made.get(server).host == "other"
+    created = bench(devices=[GPU])
+    server = created.server(request())
+    created.host.database.write(lambda conn: servers.place(conn, server.uuid, "other", "other", created.node_id + 1))
+    assert delete(created, server.uuid) == [{"server_uuid": server.uuid}]
+    assert created.get(server).host == "other"
 
 
 def test_the_delete_of_an_unknown_server_is_not_forwarded(bench: MakeBench) -> None:
-    made = bench(devices=[GPU])
-    assert delete(made, "gone") == []
+    created = bench(devices=[GPU])
+    assert delete(created, "gone") == []

@@ -51,11 +51,11 @@ def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
 def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
     bench: MakeBench, caplog: pytest.LogCaptureFixture, more: dict[str, Any], mac: str, warns: bool
 ) -> None:
-    made = bench(devices=[{**CARD, **more}], device_spec=SPEC)
-    host, server, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
+    created = bench(devices=[{**CARD, **more}], device_spec=SPEC)
+    host, server, ports = created.host, created.server(), EmbeddedPorts(created.host.database)
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     port = ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT_PHYSICAL))
-    wanted, device = nic(host, server, port), made.devices()["0000:b1:00.0"]
+    wanted, device = nic(host, server, port), created.devices()["0000:b1:00.0"]
     guest = bind_port(host, CONTEXT, server, wanted, function_of(host, wanted, device))
     assert (guest.address, guest.mac, ports.port("p1").mac) == ("0000:b1:00.0", mac, mac)
     assert ports.port("p1").profile.get("device_mac_address") == (None if warns else mac)
@@ -66,15 +66,15 @@ def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
 
 
 def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: MakeBench) -> None:
-    made = bench(devices=[], device_spec=[])
-    host, waiting, ports = made.host, made.server(), EmbeddedPorts(made.host.database)
-    active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": made.node_id}
+    created = bench(devices=[], device_spec=[])
+    host, waiting, ports = created.host, created.server(), EmbeddedPorts(created.host.database)
+    active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": created.node_id}
     host.database.write(lambda conn: servers.update(conn, waiting.uuid, **active))
-    host.database.write(lambda conn: place(conn, waiting.uuid, "h1", made.node_id))
+    host.database.write(lambda conn: place(conn, waiting.uuid, "h1", created.node_id))
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
     with pytest.raises(InterfaceAttachPciClaimFailed, match=f"attached to server {waiting.uuid}") as refusal:
-        attach_interface(host, CONTEXT, made.get(waiting), NicRequest(port="p1"))
+        attach_interface(host, CONTEXT, created.get(waiting), NicRequest(port="p1"))
     assert refusal.value.http_status == 400
     assert ports.port("p1").device_id == ""
     with host.database.read() as conn:
@@ -89,20 +89,20 @@ def service() -> Iterator[tuple[Neutron, str]]:
 
 def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[str, Any]:
     """Create a Neutron port and record it as bound to the server on this host."""
-    made = service.port(service.network("data"), **{"binding:vnic_type": kind, "binding:host_id": host.name})
-    added = nic(host, server, host.ports.port(made["id"]))
+    created = service.port(service.network("data"), **{"binding:vnic_type": kind, "binding:host_id": host.name})
+    added = nic(host, server, host.ports.port(created["id"]))
     host.database.write(lambda conn: interfaces.update(conn, added.id, host=host.name))
-    return made
+    return created
 
 
 def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
-    made = bench(devices=[])
-    host = replace(made.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    created = bench(devices=[])
+    host = replace(created.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
     log_changed_ports(host)
     assert service[0].asked == [], "a host without ports sends no request"
-    first, second = made.server(), made.server()
+    first, second = created.server(), created.server()
     bound(host, first, service[0], "direct")
     changes = bound(host, first, service[0], "direct")
     unserved = bound(host, second, service[0], "vdpa")
@@ -120,9 +120,9 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
 def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
-    made = bench(devices=[])
-    host = replace(made.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
-    bound(host, made.server(), service[0], "direct")
+    created = bench(devices=[])
+    host = replace(created.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    bound(host, created.server(), service[0], "direct")
     service[0].refusing = 403
     log_changed_ports(host)
     (warns,) = warnings_logged(caplog)

@@ -172,8 +172,8 @@ def test_a_type_name_does_not_match_by_prefix(bench: MakeBench) -> None:
     assert totals(host) == {CARD: {"VGPU": 2}}
     _, [assigned] = boot(host, ONE)
     assert assigned.type == "nvidia-55"
-    [made] = [instance for instance in vgpus.read_vgpus(host.host).instances if instance.uuid == assigned.uuid]
-    assert made.type == "nvidia-55"
+    [created] = [instance for instance in vgpus.read_vgpus(host.host).instances if instance.uuid == assigned.uuid]
+    assert created.type == "nvidia-55"
     for card in ("pci_0000_5e_00_0", "pci_0000_65_00_0"):
         with pytest.raises(ComputeResourcesUnavailable, match=f"card {card} offers no VGPU"):
             claim(host, VgpuRequest(card, "VGPU", 1))

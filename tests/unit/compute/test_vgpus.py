@@ -187,14 +187,14 @@ def test_a_hundred_servers_leak_nothing(bench: MakeBench) -> None:
         settings=settings("nvidia-222", "nvidia-558", nvidia_558=TypeOptions(("0000:65:00.0",))),
     )
     make_foreign(host)
-    made: Sequence[str] = ()
+    created: Sequence[str] = ()
     for _ in range(100):
         server, assigned = boot(host, ONE, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
-        made = [vgpu.uuid for vgpu in assigned if vgpu.parent == CARD]
+        created = [vgpu.uuid for vgpu in assigned if vgpu.parent == CARD]
         delete(host, server)
-    assert set(existing(host)) == {FOREIGN, *made}
+    assert set(existing(host)) == {FOREIGN, *created}
     assert [vf_type(host, number) for number in range(1, 5)] == ["0"] * 4
-    assert [vgpu.uuid for vgpu in recorded_vgpus(host)] == list(made)
+    assert [vgpu.uuid for vgpu in recorded_vgpus(host)] == list(created)
 
 
 def test_a_failed_mdev_creation_raises_and_can_be_retried(bench: MakeBench) -> None:

@@ -17,9 +17,9 @@ class Claim:
 
 def claim(host, context, uuid, selection):
     wanted = claims.draft(host, store.server(host, uuid, deleted_too=True), selection.compute_node_id)
-    made = claims.reserve(host, context, wanted, selection)
+    created = claims.reserve(host, context, wanted, selection)
     with host.database.read() as conn:
-        return Claim(tuple(pci_devices.of_claim(conn, made)), made.topology, vgpus.of_claim(conn, made))
+        return Claim(tuple(pci_devices.of_claim(conn, created)), created.topology, vgpus.of_claim(conn, created))
 
 
 def allocate(host, context, uuid, node_id, in_transaction=lambda conn: None):

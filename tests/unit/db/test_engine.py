@@ -69,16 +69,16 @@ def test_a_reader_sees_one_state_while_others_write(database: Database) -> None:
 
 
 def test_connections_are_reused_and_opened_only_for_concurrent_use(database: Database) -> None:
-    made: list[object] = []
+    created: list[object] = []
     for engine in (database.engine, database._reader):
-        event.listen(engine, "connect", lambda connection, record: made.append(connection))
+        event.listen(engine, "connect", lambda connection, record: created.append(connection))
     for number in range(5):
         database.write(lambda conn, number=number: add(conn, number))
         with pytest.raises(LookupError), database.read():
             raise LookupError
         with database.read() as one, database.read() as other:
             assert one is not other
-    assert len(made) == 2  # only a second reader; the writer's connection already existed
+    assert len(created) == 2  # only a second reader; the writer's connection already existed
 
 
 def test_a_reader_open_during_close_finishes_and_closes_its_connection(database: Database) -> None:

@@ -20,11 +20,11 @@ def path(tmp_path: Path) -> Path:
 @pytest.fixture
 def engine(path: Path) -> sa.Engine:
     assert prepare(path)
-    made: sa.Engine = engines.create_engine(url_of(path))
-    tune_engine(made)
-    with made.begin() as conn:
+    created: sa.Engine = engines.create_engine(url_of(path))
+    tune_engine(created)
+    with created.begin() as conn:
         conn.execute(sa.text("CREATE TABLE t (x INTEGER)"))
-    return made
+    return created
 
 
 def test_the_wal_is_not_checkpointed_after_each_transaction(engine: sa.Engine, path: Path) -> None:

@@ -15,9 +15,9 @@ from tests.servers.collector import Collector
 
 @pytest.fixture
 def collector() -> Iterator[Collector]:
-    made = Collector()
-    yield made
-    made.close()
+    created = Collector()
+    yield created
+    created.close()
 
 
 def emit(tracing: Tracing) -> None:

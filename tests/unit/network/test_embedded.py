@@ -72,13 +72,13 @@ def test_created_network_merges_with_the_host_network_of_that_name(database: Dat
     report(database, "h1", ("br-data", "bridge"))
     ports = EmbeddedPorts(database)
     data = Network("", "br-data", shared=False, network_type="vlan", physical_network="n1", segmentation_id=42)
-    made = ports.create_network(data)
-    assert (made.id, made.kinds, made.vlan) == (network_id("br-data"), ("bridge",), 42)
-    assert ports.networks() == (made,)
+    created = ports.create_network(data)
+    assert (created.id, created.kinds, created.vlan) == (network_id("br-data"), ("bridge",), 42)
+    assert ports.networks() == (created,)
     assert visible_networks(ports, MEMBER) == []
     with pytest.raises(Conflict, match="already"):
         ports.create_network(data)
-    port = ports.create_port(Port("p", made.id, ADMIN_ID, ""))
+    port = ports.create_port(Port("p", created.id, ADMIN_ID, ""))
     with pytest.raises(Conflict, match="1 ports"):
         ports.delete_network("br-data")
     ports.delete_port(port.id)
@@ -149,9 +149,9 @@ PF = {**VF, "device_mac_address": "0c:42:a1:6e:20:10"}
 
 @pytest.fixture
 def ports(database: Database) -> EmbeddedPorts:
-    made = EmbeddedPorts(database)
-    made.create_network(Network("", "n", network_type="vlan", physical_network="n1", segmentation_id=42))
-    return made
+    created = EmbeddedPorts(database)
+    created.create_network(Network("", "n", network_type="vlan", physical_network="n1", segmentation_id=42))
+    return created
 
 
 def port(ports: EmbeddedPorts, kind: VnicType = VnicType.DIRECT, **more: Any) -> Port:
@@ -189,10 +189,10 @@ def test_pf_port_uses_the_mac_of_the_pf_while_bound(ports: EmbeddedPorts) -> Non
 
 def test_creating_a_servers_port_is_idempotent(ports: EmbeddedPorts) -> None:
     new = NewPort(network_id("n"), "p2", "fa:16:3e:00:00:01")
-    made = ports.make(new, Binding("s1", "h1"))
-    assert ports.make(new, Binding("s1", "h1")) == made
-    assert ports.ports_of("s1") == (made,)
-    ports.release(made.id, "s1", delete=True)
+    created = ports.make(new, Binding("s1", "h1"))
+    assert ports.make(new, Binding("s1", "h1")) == created
+    assert ports.ports_of("s1") == (created,)
+    ports.release(created.id, "s1", delete=True)
     assert ports.ports() == ()
 
 

@@ -57,29 +57,31 @@ def guests(draw: st.DrawFn) -> GuestTopology:
 @st.composite
 def pools(draw: st.DrawFn) -> tuple[Pool, ...]:
     """Draw plain devices, VFs, and cards with both a free PF and free VFs."""
-    made: list[Pool] = []
+    created: list[Pool] = []
     for bus in range(1, draw(st.integers(0, 5)) + 1):
         node = draw(st.sampled_from([None, 0, 1, 2, 3]))
         address, product = f"0000:{bus:02x}:00.0", draw(st.sampled_from(PRODUCTS))
         kind = draw(st.sampled_from(["plain", "plain", "vfs", "card"]))
         if kind == "plain":
-            made.append(Pool("10de", product, node, DeviceType.PCI, address, 1))
+            created.append(Pool("10de", product, node, DeviceType.PCI, address, 1))
         else:
-            made.append(Pool("10de", product, node, DeviceType.VF, address, draw(st.integers(1, 3))))
+            created.append(Pool("10de", product, node, DeviceType.VF, address, draw(st.integers(1, 3))))
         if kind == "card":
-            made.append(Pool("10de", product, node, DeviceType.PF, address, 1))
-    return tuple(sorted(made, key=pool_order))
+            created.append(Pool("10de", product, node, DeviceType.PF, address, 1))
+    return tuple(sorted(created, key=pool_order))
 
 
 @st.composite
 def requests(draw: st.DrawFn) -> tuple[PciRequest, ...]:
-    made = []
+    created = []
     for number in range(draw(st.integers(0, 3))):
         alternatives = draw(st.sets(st.sampled_from(PRODUCTS), min_size=1))
         extra = {"dev_type": "type-PF"} if draw(st.integers(0, 4)) == 0 else {}
         spec = tuple({"product_id": product, **extra} for product in sorted(alternatives))
-        made.append(PciRequest(f"r{number}", draw(st.integers(1, 2)), spec, f"a{number}", numa_policy=draw(POLICIES)))
-    return tuple(made)
+        created.append(
+            PciRequest(f"r{number}", draw(st.integers(1, 2)), spec, f"a{number}", numa_policy=draw(POLICIES))
+        )
+    return tuple(created)
 
 
 @st.composite
@@ -89,19 +91,19 @@ def hosts_of_equal_cells(draw: st.DrawFn) -> tuple[HostTopology, tuple[Pool, ...
     kinds = draw(st.lists(st.lists(devices, max_size=3), min_size=1, max_size=3))
     cells = range(draw(st.integers(2, 6)))
     buses = draw(st.sampled_from([cells, cells[::-1], [number * 5 % 7 for number in cells], [0] * len(cells)]))
-    made = [gpu(None, "0000:03:1f.0", "0001")] if draw(st.integers(0, 3)) == 0 else []
+    created = [gpu(None, "0000:03:1f.0", "0001")] if draw(st.integers(0, 3)) == 0 else []
     for number, bus in zip(cells, buses, strict=True):
         for slot, (product, kind, count) in enumerate(draw(st.sampled_from(kinds))):
             address = f"0000:{bus:02x}:{slot * 6 + number:02x}.0"
             plain = Pool("10de", product, number, DeviceType.PCI, address, 1)
             if kind == "plain":
-                made.append(plain)
+                created.append(plain)
             else:
-                made.append(replace(plain, dev_type=DeviceType.VF, count=count))
+                created.append(replace(plain, dev_type=DeviceType.VF, count=count))
             if kind == "card":
-                made.append(replace(plain, dev_type=DeviceType.PF))
+                created.append(replace(plain, dev_type=DeviceType.PF))
     topology = HostTopology(tuple(host_cell(number, shared=1, socket=number // 2) for number in cells))
-    return topology, tuple(sorted(made, key=pool_order))
+    return topology, tuple(sorted(created, key=pool_order))
 
 
 def fits(cell: HostCell, guest_cell: GuestCell) -> bool:

@@ -78,9 +78,9 @@ def test_the_kinds_of_vnic() -> None:
     [("true", "True"), (True, "True"), ("on", "True"), ("false", "False"), ("nonsense", "False"), (None, None)],
 )
 def test_trusted_is_requested_only_when_the_profile_sets_it(given: object, expected: str | None) -> None:
-    made = request(VnicType.DIRECT, profile={"trusted": given})
-    assert made is not None
-    assert made.spec[0].get("trusted") == expected
+    created = request(VnicType.DIRECT, profile={"trusted": given})
+    assert created is not None
+    assert created.spec[0].get("trusted") == expected
 
 
 def test_the_ports_policy_overrides_the_flavors() -> None:

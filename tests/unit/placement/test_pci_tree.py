@@ -55,9 +55,9 @@ def test_tree(case: dict[str, Any]) -> None:
     assert [list(each) for each in tree.heal] == case.get("heal", [])
     if "stands_for" in case:
         assert dict(tree.devices) == case["stands_for"]
-    words = case.get("warns", [])
-    assert len(tree.warnings) == (1 if words else 0)
-    for word in words:
+    warning = case.get("warns", [])
+    assert len(tree.warnings) == (1 if warning else 0)
+    for word in warning:
         assert word in tree.warnings[0]
 
 

@@ -43,10 +43,10 @@ class RpcHarness:
 
 @pytest.fixture
 def rpc() -> Iterator[RpcHarness]:
-    made = RpcHarness()
-    yield made
-    made.bus.stop()
-    made.pool.shutdown()
+    created = RpcHarness()
+    yield created
+    created.bus.stop()
+    created.pool.shutdown()
 
 
 def cast(

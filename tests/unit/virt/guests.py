@@ -80,7 +80,7 @@ def port_nics() -> Mapping[VnicType, GuestNic]:
         return GuestNic(f"fa:16:3e:00:01:0{number}", kind, address, **more)
 
     socket = "/run/virtio-forwarder/0000:a1:00.6.sock"
-    made = [
+    created = [
         nic(VnicType.DIRECT, 1, "0000:a1:00.2", vlan=42),
         nic(VnicType.MACVTAP, 2, "0000:a1:00.3", vlan=42, path="enp161s0f0v1"),
         nic(VnicType.VDPA, 3, "0000:a1:01.2", path="/dev/vhost-vdpa-3"),
@@ -90,7 +90,7 @@ def port_nics() -> Mapping[VnicType, GuestNic]:
         nic(VnicType.ACCELERATOR_DIRECT, 7, "0000:a1:00.7", vlan=42),
         nic(VnicType.ACCELERATOR_DIRECT_PHYSICAL, 8, "0000:d1:00.0", vlan=42),
     ]
-    return {each.vnic_type: each for each in made}
+    return {each.vnic_type: each for each in created}
 
 
 def translate(

@@ -14,10 +14,10 @@ NEW = {"flavor": {"name": "<unique>", "ram": 512, "vcpus": 1, "disk": 1, "os-fla
 
 @provides
 def flavor(world):
-    made = world.ok("admin", f"POST {C}/flavors", NEW)["flavor"]["id"]
-    world.ok("admin", f"POST {C}/flavors/{made}/os-extra_specs", {"extra_specs": {"site:k": "v"}})
-    world.ok("admin", f"POST {C}/flavors/{made}/action", {"addTenantAccess": {"tenant": "<project>"}})
-    return made
+    created = world.ok("admin", f"POST {C}/flavors", NEW)["flavor"]["id"]
+    world.ok("admin", f"POST {C}/flavors/{created}/os-extra_specs", {"extra_specs": {"site:k": "v"}})
+    world.ok("admin", f"POST {C}/flavors/{created}/action", {"addTenantAccess": {"tenant": "<project>"}})
+    return created
 
 
 ROWS = [

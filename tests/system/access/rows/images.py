@@ -26,9 +26,9 @@ PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 
 
 def upload(world, caller, data=b"disk", **fields):
-    made = world.ok(caller, f"POST {IMAGE}/images", NEW | fields)["id"]
-    world.ok(caller, f"PUT {IMAGE}/images/{made}/file", data, headers=BYTES)
-    return made
+    created = world.ok(caller, f"POST {IMAGE}/images", NEW | fields)["id"]
+    world.ok(caller, f"PUT {IMAGE}/images/{created}/file", data, headers=BYTES)
+    return created
 
 
 @provides
