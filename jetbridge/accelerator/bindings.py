@@ -153,11 +153,11 @@ class ServerBindings:
             client.delete([str(row.arq_uuid) for row in left])
             left = [row for row in left if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
         intents = [row for row in rows if row.arq_uuid is None]
-        if intents and not self._delete_nameless(client, intents):
+        if intents and not self._delete_unrecorded(client, intents):
             left += intents
         return [row for row in rows if row not in left]
 
-    def _delete_nameless(self, client: AcceleratorClient, intents: Sequence[ServerArq]) -> bool:
+    def _delete_unrecorded(self, client: AcceleratorClient, intents: Sequence[ServerArq]) -> bool:
         """Delete ARQs that were created but never recorded.
 
         Return False, to be retried, while another process has an open intent for the same profile, because its new ARQs

@@ -89,7 +89,7 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
             continue
         handles, gone = _merged(old.handles, accelerator.handles)
         handles_removed += [handle for handle in gone if handle.arq_uuid is None]
-        still = [_lose(handle) for handle in gone if handle.arq_uuid is not None]
+        still = [_marked_lost(handle) for handle in gone if handle.arq_uuid is not None]
         lost += [handle for handle in still if handle not in old.handles]
         new = replace(
             accelerator,
@@ -110,7 +110,7 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
             removed.append(old)
             continue
         handles_removed += [handle for handle in old.handles if handle.arq_uuid is None]
-        still = [_lose(handle) for handle in old.handles if handle.arq_uuid is not None]
+        still = [_marked_lost(handle) for handle in old.handles if handle.arq_uuid is not None]
         news = [handle for handle in still if handle not in old.handles]
         lost += news
         if news:
@@ -194,7 +194,7 @@ def _merged(
     return merged, list(known.values())
 
 
-def _lose(handle: AttachHandle) -> AttachHandle:
+def _marked_lost(handle: AttachHandle) -> AttachHandle:
     return replace(handle, condition=AcceleratorCondition.LOST)
 
 

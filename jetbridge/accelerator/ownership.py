@@ -12,10 +12,10 @@ Claims = Mapping[str, str]
 """Maps each function address that a configuration section exposes to the matching line, for messages."""
 
 
-def check_one_owner(host: str, ways: Sequence[Claims]) -> None:
+def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
     """Raise ``InvalidConfiguration``, naming both lines, if two sections expose the same function."""
     owners: dict[str, str] = {}
-    for claims in ways:
+    for claims in mechanisms:
         for address, line in sorted(claims.items()):
             if address in owners:
                 raise InvalidConfiguration(

@@ -30,7 +30,7 @@ class ApiServices:
     """The dependencies of the API handlers.
 
     ``aliases`` is validated at start-up and never changes. ``listen`` is the address that the service listens on.
-    ``new_id`` generates UUIDs. ``settle_spans`` waits until this process's finished spans are in the database.
+    ``new_id`` generates UUIDs. ``flush_spans`` waits until this process's finished spans are in the database.
 
     ``accelerators`` is the embedded accelerator service, or None with an external one. ``accelerator_client`` calls
     whichever is in use. ``neutron`` is None with the embedded networks, and ``placement`` if none is configured.
@@ -46,7 +46,7 @@ class ApiServices:
     hops: HopTracer = field(default_factory=HopTracer)
     accelerators: AcceleratorService | None = None
     accelerator_client: AcceleratorClient | None = None
-    settle_spans: Callable[[], None] = lambda: None
+    flush_spans: Callable[[], None] = lambda: None
     neutron: NeutronPorts | None = None
     placement: PlacementClient | None = None
     device_limits: DeviceLimits | None = None

@@ -19,7 +19,7 @@ def describe_validation(problems: Sequence[Problem], request: Request | None = N
     problem = min(problems, key=lambda each: {"extra_forbidden": 0, "missing": 2}.get(each["type"], 1))
     problem, reason = _of_alternatives(problem, problems, body)
     where = problem["loc"][0] if problem["loc"] else "body"
-    path = ".".join(str(part) for part in _way(problem, body))
+    path = ".".join(str(part) for part in _value_path(problem, body))
     kind = problem["type"]
     if kind == "json_invalid":
         syntax = problem.get("ctx", {}).get("error", "not JSON")
@@ -54,31 +54,33 @@ def _of_alternatives(problem: Problem, problems: Sequence[Problem], body: Any) -
     Prefer the alternative that got deepest into the value, then an error from one of Jetbridge's validators. The
     remaining reasons are joined with "or".
     """
-    loc, way = problem["loc"], _way(problem, body)
-    named = next((index for index, part in enumerate(loc[1:]) if index >= len(way) or part != way[index]), None)
+    loc, path = problem["loc"], _value_path(problem, body)
+    named = next((index for index, part in enumerate(loc[1:]) if index >= len(path) or part != path[index]), None)
     if named is None:
         return problem, _reason(problem)
     same = [each for each in problems if each["loc"][: named + 1] == loc[: named + 1]]
-    depth = max(len(_way(each, body)) for each in same)
-    same = [each for each in same if len(_way(each, body)) == depth]
+    depth = max(len(_value_path(each, body)) for each in same)
+    same = [each for each in same if len(_value_path(each, body)) == depth]
     same = [each for each in same if each["type"] == "value_error"] or same
-    reasons = list(dict.fromkeys(_reason(each) for each in same if _way(each, body) == _way(same[0], body)))
+    reasons = list(
+        dict.fromkeys(_reason(each) for each in same if _value_path(each, body) == _value_path(same[0], body))
+    )
     return same[0], " or ".join([reasons[0], *(each.removeprefix(_SHOULD_BE) for each in reasons[1:])])
 
 
-def _way(problem: Problem, body: Any) -> list[str | int]:
+def _value_path(problem: Problem, body: Any) -> list[str | int]:
     """Return the keys and indexes that lead to the value, without the labels that pydantic adds for union members."""
     where, *parts = problem["loc"] or ("body",)
     if where != "body" or body is None:
         return parts
-    way: list[str | int] = []
+    path: list[str | int] = []
     for index, part in enumerate(parts):
         if (isinstance(body, Mapping) and part in body) or (isinstance(body, list) and isinstance(part, int)):
             body = body[part]
         elif problem["type"] != "missing" or index + 1 < len(parts):
             continue
-        way.append(part)
-    return way
+        path.append(part)
+    return path
 
 
 def _reason(problem: Problem) -> str:

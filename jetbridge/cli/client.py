@@ -160,7 +160,7 @@ class Client:
             hint = "set JETBRIDGE_USER and JETBRIDGE_PASSWORD" if not self.user else f"as user {self.user!r}"
             raise CliError(f"{self.base} refused the credentials, {hint}: {message}", FAILURE)
         if response.status_code == 404:
-            raise CliError(message + _known_by(message), NOT_FOUND)
+            raise CliError(message + _list_command_hint(message), NOT_FOUND)
         raise CliError(message, FAILURE)
 
     def _not_jetbridge_error(self, response: Any) -> CliError:
@@ -171,7 +171,7 @@ class Client:
         )
 
 
-def _known_by(message: str) -> str:
+def _list_command_hint(message: str) -> str:
     """Return a hint that names the list command for the object of a not-found message."""
     for noun, command in _LISTS.items():
         if message.startswith(noun) and message.endswith("could not be found."):

@@ -71,14 +71,14 @@ def lines(result: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
     for request in result["requests"]:
         heading = f"{request['request_id']}  {request['started_at']}  {_ms(request['seconds'])}"
         shown.append([(heading, "dim")])
-        ways = [f"{'  ' * span['depth']}{span['from']} -> {span['to']}" for span in request["spans"]]
-        width = max(map(len, ways), default=0)
-        for way, span in zip(ways, request["spans"], strict=True):
+        hops = [f"{'  ' * span['depth']}{span['from']} -> {span['to']}" for span in request["spans"]]
+        width = max(map(len, hops), default=0)
+        for hop, span in zip(hops, request["spans"], strict=True):
             shown.append(
                 [
                     (f"  {span['at'] * 1000:6.0f} ms  ", "dim"),
                     (f"{span['seam']:<9}", HOP_STYLES.get(span["seam"], "")),
-                    (way.ljust(width) + "  ", ""),
+                    (hop.ljust(width) + "  ", ""),
                     (span["what"], "bold"),
                     # A cast's duration is only the time to send it. The next line shows when it took effect.
                     ("" if span["seam"] == "CAST" else f"  {_ms(span['seconds'])}", "dim"),

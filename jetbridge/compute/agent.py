@@ -373,7 +373,7 @@ class ComputeAgent:
         server = self._require_server(payload["server_uuid"])
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
-        with self.host.library(context, "console_log", server.uuid):
+        with self.host.hypervisor_span(context, "console_log", server.uuid):
             text = self.host.connection.console_log(server.folder).decode("utf-8", "replace")
         length = payload.get("length")
         if length is not None:
@@ -382,7 +382,7 @@ class ComputeAgent:
 
     def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> replies.DomainXml:
         server = self._require_server(payload["server_uuid"])
-        with self.host.library(context, "domain_xml", server.uuid, domain=server.domain_name):
+        with self.host.hypervisor_span(context, "domain_xml", server.uuid, domain=server.domain_name):
             return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
     def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
@@ -406,7 +406,7 @@ class ComputeAgent:
         return {}
 
     def _scan(self, context: RequestContext, payload: payloads.Empty) -> replies.Scan:
-        with self.host.library(context, "node_devices"):
+        with self.host.hypervisor_span(context, "node_devices"):
             documents = self.host.connection.node_devices()
         return {"functions": [function.to_json() for function in scan(documents, self.host.files)]}
 

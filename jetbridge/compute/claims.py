@@ -53,7 +53,7 @@ def reserve(
     def write(tx: HostTransaction) -> Claim:
         server = wanted.server
         if places:
-            if not servers.settle(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
+            if not servers.place_for_build(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
                 raise _not_waiting(tx.conn, uuid)
             server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
         if (refusal := server_groups.claim_refusal(tx.conn, wanted.spec, host.name)) is not None:

@@ -29,7 +29,7 @@ def list_consoles(host: AgentHost, context: RequestContext, payload: payloads.On
 
 
 def open_console(host: AgentHost, context: RequestContext, payload: payloads.OpenConsole) -> replies.ConsoleEndpoint:
-    with host.library(context, "open_console", payload["server_uuid"]):
+    with host.hypervisor_span(context, "open_console", payload["server_uuid"]):
         console = host.connection.consoles.open(_domain(host, payload), ConsoleKind(payload["kind"]))
     address, secret = host.settings.console_relay_address, secrets.token_hex()
     try:

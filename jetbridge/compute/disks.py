@@ -25,7 +25,7 @@ logger = logging.getLogger(__name__)
 def handle_export(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.ExportedDisks:
     """Serve ``export_disks``: describe a stopped guest's files to the host that copies them."""
     _require_owner(host, payload["server_uuid"], payload["storage"])
-    with host.library(context, "export_disks", payload["server_uuid"]):
+    with host.hypervisor_span(context, "export_disks", payload["server_uuid"]):
         return {
             "address": host.settings.migration_inbound_addr.replace("%s", host.name),
             "root": host.settings.migration_rsync_root,
@@ -104,13 +104,13 @@ def copy(
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
             with (
                 space.copying(host, "copying the disks", needed),
-                host.library(context, "fetch_disk", server.uuid, file=path.name, bytes=str(file.size)),
+                host.hypervisor_span(context, "fetch_disk", server.uuid, file=path.name, bytes=str(file.size)),
             ):
                 disks.fetch(file, remote, path, base, partial(report, file.size))
         done += file.size
     host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
     if disks.root_disk(target).exists():
-        with host.library(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
+        with host.hypervisor_span(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
             disks.grow(disks.root_disk(target), root_gb)
 
 
@@ -121,7 +121,7 @@ def flatten(host: AgentHost, context: RequestContext, server: Server, storage: s
     disks.clear_staging(disks.root_disk(storage))
     with (
         space.copying(host, "copying the disk from its image", disks.standalone_size(disks.root_disk(storage))),
-        host.library(context, "flatten_disk", server.uuid),
+        host.hypervisor_span(context, "flatten_disk", server.uuid),
     ):
         disks.flatten(disks.root_disk(storage))
 
@@ -146,7 +146,7 @@ def snapshot(
         space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running is not None)),
         disks.staging(disk, f"snapshot of server {server.uuid}") as folder,
     ):
-        with host.library(context, "snapshot_disk", server.uuid, image=image_id):
+        with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
             disk_format = disks.snapshot(running, disk, folder / "snapshot")
         progress(50)
         host.image_files.upload(context, image_id, folder / "snapshot", disk_format, claim)

@@ -48,7 +48,7 @@ from jetbridge.virt.xml import passthrough_elements
 
 logger = logging.getLogger(__name__)
 
-HELD_SECONDS = 1.0
+BUSY_GROUP_SECONDS = 1.0
 """Seconds to wait for a stopped guest's IOMMU groups. The kernel releases them some time after QEMU exits."""
 
 
@@ -68,7 +68,7 @@ def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> 
         with space.copying(host, "copying the ISO image", base.stat().st_size):
             host.connection.disks.insert_iso(server.folder, base)
         request = DiskRequest(server.folder, None, "raw", server.flavor.root_disk_gb or 1)
-    with host.library(context, "create_root_disk", server.uuid):
+    with host.hypervisor_span(context, "create_root_disk", server.uuid):
         return host.connection.create_root_disk(request)
 
 
@@ -99,7 +99,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
     files = config_drive_files(
         server, public_key=key["public_key"] if key else None, random_seed=host.random(512), networks=networks
     )
-    with host.library(context, "create_config_drive", server.uuid):
+    with host.hypervisor_span(context, "create_config_drive", server.uuid):
         return host.connection.create_config_drive(server.folder, files)
 
 
@@ -132,7 +132,7 @@ def define_domain(
         xml = keep_devices(xml, previous)
         xml = keep_layout(xml, previous) if f"/{claim.server.folder}/" in previous else xml
     firmware.install(host, claim, xml)
-    with host.library(
+    with host.hypervisor_span(
         context, "define_domain", claim.server.uuid, domain=claim.server.domain_name, xml=passthrough_elements(xml)
     ):
         host.connection.define_domain(xml)
@@ -232,7 +232,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
         reset_console_log(host.connection.console_log_path(server.folder))
     for attempt in count(1):
         try:
-            with host.library(context, "start_domain", server.uuid, domain=server.domain_name):
+            with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
                 host.connection.start_domain(ownership.own_domain(host, server))
         except HypervisorError as error:
             explanations = [
@@ -253,7 +253,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 error.message,
                 extra=log_fields(context, server.uuid),
             )
-            time.sleep(HELD_SECONDS)
+            time.sleep(BUSY_GROUP_SECONDS)
         else:
             return
 

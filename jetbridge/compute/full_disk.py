@@ -58,7 +58,7 @@ def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:
                 return True
             info = power.info_of(host, server)
             if resume and info is not None and info.io_error:
-                with host.library(None, "resume_domain", uuid, domain=info.name):
+                with host.hypervisor_span(None, "resume_domain", uuid, domain=info.name):
                     host.connection.resume_domain(info.name)
                 logger.info("Resumed server %s: host %s has space again", uuid, host.name, extra=log_fields(None, uuid))
                 info = power.info_of(host, server)

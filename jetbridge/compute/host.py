@@ -131,7 +131,7 @@ class AgentHost:
         """The agent's name in messages and journeys."""
         return f"compute:{self.name}"
 
-    def library(
+    def hypervisor_span(
         self, context: RequestContext | None, what: str, server: str | None = None, **attributes: str
     ) -> AbstractContextManager[HopSpan]:
         """Trace a call to the hypervisor."""
@@ -145,7 +145,7 @@ class AgentHost:
             attributes={"host": self.name, **attributes},
         )
 
-    def network(
+    def network_span(
         self, context: RequestContext | None, what: str, server: str, **attributes: str
     ) -> AbstractContextManager[object]:
         """Trace a call to Neutron or to the embedded network service."""

@@ -112,7 +112,7 @@ def destroy_domain(host: AgentHost, context: RequestContext | None, server_uuid:
     """Power off the domain with this UUID, if there is one."""
     info = host.connection.domain_by_uuid(server_uuid)
     if info is not None:
-        with suppress(DomainNotFound), host.library(context, "destroy_domain", server_uuid, domain=info.name):
+        with suppress(DomainNotFound), host.hypervisor_span(context, "destroy_domain", server_uuid, domain=info.name):
             host.connection.destroy_domain(info.name)
     after_stop(host, server_uuid)
 
@@ -138,7 +138,7 @@ def undefine_domain(host: AgentHost, context: RequestContext | None, server_uuid
     if f"/{info.name}/" in xml:  # the definition is the only proof for a folder that names no owner
         host.connection.folders.adopt(info.name, server_uuid)
     in_folder = (nvram := nvram_of(xml)) is not None and nvram.is_relative_to(host.connection.folders.root)
-    with host.library(context, "undefine_domain", server_uuid, domain=info.name):
+    with host.hypervisor_span(context, "undefine_domain", server_uuid, domain=info.name):
         host.connection.undefine_domain(info.name, nvram=uses_nvram(xml) and not in_folder, keep_nvram=in_folder)
 
 
@@ -151,5 +151,5 @@ def remove_files(host: AgentHost, context: RequestContext | None, server: Server
     else:
         names = [name for name, owner in host.connection.folders.owners().items() if owner == server.uuid]
     for name in names:
-        with host.library(context, "delete_guest_files", server.uuid, domain=name):
+        with host.hypervisor_span(context, "delete_guest_files", server.uuid, domain=name):
             host.connection.delete_guest_files(name)

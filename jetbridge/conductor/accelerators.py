@@ -76,7 +76,7 @@ def accelerate(
     run_steps(ACCELERATOR_STEPS, start, record=record, observe=observe)
 
 
-def drop_strays(database: Database, bindings: ServerBindings) -> int:
+def drop_orphaned_arqs(database: Database, bindings: ServerBindings) -> int:
     """Delete the ARQs of servers that have no operation and no host. Return the number of such servers.
 
     ARQs bound to a host that still exists are left to that host, because its guest may already use them.

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection
 from datetime import datetime, timedelta
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.conductor.accelerators import STEP_NAMES, drop_strays
+from jetbridge.conductor.accelerators import STEP_NAMES, drop_orphaned_arqs
 from jetbridge.conductor.operations.build import EVENT
 from jetbridge.conductor.outcome import context_of, server_failed
 from jetbridge.db import operations, servers
@@ -66,7 +66,7 @@ def reconcile_unplaced(
         if forgotten(server):
             ended += _finish_delete(database, server.uuid, now)
     if bindings is not None:
-        drop_strays(database, bindings)
+        drop_orphaned_arqs(database, bindings)
     return ended
 
 

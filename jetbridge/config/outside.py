@@ -21,8 +21,8 @@ class OutsideService:
     optional: bool
 
     def __str__(self) -> str:
-        way = "found through Keystone at" if self.option.name == "auth_url" else "at"
-        return f"{self.name} {way} {self.address} ({self.option.label} in {self.origin})"
+        preposition = "found through Keystone at" if self.option.name == "auth_url" else "at"
+        return f"{self.name} {preposition} {self.address} ({self.option.label} in {self.origin})"
 
 
 def outside_services(settings: Settings) -> list[OutsideService]:

@@ -156,7 +156,7 @@ def save(
     removed = [device for device in devices if device.id is not None and device.status is Status.REMOVED]
     # Deleting first: the same save may replace a row by a new one at the same address.
     if removed:
-        conn.execute(_CHANGE.values(_gone(at)), [{"row_id": device.id} for device in removed])
+        conn.execute(_CHANGE.values(_deleted_values(at)), [{"row_id": device.id} for device in removed])
     rows = [{"row_id": device.id, "updated_at": at, **_changes(device, before.get(device.address))} for device in kept]
     for _, alike in groupby(rows, key=tuple):  # rows that change in the same columns
         conn.execute(_CHANGE, list(alike))
@@ -187,12 +187,12 @@ def forget_node(conn: Connection, compute_node_id: int, *, now: datetime | None 
     conn.execute(
         pci_devices.update()
         .where(_t.compute_node_id == compute_node_id, _t.deleted == 0)
-        .values(_gone(now or utcnow()))
+        .values(_deleted_values(now or utcnow()))
     )
     holdings.sync_pci(conn, compute_node_id, now or utcnow())
 
 
-def _gone(at: datetime) -> dict[str, Any]:
+def _deleted_values(at: datetime) -> dict[str, Any]:
     return {
         "deleted": _t.id,
         "deleted_at": at,

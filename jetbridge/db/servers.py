@@ -146,7 +146,7 @@ def get(conn: Connection, uuid: str, *, project_id: str | None = None, deleted_t
 
     A writer holds the server's row lock until the transaction ends.
     """
-    query = _one(held=is_writer(conn), of_project=project_id is not None, deleted_too=deleted_too)
+    query = _one(for_update=is_writer(conn), of_project=project_id is not None, deleted_too=deleted_too)
     servers = _load(conn, query, {"uuid": uuid} if project_id is None else {"uuid": uuid, "project_id": project_id})
     if not servers:
         raise ServerNotFound(server=uuid)
@@ -165,7 +165,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
     """Return the servers that exist and are not deleted. A writer holds their row locks until the transaction ends."""
     found: dict[str, Server] = {}
     wanted = list(dict.fromkeys(uuids))
-    query = _many(held=is_writer(conn))
+    query = _many(for_update=is_writer(conn))
     for batch in batches(wanted):
         found.update((server.uuid, server) for server in _load(conn, query, {"uuids": list(batch)}))
     return {uuid: found[uuid] for uuid in wanted if uuid in found}
@@ -280,13 +280,13 @@ def place(
     return update(conn, uuid, now=now, host=host, node=node, compute_node_id=compute_node_id)
 
 
-def settle(
+def place_for_build(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
     """Place a new server on a host and set it to spawning. Return False if it no longer awaits a host."""
     location = {"host": host, "node": node, "compute_node_id": compute_node_id}
     spawning = {"task_state": BUILD.task, "updated_at": now or utcnow()}
-    return conn.execute(_SETTLE, {"of": uuid, **location, **spawning}).rowcount == 1
+    return conn.execute(_PLACE_FOR_BUILD, {"of": uuid, **location, **spawning}).rowcount == 1
 
 
 def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool:
@@ -373,7 +373,7 @@ def _extra(conn: Connection, uuid: str) -> Row[Any]:
     return row
 
 
-def _select(*, held: bool = False) -> Select[Any]:
+def _select(*, for_update: bool = False) -> Select[Any]:
     """Select servers with flags for having metadata, tags and NICs. Most have none, which saves those queries."""
     query = sa.select(
         instances,
@@ -384,7 +384,7 @@ def _select(*, held: bool = False) -> Select[Any]:
     ).join(instance_extra, _x.instance_uuid == _t.uuid)
     # PostgreSQL and MariaDB run writers concurrently. The row lock makes a second writer see the state that the first
     # one left.
-    return query.with_for_update(of=instances) if held else query
+    return query.with_for_update(of=instances) if for_update else query
 
 
 # These inserts and updates take their columns from the parameters that they are executed with.
@@ -401,7 +401,7 @@ _WAITING = sa.select(_t.uuid).where(
     _t.compute_node_id.is_(None),
     _t.vm_state != VmState.ERROR.value,
 )
-_SETTLE = instances.update().where(
+_PLACE_FOR_BUILD = instances.update().where(
     _t.uuid == sa.bindparam("of"),
     _t.deleted == 0,
     _t.compute_node_id.is_(None),
@@ -432,8 +432,8 @@ _SOFT_DELETE = (
 
 
 @cache
-def _many(*, held: bool) -> Select[Any]:
-    return _select(held=held).where(_t.uuid.in_(sa.bindparam("uuids", expanding=True)), _t.deleted == 0)
+def _many(*, for_update: bool) -> Select[Any]:
+    return _select(for_update=for_update).where(_t.uuid.in_(sa.bindparam("uuids", expanding=True)), _t.deleted == 0)
 
 
 @cache
@@ -447,8 +447,8 @@ def _change(task_states: frozenset[TaskState | None] | None, vm_states: frozense
 
 
 @cache
-def _one(*, held: bool, of_project: bool, deleted_too: bool) -> Select[Any]:
-    query = _select(held=held).where(_t.uuid == sa.bindparam("uuid"))
+def _one(*, for_update: bool, of_project: bool, deleted_too: bool) -> Select[Any]:
+    query = _select(for_update=for_update).where(_t.uuid == sa.bindparam("uuid"))
     if of_project:
         query = query.where(_t.project_id == sa.bindparam("project_id"))
     return query if deleted_too else query.where(_t.deleted == 0)

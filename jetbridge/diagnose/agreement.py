@@ -25,7 +25,7 @@ def _aliases(machines: Sequence[Machine]) -> Iterator[Finding]:
     for machine in machines:
         for name, line in machine.aliases.items():
             other = first.setdefault(name, line)
-            if _meaning(other.alias) != _meaning(line.alias):
+            if _comparison_key(other.alias) != _comparison_key(line.alias):
                 cause = f"alias {name} differs from its definition at {other.location}"
                 yield Finding("alias.differs", ERROR, line.location, cause, "use the same lines on every machine")
     if any(finding.code == "alias.invalid" for machine in machines for finding in machine.findings):
@@ -41,7 +41,7 @@ def _aliases(machines: Sequence[Machine]) -> Iterator[Finding]:
             yield Finding("alias.missing", WARNING, machine.name, cause, "copy the alias lines from the controller")
 
 
-def _meaning(alias: Alias) -> object:
+def _comparison_key(alias: Alias) -> object:
     return alias.numa_policy, {
         frozenset((key, str(value).lower()) for key, value in wanted.items()) for wanted in alias.properties
     }

@@ -92,7 +92,9 @@ def _limits(settings: GuestSettings) -> Problems:
             if settings.number(name) and settings.number(total):
                 yield name, f"QEMU cannot combine it with {total}. Remove one of them"
     needs = {
-        f"quota:vif_{way}_{limit}": f"quota:vif_{way}_average" for way in NIC_DIRECTIONS for limit in ("peak", "burst")
+        f"quota:vif_{direction}_{limit}": f"quota:vif_{direction}_average"
+        for direction in NIC_DIRECTIONS
+        for limit in ("peak", "burst")
     }
     for name, needed in {**needs, "hw_rng:rate_period": "hw_rng:rate_bytes"}.items():
         if settings.number(name) and not settings.number(needed):

@@ -42,7 +42,7 @@ def _hw(name: str) -> tuple[str, str]:
 
 
 CPU_PARTS = ("sockets", "cores", "threads")
-DISK_LIMITS = tuple(f"{way}_{unit}_sec" for unit in ("bytes", "iops") for way in ("read", "write", "total"))
+DISK_LIMITS = tuple(f"{direction}_{unit}_sec" for unit in ("bytes", "iops") for direction in ("read", "write", "total"))
 VIDEO_WITH_RAM = ("vga", "qxl", "bochs", "vmvga")
 NIC_DIRECTIONS = ("inbound", "outbound")
 NIC_LIMITS = {"average": "KiB/s", "peak": "KiB/s", "burst": "KiB"}
@@ -98,8 +98,8 @@ KEYS: tuple[Key, ...] = (
            "Model of emulated NICs. Default: virtio.", refused="netfront spapr-vlan lan9118 sriov vmxnet"),
     _guest(*_hw("vif_multiqueue_enabled"), BOOLEAN, "One queue per vCPU on virtio NICs."),
     _guest(*_hw("virtio_packed_ring"), BOOLEAN, "Packed virtqueues on virtio NICs."),
-    *(_guest(f"quota:vif_{way}_{limit}", "", _INT32, f"Limit of each bridged or macvtap NIC, in {unit}.")
-      for way in NIC_DIRECTIONS for limit, unit in NIC_LIMITS.items()),
+    *(_guest(f"quota:vif_{direction}_{limit}", "", _INT32, f"Limit of each bridged or macvtap NIC, in {unit}.")
+      for direction in NIC_DIRECTIONS for limit, unit in NIC_LIMITS.items()),
     # Other devices
     _guest(*_hw("tpm_version"), one_of("1.2 2.0"), "Emulated TPM. The host needs swtpm. Its state is not encrypted."),
     _guest(*_hw("tpm_model"), one_of("tpm-tis tpm-crb"), "TPM interface. Default: tpm-tis."),

@@ -124,7 +124,7 @@ class Authenticator:
             return known
         entry = (self.users or {}).get(user)
         secret = password.encode(errors="surrogatepass")
-        right = bcrypt.checkpw(secret[:MAX_PASSWORD_BYTES], entry.bcrypt_hash if entry else _decoy())
+        right = bcrypt.checkpw(secret[:MAX_PASSWORD_BYTES], entry.bcrypt_hash if entry else _decoy_hash())
         if entry is None or not right or len(secret) > MAX_PASSWORD_BYTES:
             self.throttle.failed(client, user)
             logger.warning("Authentication failed from %s for user %a", client, user[:255])
@@ -218,5 +218,5 @@ def _credential(entry: PasswordEntry) -> str:
 
 
 @cache
-def _decoy() -> bytes:
+def _decoy_hash() -> bytes:
     return bcrypt.hashpw(b"nobody", bcrypt.gensalt(BCRYPT_COST))

@@ -59,11 +59,11 @@ class LoginThrottle:
             failures = self._recent(address, user)
             failures.count, failures.last = failures.count + 1, self._clock()
             if (_source(address), user) not in self._users:
-                _keep(self._addresses, _source(address), failures)
+                _remember(self._addresses, _source(address), failures)
 
     def succeeded(self, address: str, user: str) -> None:
         with self._lock:
-            _keep(self._users, (_source(address), user), _Failures())
+            _remember(self._users, (_source(address), user), _Failures())
 
     def _recent(self, address: str, user: str | None) -> _Failures:
         source = _source(address)
@@ -73,7 +73,7 @@ class LoginThrottle:
         return failures
 
 
-def _keep(records: OrderedDict[object, _Failures], key: object, default: _Failures) -> None:
+def _remember(records: OrderedDict[object, _Failures], key: object, default: _Failures) -> None:
     records.setdefault(key, default)
     records.move_to_end(key)
     if len(records) > MAX_RECORDS:

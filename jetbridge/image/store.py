@@ -301,7 +301,7 @@ class ImageDirectory:
                     properties={"description": "Boots, writes one line on the serial console, halts"},
                 )
             )
-        self._settle(TINY_ID)
+        self._finish_stale_upload(TINY_ID)
         if self.get(TINY_ID).status is ImageStatus.QUEUED:
             self.upload(TINY_ID, [tiny.tiny_disk()])
         marker.touch()
@@ -315,7 +315,7 @@ class ImageDirectory:
                 self._recover_file(path)
         for image in self.list():
             if image.status is not ImageStatus.ACTIVE:
-                self._settle(image.id)
+                self._finish_stale_upload(image.id)
 
     def _recover_file(self, path: Path) -> None:
         with self.database.read() as conn:
@@ -328,7 +328,7 @@ class ImageDirectory:
         except OSError as error:
             logger.warning("Could not %s image file %s: %s", "remove" if deleted else "restrict access to", path, error)
 
-    def _settle(self, image_id: str) -> None:
+    def _finish_stale_upload(self, image_id: str) -> None:
         """End an upload that is not running. The image becomes active if its file was published, and otherwise queued."""
         path = self.folder / image_id
 
@@ -485,7 +485,7 @@ class Upload:
         with contextlib.suppress(OSError):  # a full disk refuses the buffered rest of a failed upload
             self._file.close()
         if not self._finished:
-            self._directory._settle(self.image.id)
+            self._directory._finish_stale_upload(self.image.id)
 
     @contextlib.contextmanager
     def _disk_errors(self) -> Any:

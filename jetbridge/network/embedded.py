@@ -84,7 +84,7 @@ class EmbeddedPorts:
 
     def delete_network(self, key: str) -> None:
         """Delete a network. Raises ``NotFound``, ``Conflict`` if it has ports, ``Forbidden`` if only hosts define it."""
-        network = self._made(key)
+        network = self._api_network(key)
 
         def write(conn: Connection) -> None:
             if count := rows.of_network(conn, network.id):
@@ -93,7 +93,7 @@ class EmbeddedPorts:
 
         self._database.write(write)
 
-    def _made(self, key: str) -> Network:
+    def _api_network(self, key: str) -> Network:
         network = self.network(key)
         with self._database.read() as conn:
             if all(stored.id != network.id for stored in provider_networks.listing(conn)):

@@ -42,12 +42,12 @@ class Demand:
     shared: tuple[int, ...] = ()
 
     @cached_property
-    def _richest(self) -> list[int]:
+    def _hosts_by_supply(self) -> list[int]:
         return sorted(range(len(self.has)), key=lambda host: -self.has[host])
 
     def is_lost(self, placed: Sequence[int], more: int, groups: Sequence[Hashable]) -> bool:
         """Return whether ``placed`` plus the best ``more`` other nodes fall short. ``groups`` has each node's group."""
-        best = islice((host for host in self._richest if host not in placed), more)
+        best = islice((host for host in self._hosts_by_supply if host not in placed), more)
         found = sum(self.has[host] for host in (*placed, *best))
         if self.shared:
             shared = dict(zip(groups, self.shared, strict=True))
@@ -89,23 +89,23 @@ def find_placement(
     dead: set[Hashable] = set()
     # Coarser classes for pruning, based only on ``fits`` and the demands.
     plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, signatures)
-    ways: dict[Hashable, bool] = {}
+    feasible: dict[Hashable, bool] = {}
     max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
     examined = 0
 
     def open_to(placed: tuple[int, ...]) -> bool:
         """Return whether the partial placement can be completed so that it meets all demands."""
         state = plain.state(placed)
-        if state not in ways:
-            if len(ways) == max_ways:
+        if state not in feasible:
+            if len(feasible) == max_ways:
                 raise SearchBound
             rest = fits[len(placed) :]
-            ways[state] = (
+            feasible[state] = (
                 not any(demand.is_lost(placed, len(rest), groups) for demand in demands)
                 and matchable(rest, frozenset(placed))
                 and (not rest or not demands or any(map(open_to, further(placed, plain.classes))))
             )
-        return ways[state]
+        return feasible[state]
 
     def further(placed: tuple[int, ...], classes: Sequence[int]) -> Iterator[tuple[int, ...]]:
         """Yield ``placed`` extended by a host node for the next guest node, trying only the first of each class."""

@@ -164,9 +164,9 @@ class _Prices:
     def more(self, place: _Place, number: int) -> int:
         """Return the extra price of taking ``number`` more devices from the group."""
         taken = self._taken[place]
-        return self._of(place, taken + number) - (self._of(place, taken) if taken else 0)
+        return self._price(place, taken + number) - (self._price(place, taken) if taken else 0)
 
-    def _of(self, place: _Place, taken: int) -> int:
+    def _price(self, place: _Place, taken: int) -> int:
         """Price ``taken`` devices of a group. Each device after the first, and a partly used group, earn a discount."""
         level, free = place[0], self.free[place]
         price = _LEFT[level] * (free - taken) - _TOGETHER[level] * (taken - 1)

@@ -367,17 +367,19 @@ def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevi
             status=parent.status,
             wanted=_status_list(transition.parent),
         )
-    moved = {child.address: _becomes(child, transition.children_become) for child in children}
+    moved = {child.address: _with_mapped_status(child, transition.children_become) for child in children}
     if parent is not None:
-        moved[parent.address] = _becomes(parent, transition.parent_becomes)
+        moved[parent.address] = _with_mapped_status(parent, transition.parent_becomes)
     if transition.target in OWNED:  # the rest of the unit is blocked as a PF would be
-        moved |= {mate.address: _becomes(mate, transition.parent_becomes) for mate in unit_mates(devices, device)}
+        moved |= {
+            mate.address: _with_mapped_status(mate, transition.parent_becomes) for mate in unit_mates(devices, device)
+        }
     moved = {address: new for address, new in moved.items() if new != devices[address]}
     moved[device.address] = replace(device, status=transition.target)
     return moved
 
 
-def _becomes(relative: PciDevice, becomes: Mapping[Status, Status] | None) -> PciDevice:
+def _with_mapped_status(relative: PciDevice, becomes: Mapping[Status, Status] | None) -> PciDevice:
     return replace(relative, status=(becomes or {}).get(relative.status, relative.status))
 
 

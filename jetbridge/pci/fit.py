@@ -85,14 +85,14 @@ def _jointly(
     cells: AffinityCells | None = None,
     providers: ProviderChoice | None = None,
 ) -> Choice | Refusal:
-    teams = _identical_groups(requests, providers)
-    if len(teams) == len(requests):
+    request_groups = _identical_groups(requests, providers)
+    if len(request_groups) == len(requests):
         return _in_some_order(pools, requests, cells, providers)
     result = _in_some_order(
-        pools, [replace(team[0], count=sum(each.count for each in team)) for team in teams], cells, providers
+        pools, [replace(team[0], count=sum(each.count for each in team)) for team in request_groups], cells, providers
     )
     if isinstance(result, Choice):
-        return _shared_out(result, teams)
+        return _distributed(result, request_groups)
     first = _attempt(pools, requests, cells, providers)  # names the one request that got too few
     return first if isinstance(first, Choice) else first.refusal
 
@@ -103,11 +103,11 @@ def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice 
     Fitted as one request, a group gets devices that are close together, and its internal order does not matter.
     """
     bound = {} if providers is None else providers.by_request
-    teams: dict[Hashable, list[PciRequest]] = {}
+    request_groups: dict[Hashable, list[PciRequest]] = {}
     for at, request in enumerate(requests):
         alone = request.count != 1 or request.request_id in bound
-        teams.setdefault(at if alone else _request_key(request, providers), []).append(request)
-    return list(teams.values())
+        request_groups.setdefault(at if alone else _request_key(request, providers), []).append(request)
+    return list(request_groups.values())
 
 
 def _request_key(request: PciRequest, providers: ProviderChoice | None) -> Hashable:
@@ -123,10 +123,10 @@ def _request_key(request: PciRequest, providers: ProviderChoice | None) -> Hasha
     )
 
 
-def _shared_out(choice: Choice, teams: Sequence[Sequence[PciRequest]]) -> Choice:
+def _distributed(choice: Choice, request_groups: Sequence[Sequence[PciRequest]]) -> Choice:
     """Distribute the devices of each group of requests among its members."""
     takes: dict[str, tuple[PoolPick, ...]] = {}
-    for team in teams:
+    for team in request_groups:
         together = choice.takes[team[0].request_id]
         if len(team) == 1:
             takes[team[0].request_id] = together

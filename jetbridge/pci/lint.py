@@ -43,7 +43,7 @@ def shadowed_specs(specs: Sequence[DeviceSpec], reports: Sequence[Report] | None
     """
     found = []
     for position, spec in enumerate(specs):
-        takers = _takers(spec, specs, reports or ())
+        takers = _first_matches(spec, specs, reports or ())
         for earlier in specs[:position]:
             shadow = _shadow(spec, earlier, takers, reports)
             if shadow:
@@ -83,16 +83,16 @@ def _suspicious(spec: DeviceSpec, key: str, near: str | None, text: str) -> Susp
     return SuspiciousKey(spec=spec, key=key, nearest=near, text=f"device_spec line {spec.position} {spec.text}: {text}")
 
 
-_Takers = Sequence[tuple[str, DeviceSpec | None]]
+_FirstMatches = Sequence[tuple[str, DeviceSpec | None]]
 """The address of each device that a line matches, with the first line that matches it."""
 
 
-def _takers(spec: DeviceSpec, specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> _Takers:
+def _first_matches(spec: DeviceSpec, specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> _FirstMatches:
     return [(report["address"], first_match(specs, report)) for report in reports if spec.gives(report)]
 
 
 def _shadow(
-    spec: DeviceSpec, earlier: DeviceSpec, takers: _Takers, reports: Sequence[Report] | None
+    spec: DeviceSpec, earlier: DeviceSpec, takers: _FirstMatches, reports: Sequence[Report] | None
 ) -> ShadowedSpec | None:
     if spec.address is None or earlier.address is None:
         return None

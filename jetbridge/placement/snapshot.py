@@ -63,7 +63,7 @@ class PlacementSnapshot(PlacementClient):
         return tuple(
             ProviderRecord(each.uuid, each.uuid, 0, None, each.root_uuid)
             for each in candidates
-            if self._has(each.uuid, group.resources)
+            if self._has_free(each.uuid, group.resources)
             and group.required <= each.traits
             and group.forbidden.isdisjoint(each.traits)
             and group.member_of <= self.aggregates(each.uuid)
@@ -96,7 +96,7 @@ class PlacementSnapshot(PlacementClient):
         generation: int | None = None,
     ) -> None:
         for uuid, resources in by_provider.items():
-            if not self._has(uuid, resources):
+            if not self._has_free(uuid, resources):
                 raise PlacementConflict(reason=f"the request exceeds the capacity of resource provider '{uuid}'")
         for uuid, resources in by_provider.items():
             self.taken.update({(uuid, name): amount for name, amount in resources.items()})
@@ -107,6 +107,6 @@ class PlacementSnapshot(PlacementClient):
     def _summary(self, uuid: str) -> ProviderSummary:
         return self.trees.by_uuid.get(uuid) or ProviderSummary(uuid, uuid, {}, {}, frozenset())
 
-    def _has(self, uuid: str, resources: Resources) -> bool:
+    def _has_free(self, uuid: str, resources: Resources) -> bool:
         free = self._summary(uuid).free
         return all(free.get(name, 0) - self.taken[uuid, name] >= amount for name, amount in resources.items())

@@ -53,7 +53,7 @@ def start_http_api(
             glance=ImageClient(settings) if glance else None,
             device_limits=UnifiedLimits(settings) if settings.oslo_limit_endpoint_id else None,
             placement=getattr(process, "placement", None),  # a separate API process may have no Placement configured
-            settle_spans=process.tracing.flush,
+            flush_spans=process.tracing.flush,
         ),
         authenticator,
     )

@@ -16,7 +16,7 @@ from typing import Any
 from jetbridge.config.settings import Settings
 from jetbridge.service.statedir import owner_only
 
-FORMAT = "%(asctime)s.%(msecs)03d %(process)d %(levelname)s %(shown_name)s %(who)s%(message)s"
+FORMAT = "%(asctime)s.%(msecs)03d %(process)d %(levelname)s %(shown_name)s %(prefix)s%(message)s"
 SHOWN_NAMES = {"uvicorn.error": "uvicorn"}
 """uvicorn logs everything under this name, not only errors."""
 DATES = "%Y-%m-%d %H:%M:%S"
@@ -32,12 +32,12 @@ class LineFormatter(logging.Formatter):
         super().__init__(FORMAT, DATES)
 
     def format(self, record: logging.LogRecord) -> str:
-        who = ""
+        prefix = ""
         if request_id := getattr(record, "request_id", None):
-            who += f"[{request_id}] "
+            prefix += f"[{request_id}] "
         if server := getattr(record, "server", None):
-            who += f"[instance: {server}] "
-        record.who = who
+            prefix += f"[instance: {server}] "
+        record.prefix = prefix
         record.shown_name = SHOWN_NAMES.get(record.name, record.name)
         record.exc_text = None  # another formatter may have cached an unescaped traceback
         return super().format(record)

@@ -58,7 +58,7 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
         for name in ("lock", "jetbridge.log", "images", *DATABASES):
-            _give_to_service(state / name, state)
+            _chown_to_service(state / name, state)
         folder.release()
 
 
@@ -138,12 +138,12 @@ def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str:
     shutil.move(source, target)
     os.chown(target, owner.st_uid, owner.st_gid)
     if entry.purpose == IMAGE:
-        _give_to_service(target, state)
+        _chown_to_service(target, state)
         restrict(target)
     return restored
 
 
-def _give_to_service(path: Path, state: Path) -> None:
+def _chown_to_service(path: Path, state: Path) -> None:
     """Hand a file that root created to the owner of the state folder."""
     if os.geteuid() == 0 and path.exists():
         os.chown(path, state.stat().st_uid, state.stat().st_gid, follow_symlinks=False)

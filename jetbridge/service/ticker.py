@@ -82,7 +82,7 @@ class Ticker:
                     self._condition.wait(max(first, 0.01))
                     continue
             for task in due:
-                self._hand_over(task)
+                self._dispatch(task)
 
     def _due(self, now: float) -> list[Task]:
         due = []
@@ -99,13 +99,13 @@ class Ticker:
         if self._waiting[0][2] is task:
             self._condition.notify()  # the thread would sleep past it
 
-    def _hand_over(self, task: Task) -> None:
+    def _dispatch(self, task: Task) -> None:
         try:
-            self._submit(lambda: self._do(task))
+            self._submit(lambda: self._run_task(task))
         except RuntimeError:  # the pool is shut down, and this thread will stop next
             self._done(task)
 
-    def _do(self, task: Task) -> None:
+    def _run_task(self, task: Task) -> None:
         try:
             task.work()
         except JetbridgeError as error:  # its message is enough, so log no traceback

@@ -20,14 +20,14 @@ class BlockDevices:
         self._files = files
 
     def device_files(self, address: str) -> list[str]:
-        return [f"/dev/{name}" for name in self._of(address)]
+        return [f"/dev/{name}" for name in self._devices_of(address)]
 
     def partitions(self, address: str) -> tuple[str, ...]:
-        return tuple(f"/dev/{name}" for name in self._of(address) if self._read(name, "partition"))
+        return tuple(f"/dev/{name}" for name in self._devices_of(address) if self._read(name, "partition"))
 
     def uses(self, address: str, claimed: Container[str]) -> list[Use]:
         """``claimed`` are the device files that cannot be opened exclusively. Only that reveals a ZFS pool."""
-        if named := [use for name in self._of(address) for use in self._uses(name)]:
+        if named := [use for name in self._devices_of(address) for use in self._uses(name)]:
             return named
         return [
             Use(UseKind.STORAGE, f"{path} is held exclusively, for example by a ZFS pool or a container's mount")
@@ -47,7 +47,7 @@ class BlockDevices:
             mapped = self._read(holder, "dm/name")
             yield Use(UseKind.VOLUME, f"{path} is part of /dev/{f'mapper/{mapped}' if mapped else holder}")
 
-    def _of(self, address: str) -> list[str]:
+    def _devices_of(self, address: str) -> list[str]:
         return self._by_ancestor.get(address, [])
 
     def _read(self, name: str, attribute: str) -> str:

@@ -265,7 +265,7 @@ class _Report:
         for device in devices:
             if device.net and device.parent:
                 self._net.setdefault(device.parent, device.net)
-        self._cards_below = self._below()
+        self._cards_below = self._group_cards_by_bridge()
         self._vf_numbers: dict[str, Mapping[str, int]] = {}
         self._pf_netdevs: dict[str, tuple[str | None, str | None]] = {}
 
@@ -361,7 +361,7 @@ class _Report:
             above = self._by_name.get(above.parent or "")
         return bridges[::-1]
 
-    def _below(self) -> Mapping[str, set[str]]:
+    def _group_cards_by_bridge(self) -> Mapping[str, set[str]]:
         """Return the cards below each bridge. The functions of one slot count as one card, as do a PF and its VFs."""
         cards: dict[str, set[str]] = {}
         for device in self._devices:

@@ -63,14 +63,14 @@ class RpcHarness:
 @pytest.fixture(params=["inprocess", "rabbitmq"])
 def rpc(request: pytest.FixtureRequest) -> Iterator[RpcHarness]:
     if request.param == "inprocess":
-        created = RpcHarness(None)
-        yield created
-        created.close()
+        harness = RpcHarness(None)
+        yield harness
+        harness.close()
         return
     node: RabbitNode = request.getfixturevalue("rabbit")
-    created = RpcHarness(node.url)
-    yield created
-    created.close()
+    harness = RpcHarness(node.url)
+    yield harness
+    harness.close()
     node.forget("conductor", "scheduler", "compute.gpu001", "compute.gpu002")
 
 

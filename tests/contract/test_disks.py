@@ -67,8 +67,8 @@ class Hosts:
 
 @pytest.fixture
 def hosts(request, bench, tmp_path):
-    created = bench()
-    source, target = created.host, replace(created.host, name="h2")
+    harness = bench()
+    source, target = harness.host, replace(harness.host, name="h2")
     if request.param != "simulated":
         folder = tmp_path / "state a"
         source = replace(source, connection=LibvirtConnection("test:///default", "h1", folder))
@@ -78,7 +78,7 @@ def hosts(request, bench, tmp_path):
             source = replace(source, settings=replace(source.settings, migration_rsync_root=str(tmp_path)))
             target = replace(target, settings=replace(target.settings, migration_ssh_command=command))
         target = replace(target, connection=LibvirtConnection("test:///default", "h2", folder))
-    yield Hosts(source, target, created.server())
+    yield Hosts(source, target, harness.server())
     source.connection.close()
     target.connection.close()
 

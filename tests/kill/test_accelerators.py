@@ -30,12 +30,12 @@ ON_THE_HOST = [
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    created = KillableCloud(tmp_path)
-    created.write_fleet(HOSTS)
-    created.start()
-    Accelerators(created).prepare()
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(HOSTS)
+    cloud.start()
+    Accelerators(cloud).prepare()
+    yield cloud
+    cloud.stop()
 
 
 def make_port(cloud: KillableCloud) -> str:

@@ -26,10 +26,10 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    created = KillableCloud(tmp_path)
-    created.write_fleet(FLEET)
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(FLEET)
+    yield cloud
+    cloud.stop()
 
 
 POINTS = [(flow, point) for flow, found in points.discovered().items() for point in found]

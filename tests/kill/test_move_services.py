@@ -23,16 +23,16 @@ SOURCE, TARGET = "compute", "compute-2"
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, rabbit, database_server):
     settings = replace(QUICK, database_connection=database_server("postgresql").new_database())
-    created = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
-    created.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
-    created.make_schema()
+    cloud = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
+    cloud.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
+    cloud.make_schema()
     try:
-        created.start()
+        cloud.start()
         for role in ("conductor-2", "scheduler-2"):
-            created.kill(role)
-        yield created
+            cloud.kill(role)
+        yield cloud
     finally:
-        created.stop()
+        cloud.stop()
 
 
 @pytest.fixture

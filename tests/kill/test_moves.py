@@ -49,12 +49,12 @@ def test_every_step_is_killed_at_every_site():
 
 @pytest.fixture
 def cloud(tmp_path):
-    created = KillableCloud(tmp_path)
-    created.write_fleet(every_kind())
-    created.start()
-    prepare(created)
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(every_kind())
+    cloud.start()
+    prepare(cloud)
+    yield cloud
+    cloud.stop()
 
 
 def argument(cloud, action):

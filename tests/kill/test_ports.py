@@ -25,10 +25,10 @@ MOMENTS = {
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    created = KillableCloud(tmp_path)
-    created.write_fleet(FLEET)
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(FLEET)
+    yield cloud
+    cloud.stop()
 
 
 def name(kill_point: KillPoint) -> str:

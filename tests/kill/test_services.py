@@ -92,18 +92,18 @@ def cloud(
 ) -> Iterator[KillableServices]:
     """Start one cloud for the module. Each test begins and ends with no servers."""
     url = database_server("postgresql").new_database()
-    created = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
-    created.write_fleet(points.FLEET)
-    created.make_schema()
+    cloud = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
+    cloud.write_fleet(points.FLEET)
+    cloud.make_schema()
     try:
-        created.start()
+        cloud.start()
         for role in ("conductor-2", "scheduler-2"):  # so that the armed instance gets every message
-            created.processes[role].send_signal(signal.SIGTERM)
-            created.processes.pop(role).wait(DEADLINE)
-        created.flavors = {flow: points.make_flavor(created, flow) for flow in points.FLOWS}
-        yield created
+            cloud.processes[role].send_signal(signal.SIGTERM)
+            cloud.processes.pop(role).wait(DEADLINE)
+        cloud.flavors = {flow: points.make_flavor(cloud, flow) for flow in points.FLOWS}
+        yield cloud
     finally:
-        created.stop()
+        cloud.stop()
 
 
 @pytest.fixture

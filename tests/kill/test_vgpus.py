@@ -37,10 +37,10 @@ DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in Moment), KillPoint(
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    created = KillableCloud(tmp_path)
-    created.write_fleet({"hosts": [HOST]})
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet({"hosts": [HOST]})
+    yield cloud
+    cloud.stop()
 
 
 def name(kill_point: KillPoint) -> str:

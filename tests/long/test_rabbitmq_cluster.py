@@ -28,9 +28,9 @@ def start(cluster):
         stack.callback(cluster.forget, "conductor")
 
         def process(options):
-            created = stack.enter_context(closing(Process(cluster.url, queues=options)))
-            created.bus.start()
-            return created
+            started = stack.enter_context(closing(Process(cluster.url, queues=options)))
+            started.bus.start()
+            return started
 
         yield process
 

@@ -114,9 +114,9 @@ class Accelerators:
 @pytest.fixture(scope="module")
 def accelerators(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Accelerators]:
     with deployed(request, tmp_path_factory.mktemp("accelerators"), HOSTS) as cloud:
-        created = Accelerators(cloud)
-        created.prepare()
-        yield created
+        accelerators = Accelerators(cloud)
+        accelerators.prepare()
+        yield accelerators
 
 
 def gone(accelerators: Accelerators, server: str) -> None:

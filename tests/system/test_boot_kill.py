@@ -26,10 +26,10 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 
 @pytest.fixture
 def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    created = KillableCloud(tmp_path)
-    created.write_fleet(fleet(host("h1", [gpu(1), gpu(2)])))
-    yield created
-    created.stop()
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(fleet(host("h1", [gpu(1), gpu(2)])))
+    yield cloud
+    cloud.stop()
 
 
 @pytest.mark.parametrize(

@@ -400,8 +400,8 @@ def test_demo_traces_a_device_into_a_guest_and_back(tmp_path: Path) -> None:
     assert [entry["state"] for entry in accelerated["states"]] == ["Initial", "Bound"]
     assert f'bus="0x{accelerated["arq"]["attach_handle_info"]["bus"]}"' in accelerated["hostdev"]
     assert {event["seam"] for event in story["events"]} == {"CAST", "CALL", "REST", "LIBRARY"}
-    crossed = [(event["from"], event["to"]) for event in story["events"]]
-    assert [pair for pair in crossed if pair[0] in ("client", "api", "conductor")][:4] == [
+    request_spans = [(event["from"], event["to"]) for event in story["events"]]
+    assert [pair for pair in request_spans if pair[0] in ("client", "api", "conductor")][:4] == [
         ("client", "api"),
         ("api", "conductor"),
         ("conductor", "scheduler"),

@@ -52,23 +52,23 @@ def test_a_server_on_ports_of_a_network_service(cloud: Cloud, service: tuple[Neu
     server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port["id"]}, {"uuid": data}])
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
-    given, created = service[0].ports.values()
-    assert given["binding:profile"]["pci_slot"] == cloud.owned(server_id)[0]
-    assert {port["binding:host_id"] for port in (given, created)} == {server["OS-EXT-SRV-ATTR:host"]}
+    existing, created = service[0].ports.values()
+    assert existing["binding:profile"]["pci_slot"] == cloud.owned(server_id)[0]
+    assert {port["binding:host_id"] for port in (existing, created)} == {server["OS-EXT-SRV-ATTR:host"]}
     vf, normal = nics(cloud, server)
     assert (vf.get("type"), vf.find("vlan/tag").get("id")) == ("hostdev", "42")
     assert normal.find("source").get("bridge") == "br-int"
     assert normal.find("virtualport/parameters").get("interfaceid") == created["id"]
     path = f"/servers/{server_id}/os-interface"
-    assert cloud.client.delete(f"{path}/{given['id']}").status_code == 202
+    assert cloud.client.delete(f"{path}/{existing['id']}").status_code == 202
     cloud.until(lambda: cloud.owned(server_id) == [], "the port is out")
-    assert cloud.client.post(path, json={"interfaceAttachment": {"port_id": given["id"]}}).status_code == 200
+    assert cloud.client.post(path, json={"interfaceAttachment": {"port_id": existing["id"]}}).status_code == 200
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
-    assert list(service[0].ports) == [given["id"]]
-    assert (given["device_id"], given["binding:profile"]) == (
+    assert list(service[0].ports) == [existing["id"]]
+    assert (existing["device_id"], existing["binding:profile"]) == (
         "",
-        {"capabilities": given["binding:profile"]["capabilities"]},
+        {"capabilities": existing["binding:profile"]["capabilities"]},
     )
     check_at_rest(cloud)
     response = cloud.client.get(f"{cloud.url}/network/v2.0/networks")

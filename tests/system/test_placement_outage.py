@@ -80,11 +80,11 @@ def reacting(folder: Path, settings: Settings, **host_config: object) -> Iterato
 
 @pytest.fixture
 def external(database_server: DatabaseServers, tmp_path: Path) -> Iterator[ExternalPlacement]:
-    created = ExternalPlacement(database_server("postgresql").new_database(), tmp_path / "external-placement.log")
+    external = ExternalPlacement(database_server("postgresql").new_database(), tmp_path / "external-placement.log")
     try:
-        yield created
+        yield external
     finally:
-        created.stop()
+        external.stop()
 
 
 def healed(cloud: Cloud, *living: str) -> None:

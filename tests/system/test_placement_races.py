@@ -35,9 +35,9 @@ def external(database_server: DatabaseServers, tmp_path: Path) -> Iterator[Exter
     with ExitStack() as stack:
 
         def start(kind: str) -> ExternalPlacement:
-            created = ExternalPlacement(database_server(kind).new_database(), tmp_path / "external-placement.log")
-            stack.callback(created.stop)
-            return created
+            external = ExternalPlacement(database_server(kind).new_database(), tmp_path / "external-placement.log")
+            stack.callback(external.stop)
+            return external
 
         yield start
 

@@ -27,9 +27,9 @@ def accelerators(tmp_path: Path) -> Iterator[Accelerators]:
     """Run three hosts, each with a card that is assigned whole through an alias or as VFs through a device profile."""
     hosts = [{**BOTH_WAYS, "name": name} for name in ("a1", "a2", "a3")]
     with running(tmp_path, fleet(*hosts, pci={"alias": ALIASES}), NO_PASSES) as cloud:
-        created = Accelerators(cloud)
-        created.prepare()
-        yield created
+        accelerators = Accelerators(cloud)
+        accelerators.prepare()
+        yield accelerators
 
 
 def booted(cloud: Cloud, server_id: str) -> str:

@@ -12,6 +12,6 @@ from tests.schema import new_database
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
     """Upgraded, without rows."""
-    created = new_database(tmp_path / "jetbridge.sqlite3")
-    yield created
-    created.close()
+    db = new_database(tmp_path / "jetbridge.sqlite3")
+    yield db
+    db.close()

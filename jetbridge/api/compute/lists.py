@@ -1,4 +1,4 @@
-"""The list of migrations."""
+"""An empty router, kept because ``jetbridge.api.compute_lists`` was a released module."""
 
 from __future__ import annotations
 

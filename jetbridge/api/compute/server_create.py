@@ -75,7 +75,7 @@ class Plan:
     flavor: Flavor
     image: Image
     nics: tuple[ResolvedNic, ...]
-    placement: Destination
+    destination: Destination
     keypair: dict[str, str] | None
     topology: GuestTopology | None
     hints: dict[str, tuple[str, ...]]
@@ -89,12 +89,12 @@ def plan(call: Call, body: CreateServer) -> Plan:
     new = body.server
     check_new_server(new, call.version)
     hints = body.scheduler_hints()
-    placement = _destination(call, new)
+    destination = _destination(call, new)
     with call.services.database.read() as conn:
         flavor = requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
-        if placement.zone is not None:
-            require_zone(conn, placement.zone, placement.host)
+        if destination.zone is not None:
+            require_zone(conn, destination.zone, destination.host)
     image = boot_image(call, image_id(new), flavor)
     flavor = sized_for(flavor, image)
     if flavor.root_gb == 0:
@@ -107,7 +107,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         flavor=flavor,
         image=image,
         nics=nics,
-        placement=placement,
+        destination=destination,
         keypair=requested_keypair(call, new.key_name),
         topology=near_networks(
             guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, image.properties), nics
@@ -149,7 +149,7 @@ def create(call: Call, planned: Plan) -> tuple[Server, ...]:
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
-        return tuple(_keep(call, conn, planned, *draft) for draft in drafts)
+        return tuple(_store(call, conn, planned, *draft) for draft in drafts)
 
     created = call.services.database.write(write)
     warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, created[0].uuid)
@@ -172,8 +172,8 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         image_properties=planned.image.properties,
         pci_requests=requests,
         numa_topology=planned.topology,
-        availability_zone=planned.placement.zone,
-        force_host=planned.placement.host,
+        availability_zone=planned.destination.zone,
+        force_host=planned.destination.host,
         hints=planned.hints,
         networks=networks_of_hosts(call, planned.nics),
         groups=(*planned.groups, *devices),
@@ -181,7 +181,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
     )
 
 
-def _keep(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+def _store(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
     server = servers.create(
         conn, draft, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
     )
@@ -230,7 +230,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         access_ip_v6=new.accessIPv6,
         auto_disk_config=new.disk_config == "AUTO",
         admin_password=new.adminPass,
-        availability_zone=planned.placement.zone,
+        availability_zone=planned.destination.zone,
         reservation_id=planned.reservation_id,
         launch_index=index,
         metadata=new.metadata,

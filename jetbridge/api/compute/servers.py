@@ -132,10 +132,10 @@ def _list(
 def show(server_id: str, call: ComputeCall) -> Response:
     """Show the details of a server."""
     # Clients poll this route, so it bypasses FastAPI's response validation.
-    return JSONResponse({"server": _shown(call, server_id, server_views.detailed)})
+    return JSONResponse({"server": _server_response(call, server_id, server_views.detailed)})
 
 
-def _shown(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> dict[str, Any]:
+def _server_response(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> dict[str, Any]:
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
         return view(call, server, server_views.related_data(call, conn, [server]))
@@ -164,7 +164,7 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
             db.update(conn, server.uuid, **changes)
 
     call.services.database.write(write)
-    return {"server": _shown(call, server_id, server_views.updated)}
+    return {"server": _server_response(call, server_id, server_views.updated)}
 
 
 @router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])

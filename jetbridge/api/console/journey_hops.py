@@ -107,18 +107,18 @@ def device_models(facts: Facts) -> list[str]:
     return [name for name, is_used in used.items() if is_used]
 
 
-def cause_of(way: Sequence[Step]) -> int | None:
+def cause_of(trace: Sequence[Step]) -> int | None:
     """Return the index of the hop at which a failed request first went wrong."""
-    failed = [at for at, step in enumerate(way) if step.span.error or step.span.what == "build_failed"]
+    failed = [at for at, step in enumerate(trace) if step.span.error or step.span.what == "build_failed"]
     if not failed:
         # The error arose between two calls, so the last hop before the rollback is the closest.
         rollback = (
-            at for at, step in enumerate(way) if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
+            at for at, step in enumerate(trace) if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
         )
-        return max(next(rollback, len(way)) - 1, 0) if way else None
+        return max(next(rollback, len(trace)) - 1, 0) if trace else None
     cause = failed[0]
     for at in failed[1:]:  # an error passes up through the calls that wait for it
-        if way[cause].span.error and way[at].span.parent_id == way[cause].span.span_id:
+        if trace[cause].span.error and trace[at].span.parent_id == trace[cause].span.span_id:
             cause = at
     return cause
 

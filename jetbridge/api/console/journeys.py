@@ -22,19 +22,19 @@ from jetbridge.model.server import Server
 def journey(services: ApiServices, server: Server, request_id: str | None) -> dict[str, Any]:
     """Return the hops of a request, by default of the one that created the server. Raises ``NotFound``."""
     request_id = request_id or server.request_id or ""
-    services.settle_spans()
+    services.flush_spans()
     with services.database.read() as conn:
         history = activity.requests(conn, server=server.uuid)
         request = next((each for each in history if each.request_id == request_id), None)
         if request is None:
             raise NotFound(noun="Request", key=request_id)
-        way = steps(spans.of_requests(conn, [request_id]), server.uuid)
+        trace = steps(spans.of_requests(conn, [request_id]), server.uuid)
         facts = _facts(conn, server, request, history[: history.index(request)])
         reason = _reason(conn, request) if request.outcome == activity.FAILED else None
-    hops = journey_view(request_id, way)["spans"] if way else []
-    cause = cause_of(way) if request.outcome == activity.FAILED else None
+    hops = journey_view(request_id, trace)["spans"] if trace else []
+    cause = cause_of(trace) if request.outcome == activity.FAILED else None
     failed_before = False
-    for index, (hop, step) in enumerate(zip(hops, way, strict=True)):
+    for index, (hop, step) in enumerate(zip(hops, trace, strict=True)):
         title, text = describe(step.span)
         hop.update(title=title, text=text, carried=carried(step.span, facts), checks=checks(step.span, facts))
         hop["undo"] = (failed_before or cause is not None) and is_undo(step.span, request.action, failed_before)
@@ -44,7 +44,7 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
         released = [each for each in facts.devices if _during(each.ended_at, request)]
         view["failure"] = {
             "hop": cause,
-            "reason": (cause is not None and way[cause].span.error) or reason,
+            "reason": (cause is not None and trace[cause].span.error) or reason,
             "undone": [
                 *(hop["title"] for hop in hops if hop["undo"]),
                 *(f"Release {each.model} {each.address} on {each.host}" for each in released),

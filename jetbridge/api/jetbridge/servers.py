@@ -92,18 +92,18 @@ def router(services: ApiServices) -> APIRouter:
     def journey(key: str, context: ContextOf) -> Any:
         """List the requests that involved the server, oldest first, each with its spans."""
         server = find_server(services, context, key, deleted_too=True)
-        services.settle_spans()
+        services.flush_spans()
         with services.database.read() as conn:
             request_ids = {*spans.requests_about(conn, server.uuid), server.request_id or ""}
             found = spans.of_requests(conn, request_ids)
         by_request: dict[str, list[Span]] = {}
         for span in found:
             by_request.setdefault(str(span.request_id), []).append(span)
-        ways = {request_id: steps(crossed, server.uuid) for request_id, crossed in by_request.items()}
+        traces = {request_id: steps(request_spans, server.uuid) for request_id, request_spans in by_request.items()}
         return {
             "server": server.uuid,
             "name": server.display_name,
-            "requests": [journey_view(request_id, way) for request_id, way in ways.items()],
+            "requests": [journey_view(request_id, trace) for request_id, trace in traces.items()],
         }
 
     return routes

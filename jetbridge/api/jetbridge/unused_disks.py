@@ -20,7 +20,7 @@ from jetbridge.model.image import ImageStatus
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
     """With ``host``, only that host's folders."""
     with services.database.read() as conn:
-        found = [*_once_each(lost_disks.listing(conn, host)), *retained(conn, host)]
+        found = [*_deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
     return found if host else [*found, *images(services, context)]
 
 
@@ -33,7 +33,7 @@ def find(services: ApiServices, context: RequestContext, disk_id: str, host: str
     return found[0]
 
 
-def _once_each(disks: list[UnusedDisk]) -> list[UnusedDisk]:
+def _deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
     """Hosts on shared storage report the same folder. Prefer the host of its guest, and most of all a running one."""
     ranked = sorted(disks, key=lambda disk: (disk.guest is not None, disk.guest != "shutoff"))
     chosen = {(disk.storage, disk.id, disk.server): disk for disk in ranked}

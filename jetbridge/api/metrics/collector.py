@@ -62,7 +62,7 @@ class Metrics:
             self._boot_seconds.labels(outcome)
 
     def scrape(self, context: RequestContext) -> bytes:
-        self._services.settle_spans()
+        self._services.flush_spans()
         now = utcnow()
         with self._services.database.read() as conn:
             hosts = inventory.by_host(conn, now, self._services.settings.service_down_time)

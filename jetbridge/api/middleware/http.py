@@ -87,7 +87,7 @@ class _Exchange:
                 raise
             await from_error(self.path, error)(self.scope, self.receive, self._send)
         except ClientDisconnect:
-            self.hop.what = self._what()
+            self.hop.what = self._span_name()
             self.hop.fail("ClientDisconnect")
             logger.info("[%s] the client of %s %s disconnected", self.request_id, self.scope["method"], self.path)
         except Exception:
@@ -133,10 +133,10 @@ class _Exchange:
         hop.attributes["status"] = str(status)
         if status >= 500:
             hop.fail(f"HTTP {status}")
-        hop.what = self._what()
+        hop.what = self._span_name()
         hop.end()
 
-    def _what(self) -> str:
+    def _span_name(self) -> str:
         """Return the method and route template. An unmatched path is not recorded, since it may be private."""
         return f"{self.scope['method']} {route_in(self.path, self.scope.get('route')) or '(no such path)'}"
 

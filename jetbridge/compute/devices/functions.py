@@ -18,6 +18,6 @@ def device_reports(
     only: Container[str] | None = None,
 ) -> Mapping[str, Mapping[str, Any]]:
     """Return the host's PCI functions by address, optionally ``only`` some."""
-    with host.library(context, "node_devices", server_uuid):
+    with host.hypervisor_span(context, "node_devices", server_uuid):
         documents = host.connection.node_devices()
     return {report["address"]: report for report in host_report(documents, host.files, host=host.name, only=only)}

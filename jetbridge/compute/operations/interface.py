@@ -97,7 +97,7 @@ def _take_out(work: NicContext, *, defined: bool = False) -> None:
     host, element = work.host, _element(work, defined=defined)
     if element is not None:
         name = ownership.own_domain(host, work.server)
-        with host.library(work.context, "detach_device", work.server.uuid, domain=name):
+        with host.hypervisor_span(work.context, "detach_device", work.server.uuid, domain=name):
             host.connection.detach_device(name, element, defined=defined)
 
 
@@ -168,7 +168,7 @@ def _plug(work: NicContext) -> NicContext:
         properties = request_specs.get(conn, work.server.uuid).image_properties
     flavor = work.server.flavor
     xml = element_xml(tuned_element(work.guest_nic, stored_settings(flavor, properties), flavor.vcpus))
-    with host.library(work.context, "attach_device", work.server.uuid, domain=name):
+    with host.hypervisor_span(work.context, "attach_device", work.server.uuid, domain=name):
         host.connection.attach_device(name, xml)
     return work
 

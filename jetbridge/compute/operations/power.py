@@ -78,7 +78,7 @@ def set_paused(host: AgentHost, context: RequestContext, server: Server, *, paus
 
     def change() -> None:
         name = ownership.own_domain(host, server)
-        with host.library(context, "pause_domain" if paused else "resume_domain", server.uuid, domain=name):
+        with host.hypervisor_span(context, "pause_domain" if paused else "resume_domain", server.uuid, domain=name):
             (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
 
     _run(host, context, server, "compute_pause_instance" if paused else "compute_unpause_instance", change)
@@ -91,7 +91,7 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
         claim = store.current_claim(host, server.uuid)
         _check_definition(host, context, claim)
         if not hard and _state_of(host, server) == "running":
-            with host.library(context, "reboot_domain", server.uuid, domain=server.domain_name):
+            with host.hypervisor_span(context, "reboot_domain", server.uuid, domain=server.domain_name):
                 host.connection.reboot_domain(ownership.own_domain(host, server))
             return
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
@@ -211,7 +211,7 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
     if (info := running()) is not None:
         stopped = waits.expect(info.name)
         try:
-            with host.library(context, "shutdown_domain", uuid, domain=info.name):
+            with host.hypervisor_span(context, "shutdown_domain", uuid, domain=info.name):
                 host.connection.shutdown_domain(info.name)
             if running() and not stopped.wait(seconds):
                 logger.info(

@@ -76,7 +76,7 @@ def discard(host: AgentHost, context: RequestContext, payload: payloads.DiscardD
                     raise Conflict(f"Guest {info.name} is running on disk {folder}. Add --force to power it off.")
                 ownership.destroy_domain(host, context, owner)
                 ownership.undefine_domain(host, context, owner)
-            with host.library(context, "delete_guest_files", owner, domain=folder):
+            with host.hypervisor_span(context, "delete_guest_files", owner, domain=folder):
                 host.connection.delete_guest_files(folder)
         _forget(host, claim)
 

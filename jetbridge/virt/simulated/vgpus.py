@@ -15,23 +15,23 @@ from jetbridge.virt.vgpus import NO_TYPE, type_file
 
 def available_types(hardware: Hardware, memory: Memory) -> Mapping[str, tuple[tuple[str, int], ...]]:
     """Return the available (type, count) pairs of each parent whose counts changed since boot, by node device name."""
-    created: dict[str, Counter[str]] = {}
+    in_use: dict[str, Counter[str]] = {}
     for mdev in memory.mdevs.values():
         if mdev.active:
-            created.setdefault(mdev.parent, Counter())[mdev.type] += 1
-    if not created:
+            in_use.setdefault(mdev.parent, Counter())[mdev.type] += 1
+    if not in_use:
         return {}
     found = {}
     on_cards: dict[str, Counter[str]] = {}
     for part in hardware.parts.values():
-        if part.node.name in created:
-            on_cards.setdefault(card_of(part), Counter()).update(created[part.node.name])
+        if part.node.name in in_use:
+            on_cards.setdefault(card_of(part), Counter()).update(in_use[part.node.name])
     for part in hardware.parts.values():
         if part.mdev_types and card_of(part) in on_cards:
-            found[part.node.name] = _left(part, created.get(part.node.name, Counter()), on_cards[card_of(part)])
-    for name, types in created.items():
+            found[part.node.name] = _left(part, in_use.get(part.node.name, Counter()), on_cards[card_of(part)])
+    for name, types in in_use.items():
         if name not in found:
-            found[name] = _left_of_real(hardware, name, types)
+            found[name] = _available_of_recorded(hardware, name, types)
     return found
 
 
@@ -74,8 +74,8 @@ def _left(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[
     return tuple(left)
 
 
-def _left_of_real(hardware: Hardware, name: str, created: Counter[str]) -> tuple[tuple[str, int], ...]:
+def _available_of_recorded(hardware: Hardware, name: str, in_use: Counter[str]) -> tuple[tuple[str, int], ...]:
     """Return the available counts of a recorded parent, assuming that its types are independent."""
     documents = [*hardware.others, *(part.document for part in hardware.parts.values() if part.node.name == name)]
     node = next(node for node in map(parse_node_device, documents) if node.name == name)
-    return tuple((kind.id, max(0, kind.available - created[kind.id])) for kind in node.mdev_types)
+    return tuple((kind.id, max(0, kind.available - in_use[kind.id])) for kind in node.mdev_types)

@@ -136,7 +136,10 @@ def test_only_a_server_that_waits_for_a_host_settles_on_one(
     database: Database, changes: dict[str, Any], waits: bool
 ) -> None:
     guest = created(database, server(**changes))
-    assert database.write(lambda conn: servers.settle(conn, guest.uuid, "gpu001", "gpu001.lab", 7, now=NOW)) == waits
+    assert (
+        database.write(lambda conn: servers.place_for_build(conn, guest.uuid, "gpu001", "gpu001.lab", 7, now=NOW))
+        == waits
+    )
     after = load(database, guest.uuid)
     if waits:
         assert (after.host, after.node, after.compute_node_id) == ("gpu001", "gpu001.lab", 7)

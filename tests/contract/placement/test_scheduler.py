@@ -41,7 +41,7 @@ def cloud(tmp_path: Path) -> Iterator[Cloud]:
     cloud.database.close()
 
 
-def reported(cloud: Cloud, placement: RunningPlacement, name: str, gpus: int) -> None:
+def add_host(cloud: Cloud, placement: RunningPlacement, name: str, gpus: int) -> None:
     """Add a host to the database and to Placement, with one provider per GPU."""
     providers = {f"0000:{bus:02x}:00.0": str(uuid4()) for bus in range(1, gpus + 1)}
     devices = [{"address": at, "resource_class": "PGPU", "extra_info": {"rp_uuid": rp}} for at, rp in providers.items()]
@@ -55,7 +55,7 @@ def reported(cloud: Cloud, placement: RunningPlacement, name: str, gpus: int) ->
     cloud.database.write(partial(compute_nodes.set_reported, compute_node_id=node.id))
 
 
-def built(cloud: Cloud, gpus: int, index: int = 0) -> str:
+def building_server(cloud: Cloud, gpus: int, index: int = 0) -> str:
     """Create a building server that requests its GPUs through Placement."""
     wanted = request(gpus)
     groups = tuple(RequestGroup(f"{wanted.request_id}-{at}", {"PGPU": 1}) for at in range(gpus))
@@ -90,7 +90,7 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
 ) -> None:
     """Each host has one device, and neither server has claimed one yet."""
     for name in ("h1", "h2"):
-        reported(cloud, placement, name, gpus=1)
+        add_host(cloud, placement, name, gpus=1)
     meeting = threading.Barrier(2)
 
     def on_event(event: HopEvent) -> None:
@@ -107,7 +107,7 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
 
 def test_two_concurrent_requests_for_one_server_both_get_a_host(cloud: Cloud, placement: RunningPlacement) -> None:
     """The message bus can redeliver a request while the first delivery is being handled."""
-    reported(cloud, placement, "h1", gpus=2)
+    add_host(cloud, placement, "h1", gpus=2)
     meeting = threading.Barrier(2)
 
     def on_event(event: HopEvent) -> None:
@@ -123,8 +123,8 @@ def test_two_concurrent_requests_for_one_server_both_get_a_host(cloud: Cloud, pl
 
 
 def test_a_failed_request_leaves_no_pending_reservation(cloud: Cloud, placement: RunningPlacement) -> None:
-    reported(cloud, placement, "h1", gpus=1)
-    reported(cloud, placement, "h2", gpus=2)
+    add_host(cloud, placement, "h1", gpus=1)
+    add_host(cloud, placement, "h2", gpus=2)
     transport = transport_of(placement)
     scheduler = scheduler_of(cloud, transport)
     with socket.create_server(("127.0.0.1", 0)) as taken:
@@ -138,8 +138,8 @@ def test_a_failed_request_leaves_no_pending_reservation(cloud: Cloud, placement:
 
 
 def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, placement: RunningPlacement) -> None:
-    reported(cloud, placement, "h1", gpus=1)
-    reported(cloud, placement, "h2", gpus=2)
+    add_host(cloud, placement, "h1", gpus=1)
+    add_host(cloud, placement, "h2", gpus=2)
     scheduler = scheduler_of(cloud, transport_of(placement))
     with pytest.raises(NoValidHost):
         scheduler.select(CONTEXT, [cloud.server(spec(request(2)), index) for index in range(2)])
@@ -149,9 +149,9 @@ def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, placement:
 
 def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, placement: RunningPlacement) -> None:
     """The allocation remains if the host never began the build or the claim failed."""
-    reported(cloud, placement, "h1", gpus=3)
+    add_host(cloud, placement, "h1", gpus=3)
     scheduler = scheduler_of(cloud, transport_of(placement))
-    server_uuid = built(cloud, gpus=2)
+    server_uuid = building_server(cloud, gpus=2)
     for _ in range(2):
         (hosts,) = scheduler.select(CONTEXT, [server_uuid])
         assert hosts[0].host == "h1"
@@ -160,19 +160,19 @@ def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, placeme
 
 def test_a_refusal_names_the_failed_server_and_counts_pending_builds(cloud: Cloud, placement: RunningPlacement) -> None:
     for name in ("h1", "h2"):
-        reported(cloud, placement, name, gpus=1)
+        add_host(cloud, placement, name, gpus=1)
     scheduler = scheduler_of(cloud, transport_of(placement))
-    scheduler.select(CONTEXT, [built(cloud, gpus=1)])
-    on_event = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server with pending builds counted"
-    with pytest.raises(NoValidHost, match=on_event):
-        scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
+    scheduler.select(CONTEXT, [building_server(cloud, gpus=1)])
+    message = r"For server 2 of 2 in the request: .*the host has no free device.* 1 server with pending builds counted"
+    with pytest.raises(NoValidHost, match=message):
+        scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
 
 
 def test_a_multi_server_request_that_does_not_fit_never_calls_placement(
     cloud: Cloud, placement: RunningPlacement
 ) -> None:
     """Allocations written for it would block other requests until they were deleted."""
-    reported(cloud, placement, "h1", gpus=2)
+    add_host(cloud, placement, "h1", gpus=2)
     written: list[str] = []
 
     def on_event(event: HopEvent) -> None:
@@ -180,17 +180,17 @@ def test_a_multi_server_request_that_does_not_fit_never_calls_placement(
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     with pytest.raises(NoValidHost):
-        scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(3)])
+        scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(3)])
     assert written == []
-    scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
+    scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
     assert sum(each.startswith("PUT /allocations") for each in written) == 2
 
 
 def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocation(
     cloud: Cloud, placement: RunningPlacement
 ) -> None:
-    reported(cloud, placement, "h1", gpus=2)
-    reported(cloud, placement, "h2", gpus=3)
+    add_host(cloud, placement, "h1", gpus=2)
+    add_host(cloud, placement, "h2", gpus=3)
     others: list[str] = []
 
     def on_event(event: HopEvent) -> None:
@@ -200,8 +200,8 @@ def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocati
                 others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0][0].host).result(TOGETHER_SECONDS)
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
-    alone = built(cloud, gpus=1)
-    chosen = scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
+    alone = building_server(cloud, gpus=1)
+    chosen = scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
     assert [hosts[0].host for hosts in chosen] == ["h1", "h1"]
     assert others == ["h2"]
 
@@ -217,7 +217,7 @@ def allocate_to_other_consumer(cloud: Cloud, placement: RunningPlacement, addres
 
 def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud, placement: RunningPlacement) -> None:
     """The first server was counted against its preferred device, which was not free in Placement at that time."""
-    reported(cloud, placement, "h1", gpus=3)
+    add_host(cloud, placement, "h1", gpus=3)
     holder = allocate_to_other_consumer(cloud, placement, "0000:01:00.0")
     others: list[list[str]] = []
 
@@ -230,7 +230,7 @@ def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud
             others[0] = [hosts[0].host for hosts in chosen]
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
-    first, two = built(cloud, gpus=1), [built(cloud, 1, index) for index in range(2)]
+    first, two = building_server(cloud, gpus=1), [building_server(cloud, 1, index) for index in range(2)]
     scheduler.select(CONTEXT, [first])
     assert others == [["h1", "h1"]]
 
@@ -239,7 +239,7 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
     cloud: Cloud, placement: RunningPlacement
 ) -> None:
     """Placement accepts the first of two servers and refuses the second, whose device has another consumer."""
-    reported(cloud, placement, "h1", gpus=2)
+    add_host(cloud, placement, "h1", gpus=2)
     allocate_to_other_consumer(cloud, placement, "0000:01:00.0")
     with ThreadPoolExecutor(1) as pool:
         alone: list[Future[str]] = []
@@ -251,7 +251,7 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
                     alone[0].result(1)  # by now it has failed or is waiting
 
         scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
-        single = built(cloud, gpus=1)
+        single = building_server(cloud, gpus=1)
         with pytest.raises(NoValidHost):
-            scheduler.select(CONTEXT, [built(cloud, 1, index) for index in range(2)])
+            scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
         assert alone[0].result(TOGETHER_SECONDS) == "h1"

@@ -16,7 +16,7 @@ from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_accelerator_app
 from jetbridge.api.middleware.auth import Authenticator
-from jetbridge.conductor.accelerators import drop_strays
+from jetbridge.conductor.accelerators import drop_orphaned_arqs
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, compute_nodes, operations, server_arqs, servers
 from jetbridge.db.clock import utcnow
@@ -116,8 +116,8 @@ def test_drop_keeps_requests_until_the_guest_is_gone(harness: Harness) -> None:
     one, two = harness.providers
     harness.bindings.bind(server, "gpu1", {"device_profile_0": [one], "device_profile_1": [two]})
     assert row.arq_uuid is not None
-    given = row.arq_uuid
-    harness.database.write(lambda conn: server_arqs.note_attached(conn, given, "PCI", {}, new_id(), None))
+    arq_uuid = row.arq_uuid
+    harness.database.write(lambda conn: server_arqs.note_attached(conn, arq_uuid, "PCI", {}, new_id(), None))
     assert not harness.bindings.drop(server)
     assert {arq.state.value for arq in harness.service.list(OWNER)} == {"Bound"}
     harness.bindings.guest_gone(server)
@@ -261,5 +261,5 @@ def test_only_requests_without_a_build_or_host_are_dropped_as_orphans(harness: H
         operations.start(conn, built, "conductor", now=utcnow())
 
     harness.database.write(write)
-    assert drop_strays(harness.database, harness.bindings) == 1
+    assert drop_orphaned_arqs(harness.database, harness.bindings) == 1
     assert {row.instance_uuid for row in harness.rows()} == {built, placed, on_host}

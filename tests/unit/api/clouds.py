@@ -142,7 +142,7 @@ class Cloud:
         assert response.status_code == 202, response.text
         return str(response.json()["server"]["id"])
 
-    def become(self, server_id: str, **changes: Any) -> None:
+    def update_server(self, server_id: str, **changes: Any) -> None:
         """Update the server's row, as its agent would."""
         typed: Changes = {**changes}  # type: ignore[typeddict-item]
         assert self.database.write(lambda conn: servers.update(conn, server_id, **typed))
@@ -153,7 +153,7 @@ class Cloud:
             placed = servers.get(conn, server_id).host
         if placed is None:
             self.database.write(lambda conn: place(conn, server_id, host, node.id))
-        self.become(
+        self.update_server(
             server_id,
             vm_state=VmState.ACTIVE,
             task_state=None,

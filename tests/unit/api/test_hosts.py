@@ -189,8 +189,8 @@ def test_there_are_no_limits_by_default(cloud: Cloud) -> None:
 def test_usage_is_by_the_hours_between_launch_and_end(cloud: Cloud) -> None:
     cloud.flavor("f", ram=1024, vcpus=3, disk=7)
     kept, gone, _never_launched = (cloud.booted("f") for _ in range(3))
-    cloud.become(kept, launched_at=datetime(2026, 1, 1, 12))
-    cloud.become(gone, launched_at=datetime(2026, 1, 1, 9))
+    cloud.update_server(kept, launched_at=datetime(2026, 1, 1, 12))
+    cloud.update_server(gone, launched_at=datetime(2026, 1, 1, 9))
     cloud.database.write(lambda conn: servers.soft_delete(conn, gone, now=datetime(2026, 1, 1, 14)))
 
     def usage_between(start: int, end: int, **more: str) -> dict[str, Any]:

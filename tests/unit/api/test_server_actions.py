@@ -40,7 +40,7 @@ def running(cloud: Cloud) -> str:
 def test_an_action_sets_the_task_and_is_cast_to_the_host(
     cloud: Cloud, running: str, body: Any, before: VmState, method: str, task: str, payload: dict[str, Any]
 ) -> None:
-    cloud.become(running, vm_state=before)
+    cloud.update_server(running, vm_state=before)
     response = act(cloud, running, body)
     assert (response.status_code, response.content) == (202, b"")
     assert cloud.inbox.wait(method) == [{"server_uuid": running, **payload}]
@@ -67,7 +67,7 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
 def test_an_action_in_the_wrong_state_is_409(
     cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, expected: str
 ) -> None:
-    cloud.become(running, vm_state=vm_state, task_state=task_state)
+    cloud.update_server(running, vm_state=vm_state, task_state=task_state)
     response = act(cloud, running, body)
     assert response.status_code == 409
     assert "conflictingRequest" in response.json()
@@ -75,14 +75,14 @@ def test_an_action_in_the_wrong_state_is_409(
 
 
 def test_a_hard_reboot_is_allowed_during_a_soft_reboot(cloud: Cloud, running: str) -> None:
-    cloud.become(running, task_state=TaskState.REBOOTING)
+    cloud.update_server(running, task_state=TaskState.REBOOTING)
     assert act(cloud, running, {"reboot": {"type": "HARD"}}).status_code == 202
 
 
 def test_a_server_that_never_had_a_host_can_only_be_deleted(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
-    cloud.become(server_id, vm_state=VmState.ERROR, task_state=None)
+    cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
     for body in ({"os-stop": None}, {"reboot": {"type": "HARD"}}):
         assert act(cloud, server_id, body).status_code == 409
     assert act(cloud, server_id, {"os-getConsoleOutput": {}}).status_code == 409

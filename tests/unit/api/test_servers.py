@@ -66,7 +66,7 @@ def test_an_error_shows_its_fault(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
     text = "No valid host was found. PciPassthroughFilter: 2 hosts: no free device."
-    cloud.become(server_id, vm_state=VmState.ERROR, task_state=None)
+    cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
     cloud.database.write(lambda conn: faults.add(conn, server_id, 500, text, details="host by host"))
     for path in (f"/servers/{server_id}", "/servers/detail"):
         body = cloud.get(path).json()
@@ -129,7 +129,7 @@ def test_servers_can_be_filtered_by_status(
 ) -> None:
     cloud.flavor()
     server_id = cloud.booted()
-    cloud.become(server_id, vm_state=vm_state, task_state=task_state)
+    cloud.update_server(server_id, vm_state=vm_state, task_state=task_state)
     assert cloud.get(f"/servers/{server_id}").json()["server"]["status"] == status
     assert names(cloud, f"?status={status}") == ["web"]
     for other in {"BUILD", "ACTIVE", "REBOOT", "HARD_REBOOT", "SHUTOFF", "ERROR"} - {status}:
@@ -283,7 +283,7 @@ def test_only_admins_see_the_details_of_an_internal_fault(tmp_path: Path) -> Non
         body = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
         created = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
         server_id = created.json()["server"]["id"]
-        cloud.become(server_id, vm_state=VmState.ERROR, task_state=None)
+        cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
         cloud.database.write(lambda conn: faults.add(conn, server_id, 500, "m", details="gpu001: secret"))
         assert "secret" not in cloud.get(f"/servers/{server_id}", headers=alice).text
         assert "secret" in cloud.get(f"/servers/{server_id}", headers=admin).text

@@ -53,7 +53,9 @@ def test_help_shows_placeholders_instead_of_python_types(
     assert "<" not in options.replace("SERVER      <str>", "")
     assert "list[" not in options
     if command == ["up"]:
-        assert all(words in " ".join(shown.split()) for words in ("--config-file FILE", "--state-dir FOLDER"))
+        assert all(
+            expected_text in " ".join(shown.split()) for expected_text in ("--config-file FILE", "--state-dir FOLDER")
+        )
 
 
 @pytest.mark.parametrize("command", [["xml"], ["sql"], ["devices", "--host"], ["up", "--fleet"]], ids=" ".join)
@@ -69,7 +71,7 @@ def test_every_command_but_up_has_json(command: list[str], capsys: pytest.Captur
 
 
 @pytest.mark.parametrize(
-    ("arguments", "words"),
+    ("arguments", "expected_text"),
     [
         (["frobnicate"], "frobnicate"),
         (["devices", "--bogus"], "--bogus"),
@@ -81,13 +83,13 @@ def test_every_command_but_up_has_json(command: list[str], capsys: pytest.Captur
     ],
 )
 def test_a_usage_error_prints_one_line_and_exits_with_2(
-    arguments: list[str], words: str, capsys: pytest.CaptureFixture[str]
+    arguments: list[str], expected_text: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(arguments) == 2
     captured = capsys.readouterr()
     assert captured.out == ""
     assert captured.err.startswith("error: ")
-    assert words in captured.err
+    assert expected_text in captured.err
     assert "--help" in captured.err
     assert captured.err.count("\n") == 1
 
@@ -141,12 +143,12 @@ def test_templates_are_listed(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("content", "words"),
+    ("content", "expected_text"),
     [(None, "can't be read"), ("hosts: []", "hosts is empty"), ("hosts: [{name: g, hardwear: [t4x4]}]", "hardwear")],
 )
 @pytest.mark.parametrize("command", ["up", "demo"])
 def test_an_invalid_fleet_file_is_reported_without_a_traceback(
-    command: str, content: str | None, words: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    command: str, content: str | None, expected_text: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = tmp_path / "fleet.yaml"
     if content is not None:
@@ -154,7 +156,7 @@ def test_an_invalid_fleet_file_is_reported_without_a_traceback(
     assert run([command, "--fleet", str(path)]) == 1
     error = capsys.readouterr().err
     assert error.startswith(f"error: Fleet file {path}")
-    assert words in error
+    assert expected_text in error
 
 
 def in_python(code: str) -> str:

@@ -42,8 +42,8 @@ def test_a_device_of_another_type_is_no_target() -> None:
 def test_alias_made_of_a_pool_matches_that_pool(dev_type: DeviceType) -> None:
     import json
 
-    created = parse_aliases([json.dumps(alias_of_pool(pool(dev_type=dev_type)))])
-    assert find_target(created, {"h": [pool(dev_type=dev_type)]}) is not None
+    aliases = parse_aliases([json.dumps(alias_of_pool(pool(dev_type=dev_type)))])
+    assert find_target(aliases, {"h": [pool(dev_type=dev_type)]}) is not None
 
 
 def test_devices_for_ports_only_get_no_alias() -> None:

@@ -73,10 +73,10 @@ class Harness:
 @pytest.fixture
 def harness(bench: MakeBench) -> Iterator[Harness]:
     """Create a server with two ARQs. The fake Cyborg returns the contents of ``arqs``."""
-    created = bench(
+    test_bench = bench(
         devices=[CARD, {**CARD, "address": "0000:02:00.0"}], device_spec=[], settings=Settings(arq_binding_timeout=30)
     )
-    server = created.server(flavor=FLAVOR)
+    server = test_bench.server(flavor=FLAVOR)
     with fake_cyborg() as cyborg:
         uuids = [str(uuid.uuid4()) for _ in range(2)]
         second = {"domain": "0000", "bus": "2", "device": "0", "function": "0"}
@@ -85,8 +85,8 @@ def harness(bench: MakeBench) -> Iterator[Harness]:
             ServerArq(server.uuid, 1, "infer", "p", f"device_profile_{index}", None, each, "h1", "rp")
             for index, each in enumerate(uuids)
         ]
-        created.host.database.write(lambda conn: server_arqs.insert(conn, rows))
-        harness = Harness(created, cyborg, replace(created.host, accelerator_client=cyborg.client), server, found)
+        test_bench.host.database.write(lambda conn: server_arqs.insert(conn, rows))
+        harness = Harness(test_bench, cyborg, replace(test_bench.host, accelerator_client=cyborg.client), server, found)
         cyborg.answer = lambda request: (200, {"arqs": harness.arqs}) if request.method == "GET" else (204, "")
         yield harness
 

@@ -71,59 +71,59 @@ def condition(bench: Bench) -> Condition:
 
 
 def test_a_device_is_available_again_after_the_cleaner_succeeds(bench: MakeBench, tmp_path: Path) -> None:
-    created = with_released_device(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
-    assert condition(created) is Condition.CLEANING
+    harness = with_released_device(bench, script(tmp_path, f'echo "wiped $@" | tee -a {tmp_path}/log') + " --full")
+    assert condition(harness) is Condition.CLEANING
     pool, notified = ManualPool(), list[str]()
-    cleaning.clean_waiting(created.host, pool, lambda: notified.append("changed"))
-    cleaning.clean_waiting(created.host, pool, lambda: notified.append("changed"))
+    cleaning.clean_waiting(harness.host, pool, lambda: notified.append("changed"))
+    cleaning.clean_waiting(harness.host, pool, lambda: notified.append("changed"))
     assert len(pool.tasks) == 1, "it runs already"
-    assert (last_cleaning(created).state, last_cleaning(created).owner, last_cleaning(created).command) == (
+    assert (last_cleaning(harness).state, last_cleaning(harness).owner, last_cleaning(harness).command) == (
         "running",
         "test",
         f"{tmp_path}/wipe --full",
     )
-    assert condition(created) is Condition.CLEANING
+    assert condition(harness) is Condition.CLEANING
     pool.tasks.pop()()
     assert (tmp_path / "log").read_text() == f"wiped --full {ADDRESS}\n"
-    assert (last_cleaning(created).state, last_cleaning(created).exit_code, last_cleaning(created).output) == (
+    assert (last_cleaning(harness).state, last_cleaning(harness).exit_code, last_cleaning(harness).output) == (
         "done",
         0,
         f"wiped --full {ADDRESS}",
     )
-    assert condition(created) is Condition.OK
+    assert condition(harness) is Condition.OK
     assert notified == ["changed"]
-    cleaning.clean_waiting(created.host, pool, lambda: None)
+    cleaning.clean_waiting(harness.host, pool, lambda: None)
     assert pool.tasks == []
 
 
 def test_a_failed_cleaner_keeps_the_device_unavailable_until_it_is_rerun(
     bench: MakeBench, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    created = with_released_device(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
-    cleaning.clean_waiting(created.host, run_now, lambda: None)
-    found = last_cleaning(created)
+    harness = with_released_device(bench, script(tmp_path, "seq 100; echo cannot reset >&2; exit 3"))
+    cleaning.clean_waiting(harness.host, run_now, lambda: None)
+    found = last_cleaning(harness)
     assert (found.state, found.exit_code, found.reason) == ("failed", 3, "the cleaner ended with exit code 3")
     assert found.output is not None
     assert found.output.splitlines()[-1] == "cannot reset"
     assert len(found.output.splitlines()) == 20
     assert f"jetbridge devices clean h1 {ADDRESS}" in caplog.text
     # The cleaner is not retried automatically, and the device stays unavailable.
-    cleaning.clean_waiting(created.host, lambda work: pytest.fail("it failed"), lambda: None)
-    assert condition(created) is Condition.CLEANING
+    cleaning.clean_waiting(harness.host, lambda work: pytest.fail("it failed"), lambda: None)
+    assert condition(harness) is Condition.CLEANING
     script(tmp_path, "exit 0")
-    assert cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=False) == "running"
-    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
+    assert cleaning.clean(harness.host, ADDRESS, run_now, lambda: None, by_hand=False) == "running"
+    assert (last_cleaning(harness).state, condition(harness)) == ("done", Condition.OK)
 
 
 @pytest.mark.parametrize("by_hand", [True, False])
 def test_an_operator_can_mark_a_device_clean(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
     """This works with ``by_hand``, or when the host has no cleaner."""
-    created = with_released_device(bench, script(tmp_path, "exit 1"))
-    cleaning.clean_waiting(created.host, run_now, lambda: None)
-    host = created.host if by_hand else replace(created.host, settings=replace(created.host.settings, pci_cleaner=None))
+    harness = with_released_device(bench, script(tmp_path, "exit 1"))
+    cleaning.clean_waiting(harness.host, run_now, lambda: None)
+    host = harness.host if by_hand else replace(harness.host, settings=replace(harness.host.settings, pci_cleaner=None))
     notified: list[str] = []
     assert cleaning.clean(host, ADDRESS, run_now, lambda: notified.append("changed"), by_hand=by_hand) == "done"
-    assert (last_cleaning(created).state, last_cleaning(created).owner, condition(created)) == (
+    assert (last_cleaning(harness).state, last_cleaning(harness).owner, condition(harness)) == (
         "done",
         None,
         Condition.OK,
@@ -134,33 +134,33 @@ def test_an_operator_can_mark_a_device_clean(bench: MakeBench, tmp_path: Path, b
 
 
 def test_cleaning_an_unknown_owned_or_already_cleaning_device_is_refused(bench: MakeBench, tmp_path: Path) -> None:
-    created = with_released_device(bench, script(tmp_path, "exit 0"))
+    harness = with_released_device(bench, script(tmp_path, "exit 0"))
     with pytest.raises(NotFound, match=r"0000:99:00\.0 of host h1"):
-        cleaning.clean(created.host, "0000:99:00.0", run_now, lambda: None, by_hand=True)
-    cleaning.clean_waiting(created.host, lambda work: None, lambda: None)
+        cleaning.clean(harness.host, "0000:99:00.0", run_now, lambda: None, by_hand=True)
+    cleaning.clean_waiting(harness.host, lambda work: None, lambda: None)
     for by_hand in (True, False):
         with pytest.raises(Conflict, match="is being cleaned"):
-            cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
-    cleaning.resume(created.host, (), starting=True)
-    cleaning.clean_waiting(created.host, run_now, lambda: None)
-    owner = created.server(request())
-    tracker.claim(created.host, CONTEXT, owner.uuid, created.selection())
+            cleaning.clean(harness.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
+    cleaning.resume(harness.host, (), starting=True)
+    cleaning.clean_waiting(harness.host, run_now, lambda: None)
+    owner = harness.server(request())
+    tracker.claim(harness.host, CONTEXT, owner.uuid, harness.selection())
     with pytest.raises(Conflict, match=owner.uuid):
-        cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=True)
+        cleaning.clean(harness.host, ADDRESS, run_now, lambda: None, by_hand=True)
 
 
 def test_without_a_cleaner_a_released_device_is_available_at_once(bench: MakeBench) -> None:
-    created = with_released_device(bench, None)
-    assert condition(created) is Condition.OK
-    cleaning.clean_waiting(created.host, lambda work: pytest.fail("there is none"), lambda: None)
+    harness = with_released_device(bench, None)
+    assert condition(harness) is Condition.OK
+    cleaning.clean_waiting(harness.host, lambda work: pytest.fail("there is none"), lambda: None)
 
 
 def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp_path: Path) -> None:
-    created = with_released_device(bench, script(tmp_path, "exit 0"))
-    cleaning.clean_waiting(created.host, lambda work: None, lambda: None)
+    harness = with_released_device(bench, script(tmp_path, "exit 0"))
+    cleaning.clean_waiting(harness.host, lambda work: None, lambda: None)
     # The dead process's cleaner is still running.
-    with created.host.database.read() as conn:
-        mark = f"{compute_nodes.get(conn, created.node_id).uuid}/{last_cleaning(created).id}"
+    with harness.host.database.read() as conn:
+        mark = f"{compute_nodes.get(conn, harness.node_id).uuid}/{last_cleaning(harness).id}"
     with subprocess.Popen(
         [sys.executable, "-c", "print(flush=True); input()"],
         stdin=subprocess.PIPE,
@@ -170,13 +170,13 @@ def test_the_cleaner_of_a_dead_process_is_killed_and_rerun(bench: MakeBench, tmp
         assert left.stdout is not None
         left.stdout.readline()  # until the child has started, /proc may show an empty environment
         # A cleaning whose owner is still alive is left alone.
-        cleaning.resume(created.host, ("somebody else",), starting=False)
-        assert last_cleaning(created).state == "running"
-        cleaning.resume(replace(created.host, owner="new"), ("test",), starting=False)
+        cleaning.resume(harness.host, ("somebody else",), starting=False)
+        assert last_cleaning(harness).state == "running"
+        cleaning.resume(replace(harness.host, owner="new"), ("test",), starting=False)
         assert left.wait(30) == -signal.SIGKILL
-    assert (last_cleaning(created).state, condition(created)) == ("cut", Condition.CLEANING)
-    cleaning.clean_waiting(created.host, run_now, lambda: None)
-    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
+    assert (last_cleaning(harness).state, condition(harness)) == ("cut", Condition.CLEANING)
+    cleaning.clean_waiting(harness.host, run_now, lambda: None)
+    assert (last_cleaning(harness).state, condition(harness)) == ("done", Condition.OK)
 
 
 def test_a_cleaning_whose_result_could_not_be_stored_is_rerun(bench: MakeBench, tmp_path: Path) -> None:
@@ -226,26 +226,26 @@ def test_nul_bytes_in_cleaner_output_are_replaced(tmp_path: Path) -> None:
 
 def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path: Path) -> None:
     """The interruption is not a failure of the device, and the next start cleans it."""
-    created = with_released_device(
+    harness = with_released_device(
         bench, script(tmp_path, f"cd {tmp_path}; echo begun >> log; touch running; test -e quick || sleep 50")
     )
     pool = ManualPool()
-    cleaning.clean_waiting(created.host, pool, lambda: None)
+    cleaning.clean_waiting(harness.host, pool, lambda: None)
     thread = threading.Thread(target=pool.tasks.pop())
     thread.start()
     end = time.monotonic() + 30
     while not (tmp_path / "running").exists():
         assert time.monotonic() < end
         time.sleep(0.01)
-    created.host.stopping.set()
+    harness.host.stopping.set()
     thread.join(30)
     assert not thread.is_alive()
-    assert (last_cleaning(created).state, condition(created)) == ("cut", Condition.CLEANING)
+    assert (last_cleaning(harness).state, condition(harness)) == ("cut", Condition.CLEANING)
     (tmp_path / "quick").touch()
-    started = replace(created.host, stopping=threading.Event())
+    started = replace(harness.host, stopping=threading.Event())
     cleaning.resume(started, (), starting=True)
     cleaning.clean_waiting(started, run_now, lambda: None)
-    assert (last_cleaning(created).state, condition(created)) == ("done", Condition.OK)
+    assert (last_cleaning(harness).state, condition(harness)) == ("done", Condition.OK)
     assert (tmp_path / "log").read_text() == "begun\nbegun\n"
 
 
@@ -276,27 +276,27 @@ def test_a_cleaned_vf_leaves_its_siblings_alone(bench: MakeBench, tmp_path: Path
         "product_id": "1521",
         "pf": {"vfs": 2, "max_vfs": 2, "vf_product_id": "1520"},
     }
-    created = bench(devices=[nic], device_spec=[{"vendor_id": "8086", "product_id": "1520"}])
-    created = Bench(
-        replace(created.host, settings=replace(created.host.settings, pci_cleaner=script(tmp_path, "exit 0"))),
-        created.folder,
+    harness = bench(devices=[nic], device_spec=[{"vendor_id": "8086", "product_id": "1520"}])
+    harness = Bench(
+        replace(harness.host, settings=replace(harness.host.settings, pci_cleaner=script(tmp_path, "exit 0"))),
+        harness.folder,
     )
-    server = created.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
-    (claimed,) = tracker.claim(created.host, CONTEXT, server.uuid, created.selection()).devices
-    tracker.release(created.host, CONTEXT, server.uuid, created.node_id)
-    found = {address: (each.status, each.condition) for address, each in created.devices().items()}
+    server = harness.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
+    (claimed,) = tracker.claim(harness.host, CONTEXT, server.uuid, harness.selection()).devices
+    tracker.release(harness.host, CONTEXT, server.uuid, harness.node_id)
+    found = {address: (each.status, each.condition) for address, each in harness.devices().items()}
     assert found.pop(claimed.address) == (Status.AVAILABLE, Condition.CLEANING)
     assert list(found.values()) == [(Status.AVAILABLE, Condition.OK)]
-    cleaning.clean_waiting(created.host, run_now, lambda: None)
-    assert created.devices()[claimed.address].condition is Condition.OK
+    cleaning.clean_waiting(harness.host, run_now, lambda: None)
+    assert harness.devices()[claimed.address].condition is Condition.OK
 
 
 @pytest.mark.parametrize("by_hand", [False, True])
 def test_the_record_names_the_server_that_had_the_device(bench: MakeBench, tmp_path: Path, by_hand: bool) -> None:
-    created = with_released_device(bench, script(tmp_path, "true"))
-    with created.host.database.read() as conn:
-        server = used_devices.of_node(conn, created.node_id)[ADDRESS].instance_uuid
+    harness = with_released_device(bench, script(tmp_path, "true"))
+    with harness.host.database.read() as conn:
+        server = used_devices.of_node(conn, harness.node_id)[ADDRESS].instance_uuid
     assert len(server) == 36
-    cleaning.clean(created.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
-    assert last_cleaning(created).instance_uuid == server
-    assert condition(created) is Condition.OK
+    cleaning.clean(harness.host, ADDRESS, run_now, lambda: None, by_hand=by_hand)
+    assert last_cleaning(harness).instance_uuid == server
+    assert condition(harness) is Condition.OK

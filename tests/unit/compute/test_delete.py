@@ -26,31 +26,31 @@ def delete(bench: Bench, uuid: str) -> list[Any]:
 
 
 def test_deleting_a_local_server_removes_its_row_and_frees_its_device(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    server = created.server(request())
-    tracker.claim(created.host, CONTEXT, server.uuid, created.selection())
-    assert delete(created, server.uuid) == []
-    with created.host.database.read() as conn:
+    harness = bench(devices=[GPU])
+    server = harness.server(request())
+    tracker.claim(harness.host, CONTEXT, server.uuid, harness.selection())
+    assert delete(harness, server.uuid) == []
+    with harness.host.database.read() as conn:
         assert servers.get_many(conn, [server.uuid]) == {}
-    assert [device.status for device in created.devices().values()] == [Status.AVAILABLE]
+    assert [device.status for device in harness.devices().values()] == [Status.AVAILABLE]
 
 
 def test_a_server_without_a_host_is_deleted_by_the_receiving_agent(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    server = created.server(request())
-    assert delete(created, server.uuid) == []
-    with created.host.database.read() as conn:
+    harness = bench(devices=[GPU])
+    server = harness.server(request())
+    assert delete(harness, server.uuid) == []
+    with harness.host.database.read() as conn:
         assert servers.get_many(conn, [server.uuid]) == {}
 
 
 def test_the_delete_of_a_server_on_another_host_is_forwarded(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    server = created.server(request())
-    created.host.database.write(lambda conn: servers.place(conn, server.uuid, "other", "other", created.node_id + 1))
-    assert delete(created, server.uuid) == [{"server_uuid": server.uuid}]
-    assert created.get(server).host == "other"
+    harness = bench(devices=[GPU])
+    server = harness.server(request())
+    harness.host.database.write(lambda conn: servers.place(conn, server.uuid, "other", "other", harness.node_id + 1))
+    assert delete(harness, server.uuid) == [{"server_uuid": server.uuid}]
+    assert harness.get(server).host == "other"
 
 
 def test_the_delete_of_an_unknown_server_is_not_forwarded(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    assert delete(created, "gone") == []
+    harness = bench(devices=[GPU])
+    assert delete(harness, "gone") == []

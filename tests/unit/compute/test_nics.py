@@ -51,11 +51,11 @@ def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
 def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
     bench: MakeBench, caplog: pytest.LogCaptureFixture, more: dict[str, Any], mac: str, warns: bool
 ) -> None:
-    created = bench(devices=[{**CARD, **more}], device_spec=SPEC)
-    host, server, ports = created.host, created.server(), EmbeddedPorts(created.host.database)
+    harness = bench(devices=[{**CARD, **more}], device_spec=SPEC)
+    host, server, ports = harness.host, harness.server(), EmbeddedPorts(harness.host.database)
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     port = ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT_PHYSICAL))
-    wanted, device = nic(host, server, port), created.devices()["0000:b1:00.0"]
+    wanted, device = nic(host, server, port), harness.devices()["0000:b1:00.0"]
     guest = bind_port(host, CONTEXT, server, wanted, function_of(host, wanted, device))
     assert (guest.address, guest.mac, ports.port("p1").mac) == ("0000:b1:00.0", mac, mac)
     assert ports.port("p1").profile.get("device_mac_address") == (None if warns else mac)
@@ -66,15 +66,15 @@ def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
 
 
 def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: MakeBench) -> None:
-    created = bench(devices=[], device_spec=[])
-    host, waiting, ports = created.host, created.server(), EmbeddedPorts(created.host.database)
-    active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": created.node_id}
+    harness = bench(devices=[], device_spec=[])
+    host, waiting, ports = harness.host, harness.server(), EmbeddedPorts(harness.host.database)
+    active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": harness.node_id}
     host.database.write(lambda conn: servers.update(conn, waiting.uuid, **active))
-    host.database.write(lambda conn: place(conn, waiting.uuid, "h1", created.node_id))
+    host.database.write(lambda conn: place(conn, waiting.uuid, "h1", harness.node_id))
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
     with pytest.raises(InterfaceAttachPciClaimFailed, match=f"attached to server {waiting.uuid}") as refusal:
-        attach_interface(host, CONTEXT, created.get(waiting), NicRequest(port="p1"))
+        attach_interface(host, CONTEXT, harness.get(waiting), NicRequest(port="p1"))
     assert refusal.value.http_status == 400
     assert ports.port("p1").device_id == ""
     with host.database.read() as conn:
@@ -98,11 +98,11 @@ def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[
 def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
-    created = bench(devices=[])
-    host = replace(created.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    harness = bench(devices=[])
+    host = replace(harness.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
     log_changed_ports(host)
     assert service[0].asked == [], "a host without ports sends no request"
-    first, second = created.server(), created.server()
+    first, second = harness.server(), harness.server()
     bound(host, first, service[0], "direct")
     changes = bound(host, first, service[0], "direct")
     unserved = bound(host, second, service[0], "vdpa")
@@ -120,9 +120,9 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
 def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
-    created = bench(devices=[])
-    host = replace(created.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
-    bound(host, created.server(), service[0], "direct")
+    harness = bench(devices=[])
+    host = replace(harness.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    bound(host, harness.server(), service[0], "direct")
     service[0].refusing = 403
     log_changed_ports(host)
     (warns,) = warnings_logged(caplog)

@@ -38,20 +38,20 @@ def states(made: Bench, server: Server) -> list[str]:
 
 
 def test_an_abandoned_build_is_failed_and_its_device_freed(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    server, _ = claimed_build(created)
-    reconcile(created.host)
-    assert states(created, server) == ["failed"]
-    assert [device.instance_uuid for device in created.devices().values()] == [None]
+    harness = bench(devices=[GPU])
+    server, _ = claimed_build(harness)
+    reconcile(harness.host)
+    assert states(harness, server) == ["failed"]
+    assert [device.instance_uuid for device in harness.devices().values()] == [None]
 
 
 def test_a_build_returned_to_the_conductor_is_left_running(bench: MakeBench) -> None:
     """The conductor is about to reschedule it. Failing it here would cause an ERROR although other hosts are free."""
-    created = bench(devices=[GPU])
-    server, build_id = claimed_build(created)
-    created.host.database.write(lambda conn: operations.return_build(conn, build_id, created.host.name))
-    reconcile(created.host)
-    assert states(created, server) == ["running"]
+    harness = bench(devices=[GPU])
+    server, build_id = claimed_build(harness)
+    harness.host.database.write(lambda conn: operations.return_build(conn, build_id, harness.host.name))
+    reconcile(harness.host)
+    assert states(harness, server) == ["running"]
 
 
 class LocksFreedOnAttempt(ServerLocks):
@@ -69,16 +69,16 @@ class LocksFreedOnAttempt(ServerLocks):
 
 
 def test_a_build_that_finishes_during_reconciliation_keeps_its_device(bench: MakeBench) -> None:
-    created = bench(devices=[GPU])
-    server, build_id = claimed_build(created)
+    harness = bench(devices=[GPU])
+    server, build_id = claimed_build(harness)
 
     def finish(conn: Connection) -> None:
         operations.finish(conn, build_id)
         servers.update(conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None)
 
     def activate() -> None:
-        tracker.allocate(created.host, CONTEXT, server.uuid, created.node_id, finish)
+        tracker.allocate(harness.host, CONTEXT, server.uuid, harness.node_id, finish)
 
-    reconcile(replace(created.host, locks=LocksFreedOnAttempt(activate)))
-    assert states(created, server) == ["done"]
-    assert [device.instance_uuid for device in created.devices().values()] == [server.uuid]
+    reconcile(replace(harness.host, locks=LocksFreedOnAttempt(activate)))
+    assert states(harness, server) == ["done"]
+    assert [device.instance_uuid for device in harness.devices().values()] == [server.uuid]

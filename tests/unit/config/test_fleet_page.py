@@ -18,7 +18,7 @@ EXAMPLE = re.search(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
 
 HOST: dict[str, Any] = {"name": "a"}
 DEVICE: dict[str, Any] = {"address": "0000:3b:00.0", "vendor_id": "10de", "product_id": "1eb8"}
-STRANGE = {"qqqq": "1"}
+UNKNOWN_KEY = {"qqqq": "1"}
 
 
 def with_device(**more: Any) -> dict[str, Any]:
@@ -28,17 +28,17 @@ def with_device(**more: Any) -> dict[str, Any]:
 @pytest.mark.parametrize(
     "fleet",
     [
-        {"hosts": [HOST], **STRANGE},
-        {"hosts": [{**HOST, **STRANGE}]},
-        {"hosts": [{**HOST, "numa": {"cpus_per_cell": "4", "memory_mb_per_cell": "1024", **STRANGE}}]},
-        {"hosts": [{**HOST, "simulate": STRANGE}]},
-        {"hosts": [{**HOST, "simulate": {"delay": STRANGE}}]},
-        {"hosts": [{**HOST, "simulate": {"fail": {"start_domain": STRANGE}}}]},
-        with_device(**STRANGE),
-        with_device(pf=STRANGE),
-        with_device(vpd=STRANGE),
-        with_device(mdev_types={"nvidia-558": STRANGE}),
-        with_device(vgpu_types={"558": {"name": "N", **STRANGE}}),
+        {"hosts": [HOST], **UNKNOWN_KEY},
+        {"hosts": [{**HOST, **UNKNOWN_KEY}]},
+        {"hosts": [{**HOST, "numa": {"cpus_per_cell": "4", "memory_mb_per_cell": "1024", **UNKNOWN_KEY}}]},
+        {"hosts": [{**HOST, "simulate": UNKNOWN_KEY}]},
+        {"hosts": [{**HOST, "simulate": {"delay": UNKNOWN_KEY}}]},
+        {"hosts": [{**HOST, "simulate": {"fail": {"start_domain": UNKNOWN_KEY}}}]},
+        with_device(**UNKNOWN_KEY),
+        with_device(pf=UNKNOWN_KEY),
+        with_device(vpd=UNKNOWN_KEY),
+        with_device(mdev_types={"nvidia-558": UNKNOWN_KEY}),
+        with_device(vgpu_types={"558": {"name": "N", **UNKNOWN_KEY}}),
     ],
     ids=["file", "host", "numa", "simulate", "delay", "fail", "device", "pf", "vpd", "mdev type", "vgpu type"],
 )

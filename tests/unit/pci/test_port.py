@@ -74,13 +74,13 @@ def test_the_kinds_of_vnic() -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "expected"),
+    ("value", "expected"),
     [("true", "True"), (True, "True"), ("on", "True"), ("false", "False"), ("nonsense", "False"), (None, None)],
 )
-def test_trusted_is_requested_only_when_the_profile_sets_it(given: object, expected: str | None) -> None:
-    created = request(VnicType.DIRECT, profile={"trusted": given})
-    assert created is not None
-    assert created.spec[0].get("trusted") == expected
+def test_trusted_is_requested_only_when_the_profile_sets_it(value: object, expected: str | None) -> None:
+    pci_request = request(VnicType.DIRECT, profile={"trusted": value})
+    assert pci_request is not None
+    assert pci_request.spec[0].get("trusted") == expected
 
 
 def test_the_ports_policy_overrides_the_flavors() -> None:

@@ -20,8 +20,8 @@ def root(**changes: Any) -> dict[str, tuple[int, int | None, float | None]]:
         "memory_ratio": 1.0,
         "disk_ratio": 1.5,
     }
-    created = root_provider("n", **{**facts, **changes})
-    return {name: (each.total, each.reserved, each.allocation_ratio) for name, each in created.inventories.items()}
+    provider = root_provider("n", **{**facts, **changes})
+    return {name: (each.total, each.reserved, each.allocation_ratio) for name, each in provider.inventories.items()}
 
 
 def cell(shared: range, pinnable: range) -> HostCell:

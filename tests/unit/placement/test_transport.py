@@ -17,12 +17,12 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import placement_adapter
 from jetbridge.placement.transport import Transport
 
-Answering = Callable[..., str]
+StartServer = Callable[..., str]
 
 
 @pytest.fixture
-def answering() -> Iterator[Answering]:
-    """Yield ``answering(body, status)``, which starts a server with that fixed response and returns its URL."""
+def fixed_server() -> Iterator[StartServer]:
+    """Yield ``fixed_server(body, status)``, which starts a server with that fixed response and returns its URL."""
     with ExitStack() as stack:
 
         def start(body: bytes, status: int = 200) -> str:
@@ -70,38 +70,41 @@ def test_an_unusable_endpoint_is_named_in_the_error(options: dict[str, str]) -> 
 
 
 @pytest.mark.parametrize("body", [b"<html>\n<h1>Welcome</h1>", b"[]", b"", b"[" * 100_000])
-def test_an_endpoint_that_is_not_placement_is_reported(answering: Answering, body: bytes) -> None:
-    url = answering(body)
+def test_an_endpoint_that_is_not_placement_is_reported(fixed_server: StartServer, body: bytes) -> None:
+    url = fixed_server(body)
     with pytest.raises(PlacementUnavailable, match="the endpoint is not a Placement service") as refused:
         client(endpoint_override=url).providers()
     assert url in refused.value.message
 
 
-LACKING: dict[str, tuple[Callable[[PlacementClient], object], str]] = {
-    "GET /resource_providers": (lambda asked: asked.providers(), "resource_providers"),
-    "GET /resource_providers/a/inventories": (lambda asked: asked.inventories("a"), "resource_provider_generation"),
-    "GET /resource_providers/a/usages": (lambda asked: asked.usages("a"), "usages"),
-    "GET /resource_providers/a/traits": (lambda asked: asked.traits("a"), "resource_provider_generation"),
-    "GET /resource_providers/a/aggregates": (lambda asked: asked.aggregates("a"), "aggregates"),
-    "GET /resource_providers/a/allocations": (lambda asked: asked.provider_allocations("a"), "allocations"),
-    "GET /allocations/a": (lambda asked: asked.allocations("a"), "allocations"),
+REQUIRED_KEYS: dict[str, tuple[Callable[[PlacementClient], object], str]] = {
+    "GET /resource_providers": (lambda placement: placement.providers(), "resource_providers"),
+    "GET /resource_providers/a/inventories": (
+        lambda placement: placement.inventories("a"),
+        "resource_provider_generation",
+    ),
+    "GET /resource_providers/a/usages": (lambda placement: placement.usages("a"), "usages"),
+    "GET /resource_providers/a/traits": (lambda placement: placement.traits("a"), "resource_provider_generation"),
+    "GET /resource_providers/a/aggregates": (lambda placement: placement.aggregates("a"), "aggregates"),
+    "GET /resource_providers/a/allocations": (lambda placement: placement.provider_allocations("a"), "allocations"),
+    "GET /allocations/a": (lambda placement: placement.allocations("a"), "allocations"),
     "PUT /resource_providers/a/inventories": (
-        lambda asked: asked.set_inventories("a", 1, {}),
+        lambda placement: placement.set_inventories("a", 1, {}),
         "resource_provider_generation",
     ),
     "PUT /resource_providers/a/traits": (
-        lambda asked: asked.set_traits("a", 1, frozenset()),
+        lambda placement: placement.set_traits("a", 1, frozenset()),
         "resource_provider_generation",
     ),
-    "POST /resource_providers": (lambda asked: asked.create_provider("a", "gpu001"), "uuid"),
+    "POST /resource_providers": (lambda placement: placement.create_provider("a", "gpu001"), "uuid"),
 }
 
 
-@pytest.mark.parametrize("request_", LACKING)
-def test_a_missing_key_is_reported_with_the_request(answering: Answering, request_: str) -> None:
-    send, key = LACKING[request_]
+@pytest.mark.parametrize("request_", REQUIRED_KEYS)
+def test_a_missing_key_is_reported_with_the_request(fixed_server: StartServer, request_: str) -> None:
+    send, key = REQUIRED_KEYS[request_]
     with pytest.raises(PlacementUnavailable) as refused:
-        send(client(endpoint_override=answering(b"{}")))
+        send(client(endpoint_override=fixed_server(b"{}")))
     assert f"the endpoint is not a Placement service: its answer to {request_} has no '{key}'" in refused.value.message
 
 
@@ -113,16 +116,16 @@ def test_a_missing_key_is_reported_with_the_request(answering: Answering, reques
         (b'{"resource_providers": ["a"]}', 'has another form: {"resource_providers": ["a"]}'),
     ],
 )
-def test_a_malformed_nested_value_is_reported(answering: Answering, body: bytes, expected: str) -> None:
+def test_a_malformed_nested_value_is_reported(fixed_server: StartServer, body: bytes, expected: str) -> None:
     with pytest.raises(PlacementUnavailable) as refused:
-        client(endpoint_override=answering(body)).providers()
+        client(endpoint_override=fixed_server(body)).providers()
     assert f"its answer to GET /resource_providers {expected}" in refused.value.message
 
 
 @pytest.mark.parametrize("body", [b'{"errors": ["no"]}', b'{"errors": [null]}', b'{"errors": {}}', b"[" * 100_000])
-def test_an_error_in_an_unknown_format_is_quoted_verbatim(answering: Answering, body: bytes) -> None:
+def test_an_error_in_an_unknown_format_is_quoted_verbatim(fixed_server: StartServer, body: bytes) -> None:
     with pytest.raises(PlacementRefused) as refused:
-        client(endpoint_override=answering(body, 400)).providers()
+        client(endpoint_override=fixed_server(body, 400)).providers()
     assert body.decode()[:300] in refused.value.message
 
 

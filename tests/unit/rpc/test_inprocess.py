@@ -43,10 +43,10 @@ class RpcHarness:
 
 @pytest.fixture
 def rpc() -> Iterator[RpcHarness]:
-    created = RpcHarness()
-    yield created
-    created.bus.stop()
-    created.pool.shutdown()
+    harness = RpcHarness()
+    yield harness
+    harness.bus.stop()
+    harness.pool.shutdown()
 
 
 def cast(

@@ -39,12 +39,12 @@ PROVIDERS = "abc"
     st.lists(st.lists(st.sampled_from(PROVIDERS), unique=True, max_size=3), max_size=4),
     st.dictionaries(st.sampled_from(PROVIDERS), st.integers(0, 2)),
 )
-def test_assignment_succeeds_exactly_when_brute_force_does(eligible: list[list[str]], places: dict[str, int]) -> None:
-    def fits(way: tuple[str, ...]) -> bool:
-        return all(used <= places.get(provider, 0) for provider, used in Counter(way).items())
+def test_assignment_succeeds_exactly_when_brute_force_does(eligible: list[list[str]], limits: dict[str, int]) -> None:
+    def fits(assignment: tuple[str, ...]) -> bool:
+        return all(used <= limits.get(provider, 0) for provider, used in Counter(assignment).items())
 
-    found = assigned(eligible, places)
-    assert (found is not None) == any(fits(way) for way in product(*eligible))
+    found = assigned(eligible, limits)
+    assert (found is not None) == any(fits(assignment) for assignment in product(*eligible))
     if found is not None:
         assert fits(found)
         assert all(provider in choice for provider, choice in zip(found, eligible, strict=True))

@@ -243,7 +243,7 @@ def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None
                 server=server.uuid, reason=f"host {host.name} has no mediated device {row.handle_uuid}, which was bound"
             )
         parent = pci_node_name(str(address_of(row.attach_info)))
-        with host.library(context, "create_mdev", server.uuid, parent=parent, uuid=row.handle_uuid):
+        with host.hypervisor_span(context, "create_mdev", server.uuid, parent=parent, uuid=row.handle_uuid):
             host.connection.create_mdev(mdev_xml(row.handle_uuid, parent, row.attach_info.get("asked_type", "")))
 
 
@@ -255,7 +255,7 @@ def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequenc
     for uuid, name in _mdevs(host):
         if uuid in embedded and uuid not in held:
             try:
-                with host.library(context, "destroy_mdev", rows[0].instance_uuid, uuid=uuid):
+                with host.hypervisor_span(context, "destroy_mdev", rows[0].instance_uuid, uuid=uuid):
                     host.connection.destroy_mdev(name)
             except HypervisorError as error:
                 logger.error("Mediated device %s of host %s can't be removed: %s", uuid, host.name, error.message)

@@ -101,7 +101,7 @@ def bind_port(
     binding = Binding(server.uuid, host.name)
     if function is not None:
         binding = replace(binding, device=function.profile, mac=function.mac)
-    with host.network(context, "bind", server.uuid, port=nic.port_id or f"a new one on {nic.network}"):
+    with host.network_span(context, "bind", server.uuid, port=nic.port_id or f"a new one on {nic.network}"):
         if nic.port_id:
             port = host.ports.bind(nic.port_id, binding)
         else:
@@ -148,14 +148,14 @@ def unbind_ports(
         addresses.release(host, nic, forget=False)
         plugging.unplug(host, nic)
         if nic.port_id is not None:
-            with host.network(context, "unbind", server.uuid, port=nic.port_id):
+            with host.network_span(context, "unbind", server.uuid, port=nic.port_id):
                 host.ports.release(nic.port_id, server.uuid, delete=False, keep=True)
         host.database.write(partial(interfaces.update, nic_id=nic.id, host=interfaces.UNBOUND, claim_uuid=None))
 
 
 def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, nic: NetworkRequest) -> None:
     addresses.release(host, nic, forget=True)
-    with host.network(context, "release", server_uuid, port=nic.port_id or nic.mac):
+    with host.network_span(context, "release", server_uuid, port=nic.port_id or nic.mac):
         port_id = nic.port_id or _find_unrecorded_port(host, server_uuid, nic)
         if port_id is not None:
             host.ports.release(port_id, server_uuid, delete=nic.made)

@@ -47,7 +47,7 @@ def vgpu_claims(host: AgentHost) -> Claims:
 
 def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: str | None = None) -> HostVgpus:
     """Read the host's vGPUs and their parents. Raises ``ProbeFailed`` if the list is incomplete."""
-    with host.library(context, "node_devices", server):
+    with host.hypervisor_span(context, "node_devices", server):
         documents = host.connection.node_devices()
     check_complete(documents, host.files, host=host.name)
     return host_vgpus(documents, host.files)

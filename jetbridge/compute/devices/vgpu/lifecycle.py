@@ -239,11 +239,13 @@ def _create(host: AgentHost, context: RequestContext | None, discovered: HostVgp
         remove_unassigned(host, discovered, vgpu)
         instance = None
     if instance is None:
-        with host.library(context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid):
+        with host.hypervisor_span(
+            context, "create_mdev", vgpu.server, parent=vgpu.parent, type=vgpu.type, uuid=vgpu.uuid
+        ):
             host.connection.create_mdev(mdev_xml(vgpu.uuid, vgpu.parent, vgpu.type))
         logger.info("Created mediated device %s (%s) on %s of host %s", vgpu.uuid, vgpu.type, vgpu.parent, host.name)
     elif not instance.active:
-        with host.library(context, "start_mdev", vgpu.server, device=instance.node_name):
+        with host.hypervisor_span(context, "start_mdev", vgpu.server, device=instance.node_name):
             host.connection.start_mdev(instance.node_name)
         logger.info("Started mediated device %s on %s of host %s again", vgpu.uuid, vgpu.parent, host.name)
 
@@ -259,7 +261,7 @@ def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> No
             host=host.name,
             reason=f"it carries {actual_type}, which was set outside Jetbridge: clear it with `echo 0 >{type_file(address)}`",
         )
-    with host.library(context, "set_vgpu_type", vgpu.server, device=address, type=vgpu.type):
+    with host.hypervisor_span(context, "set_vgpu_type", vgpu.server, device=address, type=vgpu.type):
         host.files.write_text(type_file(address), vendor_number(vgpu.type))
     logger.info("Set vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
@@ -268,7 +270,7 @@ def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
     """Clear the VF's type, unless another program has changed it or uses it."""
     address = _vf(host, vgpu)
     if current_type(address, host.files) == vgpu.type and address not in unknown_holders(host):
-        with host.library(context, "clear_vgpu_type", vgpu.server, device=address):
+        with host.hypervisor_span(context, "clear_vgpu_type", vgpu.server, device=address):
             host.files.write_text(type_file(address), NO_TYPE)
         logger.info("Cleared vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
@@ -294,6 +296,6 @@ def remove_unassigned(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> Non
         return
     instance = instance_of(host, discovered, vgpu)
     if instance is not None:
-        with host.library(None, "destroy_mdev", device=instance.node_name):
+        with host.hypervisor_span(None, "destroy_mdev", device=instance.node_name):
             host.connection.destroy_mdev(instance.node_name)
         logger.info("Removed mediated device %s (%s) on %s of host %s", vgpu.uuid, vgpu.type, vgpu.parent, host.name)

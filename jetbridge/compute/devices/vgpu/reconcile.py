@@ -141,7 +141,7 @@ def _reconcile_unassigned(
     wanted = vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.ALIVE and _is_offered(config, discovered, vgpu)
     if wanted and instance is not None and instance.parent == vgpu.parent:
         if not instance.active:
-            with host.library(None, "start_mdev", device=instance.node_name):
+            with host.hypervisor_span(None, "start_mdev", device=instance.node_name):
                 host.connection.start_mdev(instance.node_name)
         if vgpu.state is State.RESERVED:
             host.database.write(
