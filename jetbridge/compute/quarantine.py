@@ -49,7 +49,7 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
     return named
 
 
-def now_held_back(host: AgentHost, error: JetbridgeError, renew: Callable[[], None]) -> bool:
+def refresh_withholds_device(host: AgentHost, error: JetbridgeError, renew: Callable[[], None]) -> bool:
     """Return whether a new inventory stops offering a device that a failed start named."""
     if not error.facts.get("devices"):
         return False

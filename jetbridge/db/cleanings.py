@@ -22,8 +22,8 @@ _LAST = sa.select(device_cleanings).where(
     )
 )
 
-RUNNING, DONE, FAILED, CUT = "running", "done", "failed", "cut"
-"""``mark_interrupted`` means interrupted: the process that ran the cleaner died."""
+RUNNING, DONE, FAILED, INTERRUPTED = "running", "done", "failed", "cut"
+"""``INTERRUPTED`` means that the process that ran the cleaner died."""
 
 
 @dataclass(frozen=True)
@@ -86,7 +86,9 @@ def finish(
 def mark_interrupted(conn: Connection, cleaning_id: int, *, now: datetime) -> bool:
     """Mark a cleaning as interrupted because its process died. Return False if it was no longer running."""
     ended = conn.execute(
-        device_cleanings.update().where(_t.id == cleaning_id, _t.state == RUNNING).values(state=CUT, finished_at=now)
+        device_cleanings.update()
+        .where(_t.id == cleaning_id, _t.state == RUNNING)
+        .values(state=INTERRUPTED, finished_at=now)
     )
     return ended.rowcount == 1
 

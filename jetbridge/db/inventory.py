@@ -15,7 +15,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import services
 from jetbridge.db.codec import decoded
 from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
-from jetbridge.db.pci_devices import SET_APART
+from jetbridge.db.pci_devices import RESERVED_UNTIL_CLEANED
 from jetbridge.db.tables import compute_nodes, pci_devices
 from jetbridge.db.tables_accelerator import accelerators, attach_handles
 from jetbridge.db.tables_hardware import device_health
@@ -39,7 +39,7 @@ def _health_of(node: sa.Column[int], address: sa.Column[str]) -> sa.ColumnElemen
 _d, _a, _h = pci_devices.c, accelerators.c, attach_handles.c
 _PCI_STATE = sa.case(
     (_d.instance_uuid.is_not(None), USED),
-    (sa.or_(_d.condition == "cleaning", SET_APART), CLEANING),
+    (sa.or_(_d.condition == "cleaning", RESERVED_UNTIL_CLEANED), CLEANING),
     (_d.condition == "disabled", OFFLINE),
     (_d.condition.not_in(("ok", "accelerator")), FAULTY),
     (sa.or_(_d.status != "available", _d.condition == "accelerator"), BLOCKED),

@@ -57,7 +57,7 @@ _WITH_RELATIVES = (
 IS_FREE = sa.case((sa.and_(_t.status == Status.AVAILABLE.value, _t.condition == Condition.OK.value), 1), else_=0)
 """1 for a device that can be assigned, else 0."""
 
-SET_APART = sa.and_(
+RESERVED_UNTIL_CLEANED = sa.and_(
     _t.status == Status.AVAILABLE.value,
     _t.condition == Condition.OK.value,
     sa.or_(*(_t.extra_info.contains(canonical({"one_time_use": mark})[1:-1]) for mark in ("used", "reserved"))),
@@ -257,9 +257,11 @@ def existing(conn: Connection) -> list[Existing]:
     """Count the fleet's devices of each kind. The resource class is the one configured in ``device_spec``."""
     kind = _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
     cleaning = sa.func.sum(sa.case((_t.condition == Condition.CLEANING.value, 1), else_=0))
-    apart = sa.func.sum(sa.case((SET_APART, 1), else_=0))
+    uncleaned = sa.func.sum(sa.case((RESERVED_UNTIL_CLEANED, 1), else_=0))
     query = (
-        sa.select(*kind, sa.func.count(), sa.func.sum(IS_FREE), cleaning, apart).where(_t.deleted == 0).group_by(*kind)
+        sa.select(*kind, sa.func.count(), sa.func.sum(IS_FREE), cleaning, uncleaned)
+        .where(_t.deleted == 0)
+        .group_by(*kind)
     )
     notes: dict[tuple[Any, ...], list[str]] = {}
     for each in map(_device, conn.execute(_WITHHELD)):

@@ -133,7 +133,7 @@ def test_a_device_in_a_foreign_guest_is_logged_and_withheld_until_the_guest_is_u
         cloud.update_resources("h1")
         assert conditions(cloud) == ["held"]
     errors = [line for line in cloud.log().splitlines() if " ERROR " in line and "runs in domain foreign" in line]
-    assert len(errors) == 1, "told once, not every minute"
+    assert len(errors) == 1, "logged once, not every minute"
     assert "0000:01:00.0" in errors[0]
     (listed,) = cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
     assert (listed["address"], listed["condition"]) == ("0000:01:00.0", "held")
@@ -263,7 +263,7 @@ def test_a_half_built_domain_of_a_dead_build_is_removed_with_its_claim(launch: L
 
 
 @pytest.mark.parametrize("discovery", ["raise", "half", "empty"])
-def test_a_dead_build_is_left_unchanged_while_its_host_is_unreachable(launch: Launch, discovery: str) -> None:
+def test_a_dead_build_is_left_unchanged_while_discovery_fails(launch: Launch, discovery: str) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
     cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")

@@ -11,7 +11,7 @@ from tests.system.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.all_in_one
 
-BUSY = 120
+CLEANER_SECONDS = 120
 
 
 @pytest.mark.slow
@@ -20,14 +20,14 @@ def test_servers_are_built_and_the_service_stops_while_more_devices_are_cleaned_
 ) -> None:
     """Cleaners must not occupy the workers, which would block builds, deletes, heartbeats and shutdown."""
     cleaner = tmp_path / "wipe"
-    cleaner.write_text(f"#!/bin/sh\nexec sleep {BUSY}\n")
+    cleaner.write_text(f"#!/bin/sh\nexec sleep {CLEANER_SECONDS}\n")
     cleaner.chmod(0o755)
     content = fleet(host("h1", [gpu(bus) for bus in range(4)]), pci={"cleaner": str(cleaner)})
     with running(tmp_path, content, Settings(workers=2)) as cloud:
-        user = cloud.boot(cloud.flavor("gpus", {"pci_passthrough:alias": "GPU:4"}))
-        cloud.wait(user, "ACTIVE")
-        cloud.delete(user)
-        cloud.wait_gone(user)
+        server = cloud.boot(cloud.flavor("gpus", {"pci_passthrough:alias": "GPU:4"}))
+        cloud.wait(server, "ACTIVE")
+        cloud.delete(server)
+        cloud.wait_gone(server)
         state = "SELECT state FROM device_cleanings"
         cloud.until(lambda: cloud.sql(state) == [("running",)] * 4, "all are cleaned", lambda: cloud.sql(state))
         cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")

@@ -48,7 +48,7 @@ class EventTrigger(list[HopEvent]):
         return self._awaited is None
 
 
-def providers_were_asked(event: HopEvent) -> bool:
+def providers_were_queried(event: HopEvent) -> bool:
     """Match the scheduler's provider query, which precedes its allocation write."""
     return (
         event.seam is HopKind.REST and event.source == "scheduler" and event.what.startswith("GET /resource_providers")
@@ -61,7 +61,9 @@ def domain_was_defined(event: HopEvent) -> bool:
 
 
 @contextmanager
-def reacting(folder: Path, settings: Settings, **host_config: object) -> Iterator[tuple[Cloud, EventTrigger, str]]:
+def cloud_with_trigger(
+    folder: Path, settings: Settings, **host_config: object
+) -> Iterator[tuple[Cloud, EventTrigger, str]]:
     """Run a cloud of one host with two GPUs. Yield it with its event list and a one-GPU flavor."""
     cloud, events = Cloud(folder, settings), EventTrigger()
     cloud.events = events
@@ -87,7 +89,7 @@ def external(database_server: DatabaseServers, tmp_path: Path) -> Iterator[Exter
         external.stop()
 
 
-def healed(cloud: Cloud, *living: str) -> None:
+def check_healed(cloud: Cloud, *living: str) -> None:
     """Run a resource update, and check that only the ``living`` servers have allocations."""
     cloud.update_resources("gpu1")
     cloud.until(lambda: consumers(cloud) == set(living), "only servers that live have allocations")
@@ -96,49 +98,49 @@ def healed(cloud: Cloud, *living: str) -> None:
 
 @pytest.mark.skipif(CHOSEN in os.environ, reason="is about the embedded one")
 def test_an_embedded_placement_killed_before_the_allocation_only_delays_the_build(tmp_path: Path) -> None:
-    with reacting(tmp_path, Settings()) as (cloud, events, flavor):
+    with cloud_with_trigger(tmp_path, Settings()) as (cloud, events, flavor):
         assert cloud.service is not None
         assert cloud.service.embedded is not None
         child = cloud.service.embedded._child
         assert child is not None
-        events.arm(providers_were_asked, child.kill)
+        events.arm(providers_were_queried, child.kill)
         server = cloud.boot(flavor)
         cloud.wait(server, "ACTIVE")
         assert events.happened
-        healed(cloud, server)
+        check_healed(cloud, server)
 
 
 def test_an_outage_between_query_and_allocation_fails_the_build(tmp_path: Path, external: ExternalPlacement) -> None:
     settings = Settings(placement_endpoint_override=external.url)
-    with reacting(tmp_path, settings) as (cloud, events, flavor):
-        events.arm(providers_were_asked, external.stop)
+    with cloud_with_trigger(tmp_path, settings) as (cloud, events, flavor):
+        events.arm(providers_were_queried, external.stop)
         refused = cloud.boot(flavor)
         assert "Placement at" in cloud.wait(refused, "ERROR")["fault"]["message"]
         assert events.happened
         assert cloud.statuses() == ["available"] * 2
         external.start()
-        healed(cloud)
+        check_healed(cloud)
         after = cloud.boot(flavor)
         cloud.wait(after, "ACTIVE")
-        healed(cloud, after)
+        check_healed(cloud, after)
 
 
 def test_a_build_on_its_host_succeeds_during_an_outage(tmp_path: Path, external: ExternalPlacement) -> None:
     settings = Settings(placement_endpoint_override=external.url)
-    with reacting(tmp_path, settings) as (cloud, events, flavor):
+    with cloud_with_trigger(tmp_path, settings) as (cloud, events, flavor):
         events.arm(domain_was_defined, external.stop)
         server = cloud.boot(flavor)
         cloud.wait(server, "ACTIVE")
         assert events.happened
         external.start()
-        healed(cloud, server)
+        check_healed(cloud, server)
 
 
 def test_a_build_that_fails_during_an_outage_leaks_nothing(tmp_path: Path, external: ExternalPlacement) -> None:
     """Its allocation cannot be deleted then. That happens when Placement returns."""
     settings = Settings(placement_endpoint_override=external.url)
     broken = {"simulate": {"fail": {"start_domain": {"times": 1, "error": "internal error: out of luck"}}}}
-    with reacting(tmp_path, settings, **broken) as (cloud, events, flavor):
+    with cloud_with_trigger(tmp_path, settings, **broken) as (cloud, events, flavor):
         events.arm(domain_was_defined, external.stop)
         server = cloud.boot(flavor)
         cloud.wait(server, "ERROR")
@@ -146,9 +148,9 @@ def test_a_build_that_fails_during_an_outage_leaks_nothing(tmp_path: Path, exter
         assert cloud.statuses() == ["available"] * 2
         external.start()
         assert consumers(cloud) == {server}
-        healed(cloud)
+        check_healed(cloud)
         cloud.delete(server)
         cloud.wait_gone(server)
         again = cloud.boot(flavor)
         cloud.wait(again, "ACTIVE")
-        healed(cloud, again)
+        check_healed(cloud, again)

@@ -18,7 +18,7 @@ from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import cleanings, compute_nodes, pci_devices, used_devices
-from jetbridge.db.cleanings import CUT, DONE, RUNNING, Cleaning
+from jetbridge.db.cleanings import DONE, INTERRUPTED, RUNNING, Cleaning
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HypervisorError, NotFound
 from jetbridge.pci.device import Condition
@@ -52,7 +52,7 @@ def clean_waiting(
     if orphaned:
         functions = host.database.write(release_orphans)
     for address in used.due(functions) if host.settings.pci_cleaner else ():
-        if address not in last or last[address].state in (DONE, CUT):
+        if address not in last or last[address].state in (DONE, INTERRUPTED):
             _begin(host, node.id, address, background, changed, requested=False)
 
 

@@ -292,7 +292,7 @@ def _report_failure(host: AgentHost, context: RequestContext, sent: Sent, failed
         host, context, uuid, sent.selection, renew
     ):
         kind = "claim_lost"  # Placement is corrected now, so the host need not be excluded
-    elif isinstance(cause, JetbridgeError) and quarantine.now_held_back(host, cause, renew):
+    elif isinstance(cause, JetbridgeError) and quarantine.refresh_withholds_device(host, cause, renew):
         kind = "claim_lost"  # another device of this host may work
     logger.warning(
         "Build of server %s on host %s failed in step %s (%s): %s",

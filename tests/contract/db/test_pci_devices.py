@@ -70,7 +70,7 @@ def test_saving_again_updates_by_id(database: Database, host: int) -> None:
     assert first in of_host(database, host)
 
 
-def test_only_changed_rows_are_written(database: Database, host: int) -> None:
+def test_only_changed_columns_are_written(database: Database, host: int) -> None:
     first, second, third = stored(database, *(device(host, f"0000:0{bus}:00.0") for bus in (1, 2, 3)))
     owner = new_id()
     changed = [

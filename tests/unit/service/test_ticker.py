@@ -21,7 +21,7 @@ class Harness:
         """Advance the clock to ``now``, and return the names of the tasks that ran."""
         self.now, self.done = now, []
         for task in self.ticker._due(now):
-            self.ticker._hand_over(task)
+            self.ticker._dispatch(task)
         return self.done
 
 
