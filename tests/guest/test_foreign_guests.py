@@ -139,5 +139,7 @@ def test_a_server_that_a_restored_database_forgot_is_kept_and_listed(host, cloud
 
     finding = cloud.audit()[name]
     assert not finding["notice"]
-    host.run(finding["text"].partition("To remove it: ")[2])
+    advice, by_hand = finding["text"].removesuffix(")").split("(or: ")
+    assert f"jetbridge disks recover {name}" in advice
+    host.run(by_hand)
     assert name not in cloud.audit()
