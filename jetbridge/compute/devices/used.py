@@ -98,12 +98,10 @@ class Update:
 
 
 def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Records) -> Update:
-    """Return the changes that an inventory implies. ``known`` are the addresses that the host had before."""
+    """Return the changes that an inventory implies. ``known`` are the host's health records before it."""
     restored = used_devices.is_restored(conn, node_id)
     reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
-    # A card or host that a restored database has never seen may have been added and used after the backup.
-    unseen = {each for each in offered if each not in known or known[each].ids != ids_of(reports[each])}
-    history_lost = offered if restored else unseen if unseen and used_devices.was_ever_restored(conn) else set()
+    history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known)
     if not (restored or history_lost or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
         return Update()
     functions = Functions.read(conn, node_id)
@@ -125,6 +123,12 @@ def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey,
     absent = _absent_functions(host, conn, node_id, functions, reports) if restored else []
     save = [*absent, *suspects, *_unrecorded_accelerators(host, conn, functions, reports)]
     return Update(save, {*replaced, *(use.address for use in moved)}, restored)
+
+
+def _unseen_after_restore(conn: Connection, offered: set[str], reports: Reports, known: Records) -> set[str]:
+    """Return the functions that are new to a restored database. A guest may have used them after the backup."""
+    unseen = {each for each in offered if each not in known or known[each].ids != ids_of(reports[each])}
+    return unseen if unseen and used_devices.was_ever_restored(conn) else set()
 
 
 def apply_update(conn: Connection, node_id: int, update: Update) -> None:
