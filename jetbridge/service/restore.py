@@ -77,7 +77,7 @@ def _extract(
     archive: Path, manifest: Manifest, state: Path, scratch: Path, progress: Callable[[str], None]
 ) -> list[tuple[Entry, Path]]:
     """Verify every file, and unpack those that differ from what is in place."""
-    staged = []
+    staged, min_free_mb = [], _configured_reserve(state)
     with _opened(archive) as tar:
         tar.next()
         for number, entry in enumerate(manifest.files):
@@ -90,7 +90,7 @@ def _extract(
                 _verify(entry, hashlib.file_digest(data, "sha256").hexdigest())  # type: ignore[arg-type]
                 continue
             if entry.purpose == IMAGE:
-                _require_space(entry, member.size, state)
+                _require_space(entry, member.size, state, min_free_mb)
             with path.open("wb") as file:
                 shutil.copyfileobj(data, file)
             _verify(entry, checksum(path))
@@ -106,9 +106,16 @@ def _verify(entry: Entry, sha256: str) -> None:
         raise ValueError(f"{entry.path} does not match its checksum")
 
 
-def _require_space(image: Entry, size: int, state: Path) -> None:
+def _configured_reserve(state: Path) -> int | None:
+    """Return None, for the default, if the record of the configuration files is damaged. A restore must still work."""
+    try:
+        return settings_in(recorded(state)).min_free_disk_mb
+    except JetbridgeError:
+        return None
+
+
+def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None) -> None:
     """Only images must leave the reserve: it exists to keep space for the databases."""
-    min_free_mb = settings_in(recorded(state)).min_free_disk_mb
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")

@@ -11,7 +11,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.config.load import load_settings
 from jetbridge.config.settings import Settings
-from jetbridge.service import ballast
+from jetbridge.service import ballast, operator_files
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, check_agreement, flavor, post
 
@@ -71,6 +71,10 @@ def test_a_restore_leaves_the_reserve_and_needs_no_space_for_images_that_are_in_
     assert run(["restore", archive, "--yes", *state]) == 1
     assert "keeps a reserve" in " ".join(capsys.readouterr().err.split())
     assert sorted(cloud.state.iterdir()) == before
+
+    (cloud.state / operator_files.NOTE).write_text("damaged")
+    assert run(["restore", archive, "--yes", *state]) == 0
+    assert (cloud.state / "images" / image).exists()
 
 
 def test_a_server_can_be_deleted_after_guests_have_filled_the_disk(tmp_path):
