@@ -8,7 +8,9 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.tables import compute_nodes, pci_devices
+from jetbridge.db.tables_accelerator import accelerators, attach_handles
 from jetbridge.db.tables_hardware import device_health
+from jetbridge.model.accelerator import AcceleratorCondition, AttachType
 from jetbridge.pci.device import Condition
 from jetbridge.pci.health import HealthRecord
 from jetbridge.pci.problem import Problem, held_by_other_guest, problem_from_text
@@ -43,13 +45,29 @@ def listing(conn: Connection, node_id: int | None = None) -> list[tuple[str, str
 
 
 def held(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
-    """Return host, address and problem of the devices that a guest uses without owning them."""
-    node, device = compute_nodes.c, pci_devices.c
+    """Return host, address and problem of the PCI devices and whole accelerators that another guest holds."""
+    node, device, handle, health = compute_nodes.c, pci_devices.c, attach_handles.c, device_health.c
+    # An unhealthy accelerator has the same condition, and ``listing`` gives its cause.
+    unhealthy = sa.exists().where(
+        health.compute_node_id == accelerators.c.compute_node_id,
+        health.address == handle.address,
+        health.problem.is_not(None),
+    )
+    functions = sa.union(
+        sa.select(device.compute_node_id, device.address).where(
+            device.condition == Condition.HELD.value, device.deleted == 0
+        ),
+        sa.select(accelerators.c.compute_node_id, handle.address)
+        .join_from(attach_handles, accelerators, accelerators.c.id == handle.accelerator_id)
+        .where(
+            handle.condition == AcceleratorCondition.HELD.value, handle.attach_type == AttachType.PCI.value, ~unhealthy
+        ),
+    ).subquery()
     query = (
-        sa.select(node.host, device.address)
-        .join_from(pci_devices, compute_nodes, node.id == device.compute_node_id)
-        .where(device.condition == Condition.HELD.value, device.deleted == 0, node.deleted == 0)
-        .order_by(node.host, device.address)
+        sa.select(node.host, functions.c.address)
+        .join_from(functions, compute_nodes, node.id == functions.c.compute_node_id)
+        .where(node.deleted == 0)
+        .order_by(node.host, functions.c.address)
     )
     rows = conn.execute(query if node_id is None else query.where(node.id == node_id))
     return [(row.host, row.address, held_by_other_guest(row.address)) for row in rows]

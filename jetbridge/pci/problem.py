@@ -44,9 +44,9 @@ class Problem(NamedTuple):
 def held_by_other_guest(address: str) -> Problem:
     return Problem(
         HELD,
-        f"{address}, or a function that it depends on, is assigned to a guest that does not own it.",
-        "`jetbridge audit` names the guest. If `jetbridge disks` lists that guest, recover its disk. Otherwise remove the"
-        " device from the guest's definition, or from [pci]device_spec.",
+        f"{address}, or a function that it depends on, is assigned to a guest that is not its recorded owner.",
+        "Run `jetbridge audit`. If `jetbridge disks` lists the guest, recover its disk. If Jetbridge did not create the"
+        " guest, remove the device from its definition or from device_spec.",
     )
 
 

@@ -12,7 +12,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.steps.runtime import Moment
 from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import SimulatedConnection
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest
 
@@ -147,6 +147,19 @@ def test_a_device_in_a_foreign_guest_is_logged_and_withheld_until_the_guest_is_u
     cloud.update_resources("h1")
     assert conditions(cloud) == ["ok"]
     assert cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")["status"] == "ACTIVE"
+
+
+def test_device_health_tells_a_held_accelerator_from_a_disabled_one(launch: Launch) -> None:
+    accelerator = {"device_spec": [{**T4, "type": "GPU"}]}
+    cloud = launch(fleet(host("h1", [gpu(1), gpu(2), gpu(3)]), pci={"device_spec": []}, accelerator=accelerator))
+    foreign_guest(cloud, "0000:01:00.0")
+    cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/devices/0000:02:00.0/disable").raise_for_status()
+    cloud.update_resources("h1")
+    listed = cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
+    assert sorted((each["address"], each["condition"]) for each in listed) == [
+        ("0000:01:00.0", "held"),
+        ("0000:02:00.0", "disabled"),
+    ]
 
 
 def test_an_owned_device_in_a_foreign_guest_keeps_its_owner_and_stays_withheld_after_the_delete(
