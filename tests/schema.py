@@ -8,7 +8,7 @@ from pathlib import Path
 
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.db.schema import metadata
+from jetbridge.db.tables import metadata
 
 
 def new_database(path: Path) -> Database:

@@ -14,7 +14,7 @@ from sqlalchemy.sql import Select
 from jetbridge.db import pci_devices, used_devices
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables_accelerator import accelerators, attach_handles
+from jetbridge.db.tables import accelerators, attach_handles
 from jetbridge.errors import NotFound
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
 from jetbridge.pci.device import Condition, PciDevice

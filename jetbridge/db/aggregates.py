@@ -13,8 +13,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import locks
 from jetbridge.db.batches import FilterableQuery, Rows, batches
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import compute_nodes, instances
-from jetbridge.db.tables_sharing import aggregate_hosts, aggregate_metadata, aggregates
+from jetbridge.db.tables import aggregate_hosts, aggregate_metadata, aggregates, compute_nodes, instances
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.aggregate import TENANT_KEY, ZONE_KEY, Aggregate, Membership
 

@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db import accelerators
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables_accelerator import accelerator_requests
+from jetbridge.db.tables import accelerator_requests
 from jetbridge.errors import NotFound
 from jetbridge.model.accelerator import TRANSITIONS, Arq, ArqState, AttachHandle
 

@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.tables_providers import device_cleanings
+from jetbridge.db.tables import device_cleanings
 
 _t = device_cleanings.c
 

@@ -14,9 +14,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import FilterableQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
-from jetbridge.db.tables import claims, compute_nodes, pci_devices
-from jetbridge.db.tables_accelerator import server_arqs
-from jetbridge.db.tables_vgpu import vgpus
+from jetbridge.db.tables import claims, compute_nodes, pci_devices, server_arqs, vgpus
 from jetbridge.errors import HostNotFound
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.numa.topology import GuestTopology, HostTopology

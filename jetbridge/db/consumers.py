@@ -11,8 +11,7 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import LIVING, builds, claims, instances
-from jetbridge.db.tables_providers import placement_consumers
+from jetbridge.db.tables import LIVING, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
 from jetbridge.model.server import TaskState
 

@@ -7,9 +7,7 @@ from collections.abc import Mapping
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables import compute_nodes, pci_devices
-from jetbridge.db.tables_accelerator import accelerators, attach_handles
-from jetbridge.db.tables_hardware import device_health
+from jetbridge.db.tables import accelerators, attach_handles, compute_nodes, device_health, pci_devices
 from jetbridge.model.accelerator import AcceleratorCondition, AttachType
 from jetbridge.pci.device import Condition
 from jetbridge.pci.health import HealthRecord

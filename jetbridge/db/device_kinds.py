@@ -8,9 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import batches
-from jetbridge.db.tables import compute_nodes, pci_devices
-from jetbridge.db.tables_accelerator import accelerators
-from jetbridge.db.tables_vgpu import vgpu_cards
+from jetbridge.db.tables import accelerators, compute_nodes, pci_devices, vgpu_cards
 
 _KINDS = (
     (pci_devices, pci_devices.c.vendor_id + ":" + pci_devices.c.product_id, pci_devices.c.deleted == 0),

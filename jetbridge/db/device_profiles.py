@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables_accelerator import device_profiles
+from jetbridge.db.tables import device_profiles
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.accelerator import DeviceProfile
 

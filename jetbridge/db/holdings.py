@@ -17,10 +17,17 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import request_specs, vgpu_cards
 from jetbridge.db.codec import decoded
-from jetbridge.db.tables import claims, compute_nodes, instances, pci_devices, virtual_interfaces
-from jetbridge.db.tables_accelerator import attach_handles, server_arqs
-from jetbridge.db.tables_holdings import device_holdings
-from jetbridge.db.tables_vgpu import vgpus
+from jetbridge.db.tables import (
+    attach_handles,
+    claims,
+    compute_nodes,
+    device_holdings,
+    instances,
+    pci_devices,
+    server_arqs,
+    vgpus,
+    virtual_interfaces,
+)
 from jetbridge.mdev.values import address_of
 from jetbridge.pci.resource_class import resource_class_name
 from jetbridge.products import product_name

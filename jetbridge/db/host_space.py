@@ -5,8 +5,7 @@ from __future__ import annotations
 import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import compute_nodes
-from jetbridge.db.tables_storage import host_space
+from jetbridge.db.tables import compute_nodes, host_space
 from jetbridge.model.space import Space
 
 _t, _nodes = host_space.c, compute_nodes.c

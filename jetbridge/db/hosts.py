@@ -27,10 +27,9 @@ from jetbridge.db.operations import RETURNED
 from jetbridge.db.services import COMPUTE
 from jetbridge.db.tables import builds as _builds
 from jetbridge.db.tables import claims as _claims
-from jetbridge.db.tables import instances, virtual_interfaces
+from jetbridge.db.tables import instances, server_arqs, virtual_interfaces
 from jetbridge.db.tables import pci_devices as _devices
-from jetbridge.db.tables_accelerator import server_arqs
-from jetbridge.db.tables_vgpu import vgpus as _vgpus
+from jetbridge.db.tables import vgpus as _vgpus
 from jetbridge.errors import HostInUse, HostNotFound, NotFound
 from jetbridge.pci.device import OWNED, Condition
 from jetbridge.reasons import some

@@ -12,8 +12,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables import images
-from jetbridge.db.tables_access import deleted_images
+from jetbridge.db.tables import deleted_images, images
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
 

@@ -16,10 +16,15 @@ from jetbridge.db import services
 from jetbridge.db.codec import decoded
 from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
 from jetbridge.db.pci_devices import RESERVED_UNTIL_CLEANED
-from jetbridge.db.tables import compute_nodes, pci_devices
-from jetbridge.db.tables_accelerator import accelerators, attach_handles
-from jetbridge.db.tables_hardware import device_health
-from jetbridge.db.tables_vgpu import vgpu_cards, vgpus
+from jetbridge.db.tables import (
+    accelerators,
+    attach_handles,
+    compute_nodes,
+    device_health,
+    pci_devices,
+    vgpu_cards,
+    vgpus,
+)
 from jetbridge.pci import problem
 from jetbridge.products import product_name
 

@@ -9,8 +9,7 @@ import sqlalchemy as sa
 from pydantic import TypeAdapter
 
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import compute_nodes
-from jetbridge.db.tables_storage import lost_disks
+from jetbridge.db.tables import compute_nodes, lost_disks
 from jetbridge.model.disk import UnusedDisk
 
 _t, _nodes = lost_disks.c, compute_nodes.c

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables_hardware import nvlink_activations
+from jetbridge.db.tables import nvlink_activations
 
 _t = nvlink_activations.c
 

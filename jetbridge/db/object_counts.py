@@ -8,9 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import tables
-from jetbridge.db.tables_accelerator import accelerator_requests, device_profiles
-from jetbridge.db.tables_access import auth_tokens
-from jetbridge.db.tables_sharing import aggregates, server_groups
+from jetbridge.db.tables import accelerator_requests, aggregates, auth_tokens, device_profiles, server_groups
 from jetbridge.model.image import ImageStatus
 
 _OWNER: Any = sa.bindparam("owner")

@@ -12,8 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables import compute_nodes
-from jetbridge.db.tables_providers import placement_providers, provider_reports
+from jetbridge.db.tables import compute_nodes, placement_providers, provider_reports
 
 _p = placement_providers.c
 _r = provider_reports.c

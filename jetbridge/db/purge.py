@@ -18,11 +18,19 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import tables
 from jetbridge.db.batches import batches
 from jetbridge.db.engine import Database
-from jetbridge.db.schema import metadata
-from jetbridge.db.tables import builds, instance_actions, instance_actions_events, instance_extra, instances
-from jetbridge.db.tables_holdings import device_holdings
-from jetbridge.db.tables_providers import device_cleanings
-from jetbridge.db.tables_sharing import quota_reservations, server_group_members, time_limits
+from jetbridge.db.tables import (
+    builds,
+    device_cleanings,
+    device_holdings,
+    instance_actions,
+    instance_actions_events,
+    instance_extra,
+    instances,
+    metadata,
+    quota_reservations,
+    server_group_members,
+    time_limits,
+)
 from jetbridge.model.operation import UNFINISHED
 
 _i = instances.c

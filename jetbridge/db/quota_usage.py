@@ -11,10 +11,19 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.request_specs import from_json
-from jetbridge.db.tables import claims, images, instance_actions, instances, key_pairs, pci_devices, request_specs
-from jetbridge.db.tables_accelerator import accelerators
-from jetbridge.db.tables_sharing import quota_reservations, server_groups
-from jetbridge.db.tables_vgpu import vgpu_cards
+from jetbridge.db.tables import (
+    accelerators,
+    claims,
+    images,
+    instance_actions,
+    instances,
+    key_pairs,
+    pci_devices,
+    quota_reservations,
+    request_specs,
+    server_groups,
+    vgpu_cards,
+)
 from jetbridge.model.claim import LIVE_ROLES, Role
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState

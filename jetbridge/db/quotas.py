@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import locks
-from jetbridge.db.tables_sharing import quota_classes, quotas
+from jetbridge.db.tables import quota_classes, quotas
 
 DEFAULT_CLASS = "default"
 

@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables_accelerator import server_arqs
+from jetbridge.db.tables import server_arqs
 from jetbridge.model.accelerator import ServerArq
 
 _t = server_arqs.c

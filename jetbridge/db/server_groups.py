@@ -11,8 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.connection import is_writer
-from jetbridge.db.tables import claims, instances
-from jetbridge.db.tables_sharing import server_group_members, server_groups
+from jetbridge.db.tables import claims, instances, server_group_members, server_groups
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.constraints import Constraints
 from jetbridge.model.request_spec import RequestSpec

@@ -9,8 +9,7 @@ from collections.abc import Mapping
 import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import instances
-from jetbridge.db.tables_firmware import shelved_firmware
+from jetbridge.db.tables import instances, shelved_firmware
 
 _t = shelved_firmware.c
 

@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from jetbridge.db.tables_access import auth_tokens
+from jetbridge.db.tables import auth_tokens
 from jetbridge.errors import DatabaseUnusable
 
 

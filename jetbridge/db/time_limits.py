@@ -9,8 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import servers
-from jetbridge.db.tables import LIVING, instances
-from jetbridge.db.tables_sharing import time_limits
+from jetbridge.db.tables import LIVING, instances, time_limits
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, limit_seconds

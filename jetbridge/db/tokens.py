@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.engine import Database
-from jetbridge.db.tables_access import auth_tokens
+from jetbridge.db.tables import auth_tokens
 from jetbridge.model.token import Token
 
 

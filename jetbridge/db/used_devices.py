@@ -14,9 +14,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import cleanings, pci_devices
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import compute_nodes
-from jetbridge.db.tables_accelerator import accelerators, attach_handles
-from jetbridge.db.tables_hardware import restored_hosts, restores, used_devices
+from jetbridge.db.tables import accelerators, attach_handles, compute_nodes, restored_hosts, restores, used_devices
 from jetbridge.model.accelerator import AcceleratorCondition
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import Clearance, Use, exposed_by, problem_of, with_conditions

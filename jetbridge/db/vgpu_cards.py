@@ -10,8 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables import compute_nodes
-from jetbridge.db.tables_vgpu import vgpu_cards
+from jetbridge.db.tables import compute_nodes, vgpu_cards
 from jetbridge.mdev.cards import Card, CardType
 from jetbridge.mdev.values import Instance, Kind
 

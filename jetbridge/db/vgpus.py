@@ -12,8 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import compute_nodes, instances
-from jetbridge.db.tables_vgpu import vgpus
+from jetbridge.db.tables import compute_nodes, instances, vgpus
 from jetbridge.mdev.values import Kind, State, Vgpu
 from jetbridge.model.claim import Claim
 

@@ -9,7 +9,7 @@ import pytest
 from jetbridge.api.app import create_app
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables_access import deleted_images
+from jetbridge.db.tables import deleted_images
 from jetbridge.errors import NotFound, ServiceUnavailable
 from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import ImageClient

@@ -25,7 +25,7 @@ REQUEST_FIFO = "/run/jetbridge-warm"
 PLACEMENT_SOCKET = "/run/jetbridge-warm-placement"
 MODULES = (
     *("jetbridge.service.allinone", "jetbridge.cli.main", "jetbridge.cli.configuration", "jetbridge.cli.output"),
-    *("jetbridge.config.fleet", "jetbridge.db.migrations.runner", "jetbridge.db.schema"),
+    *("jetbridge.config.fleet", "jetbridge.db.migrations.runner"),
     *("jetbridge.virt.libvirt.connection", "jetbridge.virt.libvirt.files"),
     *("uvicorn.lifespan.off", "uvicorn.loops.auto", "uvicorn.protocols.http.auto"),
     *("uvicorn.protocols.websockets.auto", "typer._adapters", "sqlalchemy.dialects.sqlite"),

@@ -7,7 +7,7 @@ import sqlite3
 import sqlalchemy as sa
 
 from jetbridge.db.migrations.target import MigrationTarget
-from jetbridge.db.schema import metadata
+from jetbridge.db.tables import metadata
 
 HEAD = "0029"
 """The last of ``versions/``."""

@@ -20,7 +20,7 @@ from jetbridge.db.connect import url_unusable
 from jetbridge.db.migrations.head import VERSION_TABLE
 from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.retry import Failure, failure_of, first_line
-from jetbridge.db.schema import metadata
+from jetbridge.db.tables import metadata
 from jetbridge.db.types import MARIADB_COLLATION
 from jetbridge.errors import DatabaseUnusable
 from jetbridge.reasons import some

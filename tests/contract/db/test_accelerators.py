@@ -8,7 +8,7 @@ import sqlalchemy as sa
 
 from jetbridge.db import accelerators, arqs, compute_nodes, device_profiles, server_arqs
 from jetbridge.db.engine import Database
-from jetbridge.db.tables_accelerator import attach_handles
+from jetbridge.db.tables import attach_handles
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.accelerator import (
     Accelerator,

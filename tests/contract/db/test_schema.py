@@ -16,7 +16,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import HEAD, is_at_head
 from jetbridge.db.migrations.runner import _scripts
 from jetbridge.db.retry import Failure, failure_of
-from jetbridge.db.schema import metadata
+from jetbridge.db.tables import metadata
 from jetbridge.errors import DatabaseUnusable
 from tests.contract.db.rows import flavor
 

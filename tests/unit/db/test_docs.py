@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from jetbridge.db.schema import metadata
+from jetbridge.db.tables import metadata
 from jetbridge.mdev.values import State
 from jetbridge.pci.device import Condition, DeviceType, Status
 

@@ -1,0 +1,66 @@
+"""Tables for credentials and quotas."""
+
+from sqlalchemy import BigInteger, Column, Integer, Table, UniqueConstraint
+
+from jetbridge.db.tables.base import metadata, timestamps
+from jetbridge.db.types import long_text, moment, short_text
+
+auth_tokens = Table(
+    "auth_tokens",
+    metadata,
+    Column("digest", short_text(64), primary_key=True),
+    Column("user_name", long_text(), nullable=False),
+    Column("credential", short_text(64), nullable=False),
+    Column("parent", short_text(64)),
+    Column("expires", BigInteger, nullable=False, index=True),
+)
+
+console_tickets = Table(
+    "console_tickets",
+    metadata,
+    Column("token_hash", short_text(64), primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False),
+    Column("kind", short_text(16), nullable=False),
+    Column("user_id", short_text(255), nullable=False),
+    Column("expires_at", moment(), nullable=False),
+    Column("credential", long_text()),  # the login that asked for it, encrypted with the ticket
+)
+
+key_pairs = Table(
+    "key_pairs",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("name", short_text(255), nullable=False),
+    Column("user_id", short_text(255), nullable=False),
+    Column("type", short_text(16), nullable=False, default="ssh"),
+    Column("fingerprint", short_text(255), nullable=False),
+    Column("public_key", long_text(), nullable=False),
+    *timestamps(),
+    UniqueConstraint("user_id", "name"),
+)
+
+quotas = Table(
+    "quotas",
+    metadata,
+    Column("project_id", short_text(255), primary_key=True),
+    Column("user_id", short_text(255), primary_key=True),  # empty: the whole project
+    Column("resource", short_text(255), primary_key=True),
+    Column("hard_limit", Integer, nullable=False),  # -1: unlimited
+)
+
+quota_classes = Table(
+    "quota_classes",
+    metadata,
+    Column("class_name", short_text(255), primary_key=True),
+    Column("resource", short_text(255), primary_key=True),
+    Column("hard_limit", Integer, nullable=False),
+)
+
+quota_reservations = Table(
+    "quota_reservations",
+    metadata,
+    Column("instance_uuid", short_text(36), primary_key=True),
+    Column("request_id", short_text(64), primary_key=True),
+    Column("project_id", short_text(255), nullable=False, index=True),
+    Column("amounts", long_text(), nullable=False),  # JSON: the server's totals after the operation
+)

@@ -1,0 +1,68 @@
+"""Tables for flavors and images."""
+
+from sqlalchemy import BigInteger, Boolean, Column, Float, Integer, Table, UniqueConstraint
+
+from jetbridge.db.tables.base import metadata, timestamps
+from jetbridge.db.types import long_text, short_text
+
+flavors = Table(
+    "flavors",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("flavorid", short_text(255), nullable=False, unique=True),
+    Column("name", short_text(255), nullable=False, unique=True),
+    Column("vcpus", Integer, nullable=False),
+    Column("memory_mb", Integer, nullable=False),
+    Column("root_gb", Integer, nullable=False),
+    Column("ephemeral_gb", Integer, nullable=False, default=0),
+    Column("swap", Integer, nullable=False, default=0),
+    Column("rxtx_factor", Float, nullable=False, default=1.0),
+    Column("is_public", Boolean, nullable=False, default=True),
+    Column("disabled", Boolean, nullable=False, default=False),
+    Column("description", long_text()),
+    *timestamps(),
+)
+
+flavor_extra_specs = Table(
+    "flavor_extra_specs",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("flavor_id", Integer, nullable=False),
+    Column("key", short_text(255), nullable=False),
+    Column("value", short_text(255)),
+    UniqueConstraint("flavor_id", "key"),
+)
+
+flavor_projects = Table(
+    "flavor_projects",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("flavor_id", Integer, nullable=False),
+    Column("project_id", short_text(255), nullable=False),
+    UniqueConstraint("flavor_id", "project_id"),
+)
+
+images = Table(
+    "images",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("name", short_text(255)),
+    Column("owner", short_text(255), nullable=False),
+    Column("status", short_text(30), nullable=False),  # queued, saving, active
+    Column("visibility", short_text(16), nullable=False, default="shared"),
+    Column("container_format", short_text(20)),
+    Column("disk_format", short_text(20)),
+    Column("size", BigInteger),
+    Column("virtual_size", BigInteger),
+    Column("checksum", short_text(32)),
+    Column("os_hash_algo", short_text(64)),
+    Column("os_hash_value", short_text(128)),
+    Column("min_disk", Integer, nullable=False, default=0),
+    Column("min_ram", Integer, nullable=False, default=0),
+    Column("protected", Boolean, nullable=False, default=False),
+    Column("properties", long_text(), nullable=False, default="{}"),
+    Column("tags", long_text(), nullable=False, default="[]"),
+    *timestamps(),
+)
+
+deleted_images = Table("deleted_images", metadata, Column("id", short_text(36), primary_key=True))

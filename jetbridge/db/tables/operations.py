@@ -1,0 +1,111 @@
+"""Tables for operations and their history, and for the locks and receipts of transactions."""
+
+from sqlalchemy import BigInteger, Column, Double, Index, Integer, Table
+
+from jetbridge.db.tables.base import metadata, timestamps
+from jetbridge.db.types import long_text, moment, short_text
+
+builds = Table(
+    "builds",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False, index=True),
+    Column("kind", short_text(32), nullable=False, default="build"),  # build, delete, ...
+    Column("host", short_text(255)),
+    Column("step", short_text(64)),
+    Column("state", short_text(16), nullable=False),  # running, queued, waiting, done, failed
+    Column("owner", short_text(255), nullable=False),
+    Column("heartbeat", moment(), nullable=False),
+    Column("attempts", Integer, nullable=False, default=0),  # failures of hosts so far
+    Column("tried_hosts", long_text(), nullable=False, default="[]"),
+    Column("alternates", long_text(), nullable=False, default="[]"),
+    Column("reason", long_text()),
+    Column("details", long_text()),
+    *timestamps(),
+    Index("ix_builds_state", "state", "host"),  # few operations are running, and finished ones accumulate
+)
+
+instance_actions = Table(
+    "instance_actions",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False, index=True),
+    Column("action", short_text(255), nullable=False),
+    Column("request_id", short_text(64), nullable=False),
+    Column("user_id", short_text(255)),
+    Column("project_id", short_text(255)),
+    Column("start_time", moment(), nullable=False),
+    Column("finish_time", moment()),
+    Column("message", short_text(255)),
+    *timestamps(),
+    Index("ix_instance_actions_ended", "action", "finish_time"),
+)
+
+instance_actions_events = Table(
+    "instance_actions_events",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("action_id", Integer, nullable=False, index=True),
+    Column("event", short_text(255), nullable=False),
+    Column("start_time", moment(), nullable=False),
+    Column("finish_time", moment()),
+    Column("result", short_text(255)),
+    Column("details", long_text()),
+    Column("host", short_text(255)),
+)
+
+instance_faults = Table(
+    "instance_faults",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False, index=True),
+    Column("code", Integer, nullable=False),
+    Column("message", short_text(255)),
+    Column("details", long_text()),
+    Column("host", short_text(255)),
+    *timestamps(),
+)
+
+verdicts = Table(
+    "verdicts",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("instance_uuid", short_text(36), nullable=False, index=True),
+    Column("request_id", short_text(64), nullable=False),
+    Column("attempt", Integer, nullable=False, default=1),
+    Column("filter", short_text(64)),  # None if the hosts passed all filters
+    Column("rule", short_text(64)),
+    Column("text", long_text()),
+    Column("details", long_text(), nullable=False, default="{}"),
+    Column("host_count", Integer, nullable=False),
+    Column("hosts", long_text(), nullable=False),  # JSON list; long lists are cut and counted
+    Column("created_at", moment()),
+)
+
+spans = Table(
+    "spans",
+    metadata,
+    Column("id", BigInteger().with_variant(Integer, "sqlite"), primary_key=True),
+    Column("trace_id", short_text(32), nullable=False),
+    Column("span_id", short_text(16), nullable=False),
+    Column("parent_id", short_text(16)),  # None for the root span
+    Column("request_id", short_text(64), index=True),
+    Column("server", short_text(36), index=True),
+    Column("seam", short_text(16), nullable=False),  # REST, CAST, CALL, LIBRARY
+    Column("source", short_text(255), nullable=False),
+    Column("target", short_text(255), nullable=False),
+    Column("what", short_text(255), nullable=False),
+    Column("started_at", moment(), nullable=False, index=True),
+    Column("duration", Double, nullable=False),  # seconds
+    Column("essentials", long_text(), nullable=False, default="{}"),
+    Column("error", long_text()),
+)
+
+locks = Table("locks", metadata, Column("name", short_text(300), primary_key=True))
+
+commits = Table(
+    "commits",
+    metadata,
+    Column("token", short_text(32), primary_key=True),
+    Column("created_at", moment(), nullable=False, index=True),
+)
