@@ -16,6 +16,7 @@ from jetbridge.api.console_proxy import ConsoleProxy
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
+    allowed_actions,
     capacity,
     deadlines,
     diagnosis,
@@ -91,6 +92,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         hardware,
         hosts,
         drain,
+        allowed_actions,
         disks,
         servers,
         vgpus,

@@ -100,6 +100,13 @@ def test_a_server_is_evacuated_from_a_host_that_is_down(page, cloud):
         cloud.update_resources(source)
 
 
+def test_a_paused_server_can_be_hard_rebooted(page, cloud):
+    server = boot_as(cloud, "member", "frozen")
+    sign_in(page, cloud, "member", f"servers/{server}")
+    act(page, "Pause", "Paused")
+    act(page, "Hard reboot", "Active")
+
+
 def test_a_resize_that_fits_nowhere_says_why_on_the_unchanged_server(page, cloud):
     server = boot_as(cloud, "member", "stays")
     cloud.act(server, "resize", {"flavorRef": "t4.x3"})

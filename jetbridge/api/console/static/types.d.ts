@@ -86,7 +86,6 @@ type Server = Named & {
   status: string;
   hostId: string;
   progress?: number;
-  host_status?: string;
   description: string | null;
   tenant_id: string;
   created: string;

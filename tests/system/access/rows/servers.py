@@ -41,7 +41,7 @@ ROWS = [
     *gets(READ, S, "/os-instance-actions", "/os-instance-actions/<request>"),
     *gets(ANY_USER, C, "/servers?uuid=<server>", "/servers/detail?uuid=<server>"),
     *gets(ADMIN, C, "/servers?all_tenants=1", "/servers/detail?all_tenants=1"),
-    *gets(READ, J, "/servers/<server>", "/servers/<server>/verdicts"),
+    *gets(READ, J, "/servers/<server>", "/servers/<server>/verdicts", "/servers/<server>/allowed-actions"),
     *gets(ADMIN, J, "/servers/<server>/xml", "/servers/<server>/journey", f"/servers?host={HOST}"),
     Row(f"GET {J}/servers", ANY_USER),
     Row(f"POST {C}/servers", ANY_MEMBER, {"server": NEW}),

@@ -1,26 +1,22 @@
-// The operations on a server. Each is offered only in the statuses and under the policy rule that allow it.
+// The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { byId, dialog, field, options } from "../components/forms.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { button, toast } from "../components/ui.js";
-import { COMPUTE, can, OURS, send, url } from "../lib/api.js";
+import { COMPUTE, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { loadImages } from "./launch.js";
-import { isBusy } from "./servers.js";
 
 /**
  * @typedef {object} Action
  * @property {string} label
- * @property {string} rule
- * @property {string[]} [statuses] absent: any status, even during another operation
  * @property {string} effect shown before the user confirms
  * @property {(server: Server, values: Record<string, string>) => Promise<unknown>} run
  * @property {(server: Server) => Promise<Child>} [fields]
  * @property {boolean} [prominent] has its own button outside the menu
  * @property {boolean} [destroys]
- * @property {(server: Server) => boolean} [applies]
  */
 
 /** Sends a Compute API action, with the dialog's values as its arguments. @param {string} name @param {object} [fixed] @returns {Action["run"]} */
@@ -45,116 +41,85 @@ async function flavorField(server) {
   );
 }
 
-const NOVA = "os_compute_api";
-const SETTLED = ["ACTIVE", "SHUTOFF"];
-
-/** @type {Action[]} */
-const ACTIONS = [
-  {
+/** @type {Record<string, Action>} */
+const ACTIONS = {
+  start: {
     label: "Start",
-    rule: `${NOVA}:servers:start`,
-    statuses: ["SHUTOFF"],
     prominent: true,
     effect: "The guest boots with the devices it holds.",
     run: post("os-start"),
   },
-  {
+  stop: {
     label: "Stop",
-    rule: `${NOVA}:servers:stop`,
-    statuses: ["ACTIVE"],
     prominent: true,
     effect: "The guest shuts down. It keeps its devices and its disk.",
     run: post("os-stop"),
   },
-  {
+  reboot: {
     label: "Reboot",
-    rule: `${NOVA}:servers:reboot`,
-    statuses: ["ACTIVE"],
     effect: "The guest is asked to restart.",
     run: post("reboot", { type: "SOFT" }),
   },
-  {
+  "hard-reboot": {
     label: "Hard reboot",
-    rule: `${NOVA}:servers:reboot`,
-    statuses: [...SETTLED, "ERROR"],
     effect: "The guest is powered off and started again. Unsaved data is lost.",
     run: post("reboot", { type: "HARD" }),
   },
-  {
+  pause: {
     label: "Pause",
-    rule: `${NOVA}:os-pause-server:pause`,
-    statuses: ["ACTIVE"],
     effect: "The guest's CPUs halt. It keeps its memory and its devices.",
     run: post("pause"),
   },
-  {
+  unpause: {
     label: "Unpause",
-    rule: `${NOVA}:os-pause-server:unpause`,
-    statuses: ["PAUSED"],
     prominent: true,
     effect: "The guest continues where it was paused.",
     run: post("unpause"),
   },
-  {
+  snapshot: {
     label: "Snapshot",
-    rule: `${NOVA}:servers:create_image`,
-    statuses: [...SETTLED, "PAUSED"],
     effect: "The root disk is saved as a new image. The ephemeral disk and the TPM are not included.",
     run: post("createImage"),
     fields: async (server) =>
       field("Image name", h("input", { name: "name", required: true, value: `${server.name}-snapshot` })),
   },
-  {
+  shelve: {
     label: "Shelve",
-    rule: `${NOVA}:os-shelve:shelve`,
-    statuses: [...SETTLED, "PAUSED"],
     effect: "The guest shuts down and its disk is saved. Its devices become free for other servers.",
     run: post("shelve"),
   },
-  {
+  unshelve: {
     label: "Unshelve",
-    rule: `${NOVA}:os-shelve:unshelve`,
-    statuses: ["SHELVED_OFFLOADED"],
     prominent: true,
     effect: "The server starts from its saved disk on a host with free devices.",
     run: post("unshelve"),
   },
-  {
+  resize: {
     label: "Resize",
-    rule: `${NOVA}:servers:resize`,
-    statuses: SETTLED,
     effect: "The server restarts with the new flavor's devices. You then confirm or revert.",
     run: post("resize"),
     fields: flavorField,
   },
-  {
+  migrate: {
     label: "Migrate",
-    rule: `${NOVA}:os-migrate-server:migrate`,
-    statuses: SETTLED,
     effect: "The server restarts on another host. You then confirm or revert.",
     run: post("migrate"),
   },
-  {
+  confirm: {
     label: "Confirm",
-    rule: `${NOVA}:servers:confirm_resize`,
-    statuses: ["VERIFY_RESIZE"],
     prominent: true,
     effect: "The previous devices and the previous copy of the disk are released.",
     run: post("confirmResize"),
   },
-  {
+  revert: {
     label: "Revert",
-    rule: `${NOVA}:servers:revert_resize`,
-    statuses: ["VERIFY_RESIZE"],
     prominent: true,
     destroys: true,
     effect: "The server returns to its previous flavor, host and disk. Data written since the move is lost.",
     run: post("revertResize"),
   },
-  {
+  rebuild: {
     label: "Rebuild",
-    rule: `${NOVA}:servers:rebuild`,
-    statuses: [...SETTLED, "ERROR"],
     destroys: true,
     effect:
       "The root disk and the UEFI variables are erased and created again from the image. The ephemeral disk and the TPM are erased too, unless you keep them; no snapshot contains them. The server keeps its devices.",
@@ -178,26 +143,20 @@ const ACTIONS = [
       ),
     ],
   },
-  {
+  evacuate: {
     label: "Evacuate",
-    applies: (server) => server.host_status !== "UP",
-    rule: `${NOVA}:os-evacuate`,
-    statuses: [...SETTLED, "ERROR"],
     destroys: true,
     effect:
       "The server is built again on another host. Its host must be forced down. Data on that host's local disk cannot follow.",
     run: post("evacuate", {}),
   },
-  {
+  "replace-devices": {
     label: "Replace devices",
-    rule: "jetbridge:devices:replace",
-    statuses: ["SHUTOFF"],
     effect: "Each disabled or faulty device is exchanged for a healthy equivalent on the same host.",
     run: (server) => send("POST", url(OURS, "servers", server.id, "replace-devices"), {}),
   },
-  {
+  "reset-state": {
     label: "Reset state",
-    rule: `${NOVA}:os-admin-actions:reset_state`,
     effect: "Only the recorded status changes. The guest is not touched.",
     run: post("os-resetState"),
     fields: async () =>
@@ -213,21 +172,19 @@ const ACTIONS = [
         ),
       ),
   },
-  {
+  delete: {
     label: "Delete",
-    rule: `${NOVA}:servers:delete`,
     destroys: true,
     effect: "The server and its disk are deleted permanently. Its devices become free.",
     run: thenLeave((server) => send("DELETE", url(COMPUTE, "servers", server.id))),
   },
-  {
+  "force-delete": {
     label: "Force delete",
-    rule: `${NOVA}:os-deferred-delete:force`,
     destroys: true,
     effect: "The server and its disk are deleted permanently, in any state.",
     run: thenLeave(post("forceDelete")),
   },
-];
+};
 
 /** @param {Server} server @param {Action} action */
 async function ask(server, { label, effect, fields, run, destroys }) {
@@ -250,15 +207,9 @@ async function ask(server, { label, effect, fields, run, destroys }) {
   }
 }
 
-/** @param {Server} server */
-export function actionBar(server) {
-  const neverBuilt = server.status === "ERROR" && !server.hostId;
-  const offered = ACTIONS.filter(
-    ({ rule, statuses, applies }) =>
-      can(rule) &&
-      applies?.(server) !== false &&
-      (!statuses || (statuses.includes(server.status) && !isBusy(server) && !neverBuilt)),
-  );
+/** @param {Server} server @param {string[]} allowed */
+export function actionBar(server, allowed) {
+  const offered = allowed.flatMap((name) => ACTIONS[name] ?? []);
   const control = (/** @type {Action} */ action) =>
     button(action.label, () => ask(server, action), action.destroys ? "danger" : "");
   const others = offered.filter((action) => !action.prominent);

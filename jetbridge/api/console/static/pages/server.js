@@ -42,16 +42,17 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @returns {Promise<[Server, ServerEvent | undefined]>} */
+  /** @returns {Promise<[Server, string[], ServerEvent | undefined]>} */
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
-    if (!can(TABS.events.rule)) return [server, undefined];
+    const { actions } = await get(url(OURS, "servers", id, "allowed-actions"));
+    if (!can(TABS.events.rule)) return [server, actions, undefined];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, failed ? latest : undefined];
+    return [server, actions, failed ? latest : undefined];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, latest]) {
+  function render([server, actions, latest]) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -61,7 +62,7 @@ export default function serverPage({ params: [id], query, signal }) {
         trail: [link("Servers", ["servers"])],
         badges: [statusBadge(server), server.locked && badge("Locked", "quiet")],
         text: server.description,
-        actions: [journey, actionBar(server)],
+        actions: [journey, actionBar(server, actions)],
       }),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
