@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection
 from dataclasses import asdict
 from functools import partial
 from pathlib import Path
@@ -36,7 +35,7 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
 def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.DiskUsage:
     """Serve ``measure_disks``: tell the destination of a move how much space it needs."""
     disks = host.connection.disks
-    return {"bytes": disks.measure(payload["storage"]), "images": disks.measure_base(payload["storage"])}
+    return {"bytes": sum(disks.measure(payload["storage"]).values()), "images": disks.measure_base(payload["storage"])}
 
 
 def require_space_for_copy(host: AgentHost, context: RequestContext, server: Server) -> None:
@@ -69,13 +68,13 @@ def copy(
     progress: Progress = lambda percent: None,
     *,
     taken_from: str | None = None,
-    only: Collection[str] | None = None,
+    only: str | None = None,
 ) -> None:
     """Copy a stopped guest's disks into this host's folder ``target``, verify them and grow the root disk.
 
     The source is only read. With ``source_host`` None, it is read from shared storage without contacting its host.
     ``taken_from`` is the owner of a source that is deleted afterwards. On the same host its files are linked, not copied.
-    ``only`` limits the copy to files of these names.
+    ``only`` limits the copy to the file of this name.
     """
     request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
     if source_host in (None, host.name):
@@ -83,7 +82,7 @@ def copy(
     else:
         exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
     remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
-    files = [DiskExport(**file) for file in exported["files"] if only is None or Path(file["path"]).name in only]
+    files = [DiskExport(**file) for file in exported["files"] if only in (None, Path(file["path"]).name)]
     folders, disks = host.connection.folders, host.connection.disks
     folders.create(target, server.uuid)
     _require_owner(host, server.uuid, target)

@@ -34,9 +34,10 @@ from jetbridge.sessions import is_configured
 from jetbridge.space import RunningCopies
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
+from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.folders import IMAGE_CACHE
-from jetbridge.virt.helper import Helper
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.image_conversion import convert_to_qcow2
 from jetbridge.virt.switch import Switch
@@ -80,7 +81,8 @@ class AgentHost:
     unwritten_cleanings: set[int] = field(default_factory=set)
     stopping: threading.Event = field(default_factory=threading.Event)
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
-    helper: Helper | None = None  # None: the agent acts with its own privileges
+    cleaner: Cleaner = field(default_factory=Cleaner)
+    fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root
 
     @cached_property

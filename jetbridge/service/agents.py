@@ -38,7 +38,9 @@ from jetbridge.service.host_identity import host_name, hosts_of_guests, store_ho
 from jetbridge.service.ticker import Ticker
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer
+from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
+from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.files import closed_folder
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.switch import Switch
@@ -91,11 +93,13 @@ class AgentResources:
         helper: Helper | None = None,
         switch: Switch | None = None,
     ) -> ComputeAgent:
+        fmpm = settings.pci_fabric_manager_command
         host = AgentHost(
             name=name,
             connection=connection,
             files=files,
-            helper=helper,
+            cleaner=Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout, helper),
+            fabric_manager=None if fmpm is None else FabricManager(fmpm, name),
             switch=switch,
             settings=settings,
             database=self.database,

@@ -15,6 +15,7 @@ from typing import Literal
 
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.folders import OWNER_FILE
+from jetbridge.virt.storage import NVRAM, GuestFiles
 from jetbridge.virt.transfer import Progress, Remote
 
 ScratchKind = Literal["ephemeral", "swap"]
@@ -43,14 +44,31 @@ class Disks(ABC):
     Every method raises ``HypervisorError``. A failed method leaves existing disks unchanged and no partial file.
     """
 
-    def __init__(self, host: str, root: Path, disk_name: str) -> None:
+    disk_name: str
+    config_drive_name: str
+
+    def __init__(self, host: str, root: Path) -> None:
         self.host = host
         self.root = root
-        self._disk_name = disk_name
+
+    def paths(self, folder: str) -> GuestFiles:
+        def existing(name: str) -> Path | None:
+            return path / name if (path / name).exists() else None
+
+        path = self.root / folder
+        return GuestFiles(
+            console_log=path / "console.log",
+            nvram=path / NVRAM,
+            root_disk=existing(self.disk_name),
+            config_drive=existing(self.config_drive_name),
+            ephemeral_disk=existing("ephemeral.qcow2"),
+            swap_disk=existing("swap.qcow2"),
+            iso=existing("cdrom.iso"),
+        )
 
     def root_disk(self, folder: str) -> Path:
         """Return the path of a guest folder's root disk, whether or not it exists."""
-        return self.root / folder / self._disk_name
+        return self.root / folder / self.disk_name
 
     def iso(self, folder: str) -> Path:
         return self.root / folder / "cdrom.iso"
@@ -94,14 +112,14 @@ class Disks(ABC):
             files = sorted((self.root / folder).iterdir())
             return [self._export(file) for file in files if file.is_file() and not file.name.startswith(_NOT_MOVED)]
 
-    def measure(self, folder: str) -> int:
-        """Return the bytes that a copy of the folder takes. The guest may be running."""
+    def measure(self, folder: str) -> dict[str, int]:
+        """Return the bytes that a copy of the folder takes, by file name. The guest may be running."""
         with self._file_errors(f"reading {self.root / folder}"):
-            return sum(
-                _allocated(file)
+            return {
+                file.name: _allocated(file)
                 for file in (self.root / folder).glob("*")
                 if file.is_file() and not file.name.startswith(_NOT_MOVED)
-            )
+            }
 
     def measure_base(self, folder: str) -> dict[str, int]:
         """Return the name and size of the image file under the root disk, if any. The guest may be running."""
@@ -126,7 +144,7 @@ class Disks(ABC):
         return True
 
     def _export(self, file: Path) -> DiskExport:
-        base = self.base_of(file) if file.name == self._disk_name else None
+        base = self.base_of(file) if file.name == self.disk_name else None
         return DiskExport(
             storage_id=self.storage_id(),
             path=str(file),
@@ -163,7 +181,7 @@ class Disks(ABC):
     def bases_in_use(self) -> set[Path]:
         """Return the image files under all disks on this storage, including other hosts' disks."""
         with self._file_errors("listing the images in use"):
-            return set(filter(None, map(self.recorded_base, self.root.glob(f"*/{self._disk_name}"))))
+            return set(filter(None, map(self.recorded_base, self.root.glob(f"*/{self.disk_name}"))))
 
     def recorded_base(self, disk: Path) -> Path | None:
         """Return the image file under a root disk. The guest may be running."""
@@ -173,7 +191,7 @@ class Disks(ABC):
 
     def record_base(self, disk: Path) -> None:
         """Link to a root disk's image, or to the disk itself if it has none. Only QEMU can read a running guest's disk."""
-        if disk.name == self._disk_name:
+        if disk.name == self.disk_name:
             with self._file_errors(f"recording the image of {disk}"):
                 disk.with_name(_BASE_LINK).unlink(missing_ok=True)
                 disk.with_name(_BASE_LINK).symlink_to(self.base_of(disk) or disk.name)

@@ -11,7 +11,6 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute.devices import used
-from jetbridge.compute.devices.pci.cleaner import Outcome, kill_marked, run_cleaner
 from jetbridge.compute.devices.pci.one_time_use import after_cleaning
 from jetbridge.compute.devices.used import Functions
 from jetbridge.compute.holders import holders_of
@@ -23,6 +22,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HypervisorError, NotFound
 from jetbridge.pci.device import Condition
 from jetbridge.pci.used import Clearance, exposed_by
+from jetbridge.virt.cleaner import Outcome
 
 logger = logging.getLogger(__name__)
 
@@ -107,7 +107,7 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
         unwritten = each.id in host.unwritten_cleanings
         if not (starting or unwritten) and (each.owner == host.owner or each.owner not in dead_owners):
             continue
-        kill_marked(_mark(node.uuid, each.id))
+        host.cleaner.kill(_mark(node.uuid, each.id))
         if host.database.write(partial(cleanings.mark_interrupted, cleaning_id=each.id, now=host.now())):
             logger.warning(
                 "The cleaning of device %s on host %s %s: it is run again",
@@ -118,13 +118,11 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
         host.unwritten_cleanings.discard(each.id)
 
 
-def _execute(host: AgentHost, command: str, address: str, mark: str) -> Outcome:
+def _execute(host: AgentHost, address: str, mark: str) -> Outcome:
     try:
         # a boot refused because the host mounted the device also releases it for cleaning
         require_unused(host, [address], "cleaning")
-        if host.helper is None:
-            return run_cleaner(command, address, host.settings.pci_cleaner_timeout, mark, host.stopping)
-        return Outcome(**host.helper.call("clean_device", host.stopping, address=address, mark=mark))
+        return host.cleaner.run(address, mark, host.stopping)
     except HypervisorError as error:
         return Outcome(None, 0.0, "", error.message, cut=host.stopping.is_set())
 
@@ -203,7 +201,7 @@ def _run(
     with host.database.read() as conn:
         mark = _mark(compute_nodes.get(conn, node_id).uuid, cleaning_id)
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
-    outcome = _refusal(host, node_id, address) or _execute(host, command, address, mark)
+    outcome = _refusal(host, node_id, address) or _execute(host, address, mark)
     if outcome.cut:
         host.database.write(partial(cleanings.mark_interrupted, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(

@@ -111,7 +111,7 @@ def define_from_claim(
     ownership.require_folder(host, server)
     for driver in drivers:
         driver.prepare(context, claim, check_cancelled)
-    if host.connection.disk_paths(server.folder)[1] is None:
+    if host.connection.disks.paths(server.folder).config_drive is None:
         domain.make_config_drive(host, context, server)
     previous = host.connection.domain_xml(server.domain_name, defined=True) if info_of(host, server) else ""
     domain.define_domain(host, context, claim, drivers, previous=previous)

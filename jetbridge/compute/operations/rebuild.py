@@ -6,7 +6,6 @@ A second claim without resources owns the spare folder: first the new disks, and
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 
 from jetbridge.compute import disks, manual_edits, space
 from jetbridge.compute.host import AgentHost
@@ -15,7 +14,7 @@ from jetbridge.db import claims, compute_nodes, request_specs, server_labels, se
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
 from jetbridge.steps.runner import Job
-from jetbridge.virt.firmware import TPM_SAVED
+from jetbridge.virt.storage import EPHEMERAL_DISK, TPM_SAVED
 
 
 def create_disks(host: AgentHost, job: Job) -> None:
@@ -28,9 +27,8 @@ def create_disks(host: AgentHost, job: Job) -> None:
         spare = replace(job.source, uuid=uuid, role=Role.RETAINED, server=server, spec=spec)
         job.commit(lambda conn: claims.create(conn, spare, now=host.now()), target=uuid)
     if job.details.preserve_ephemeral:
-        space.require(
-            host, "copying the ephemeral disk", sum(file.stat().st_blocks * 512 for file in _ephemeral(host, job))
-        )
+        sizes = host.connection.disks.measure(job.source.server.folder)
+        space.require(host, "copying the ephemeral disk", sizes.get(EPHEMERAL_DISK, 0))
     guest.create_disks(host, job, server)
 
 
@@ -43,19 +41,13 @@ def swap_disks(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
         _swap(job)
 
 
-def _ephemeral(host: AgentHost, job: Job) -> list[Path]:
-    disk = host.connection.disks.scratch_disk(job.source.server.folder, "ephemeral")
-    return [disk] if disk.exists() else []
-
-
 def _preserve_ephemeral(host: AgentHost, job: Job) -> None:
     """Copy the ephemeral disk, so that a rollback finds the original.
 
     Copy the TPM state too: it may hold the disk's key.
     """
     old, new, firmware = job.source.server.folder, job.target.server.folder, host.connection.firmware
-    names = [disk.name for disk in _ephemeral(host, job)]
-    disks.copy(host, job.context, job.server, host.name, old, new, 0, guest.progress_of(host, job), only=names)
+    disks.copy(host, job.context, job.server, host.name, old, new, 0, guest.progress_of(host, job), only=EPHEMERAL_DISK)
     firmware.put(new, {name: state for name, state in firmware.files(old).items() if name == TPM_SAVED})
 
 

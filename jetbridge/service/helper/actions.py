@@ -14,7 +14,6 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from jetbridge.accelerator.device_spec import first_match, parse_accelerator_specs
-from jetbridge.compute.devices.pci.cleaner import run_cleaner
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
@@ -22,6 +21,7 @@ from jetbridge.model.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.sessions import is_configured
 from jetbridge.virt.apparmor import read_denials
+from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.firmware import BLANK, MAX_FILE_BYTES, TPM_COPY, TPM_SAVED, LibvirtFirmware
 from jetbridge.virt.folders import OWNER_FILE
@@ -70,7 +70,7 @@ def clean_device(machine: Machine, caller: Caller, *, address: str, mark: str) -
     offered += [report for report in reports if (line := first_match(lines, report)) and line.mdev_type is None]
     if not any(address in (report["address"], *report["iommu_members"]) for report in offered):
         raise Forbidden(f"no [accelerator]device_spec or [pci]device_spec offers the device {address!r}")
-    return asdict(run_cleaner(settings.pci_cleaner, address, settings.pci_cleaner_timeout, mark, caller.gone))
+    return asdict(Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout).run(address, mark, caller.gone))
 
 
 def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:

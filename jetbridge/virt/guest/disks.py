@@ -2,32 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from pathlib import Path
+from dataclasses import replace
 from string import ascii_lowercase
 
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.extra_specs.table import DISK_LIMITS
 from jetbridge.virt.guest.spec import Controller, Disk, DiskLimits
+from jetbridge.virt.storage import GuestFiles as GuestFiles
 
 _PREFIXES = {"virtio": "vd", "ide": "hd"}
 _IDE_DRIVES = 4
-
-
-@dataclass(frozen=True)
-class GuestFiles:
-    """Host paths of the guest's files. ``iso`` is an installation or live image."""
-
-    console_log: Path | None = None
-    root_disk: Path | None = None
-    root_format: str = "qcow2"
-    config_drive: Path | None = None
-    kernel: Path | None = None
-    ramdisk: Path | None = None
-    ephemeral_disk: Path | None = None
-    swap_disk: Path | None = None
-    iso: Path | None = None
-    nvram: Path | None = None
 
 
 def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, ...]:

@@ -66,7 +66,7 @@ class LibvirtConnection:
         self._files = files if files is not None else LocalHostFiles(host=host)
         self._dead = DeadFunctions(self._files)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
-        self.disks = QcowDisks(host, self.folders.root, _ROOT_DISK, self._session, helper)
+        self.disks = QcowDisks(host, self.folders.root, self._session, helper)
         stored = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, stored, helper)
         self._libvirt = self._session.libvirt

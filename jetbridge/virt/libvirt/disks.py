@@ -30,8 +30,10 @@ _FORMATTERS = {
 
 
 class QcowDisks(Disks):
-    def __init__(self, host: str, root: Path, disk_name: str, session: Session, helper: Helper | None = None) -> None:
-        super().__init__(host, root, disk_name)
+    disk_name, config_drive_name = "root.qcow2", "config-drive.iso"
+
+    def __init__(self, host: str, root: Path, session: Session, helper: Helper | None = None) -> None:
+        super().__init__(host, root)
         self._session = session
         self._helper = helper
 
@@ -41,7 +43,7 @@ class QcowDisks(Disks):
 
     def backing_of(self, disk: Path) -> Backing | None:
         """Return a root disk's image. Other disks, and a root disk that is missing or damaged, are left to libvirt."""
-        if disk.name == self._disk_name:
+        if disk.name == self.disk_name:
             with suppress(HypervisorError, OSError, KeyError):
                 info = self._info(disk)
                 return Backing(Path(info["full-backing-filename"]), info["backing-filename-format"])

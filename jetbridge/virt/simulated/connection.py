@@ -87,7 +87,7 @@ class SimulatedConnection:
         self.consoles = SimulatedConsoles(machine)
         self.folders = GuestFolders(machine.store.folder / "guests", machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
-        self.disks = SimulatedDisks(machine.host, self.folders.root, _ROOT_DISK, self._call)
+        self.disks = SimulatedDisks(machine.host, self.folders.root, self._call)
 
     @property
     def host(self) -> str:

@@ -38,8 +38,10 @@ def read_data(disk: Path) -> str:
 class SimulatedDisks(Disks):
     """``call`` journals a hypervisor call and applies the fleet file's failures. Both hosts must be on one machine."""
 
-    def __init__(self, host: str, root: Path, disk_name: str, call: Callable[..., AbstractContextManager[Any]]) -> None:
-        super().__init__(host, root, disk_name)
+    disk_name, config_drive_name = "disk", "disk.config"
+
+    def __init__(self, host: str, root: Path, call: Callable[..., AbstractContextManager[Any]]) -> None:
+        super().__init__(host, root)
         self._call = call
 
     def base_of(self, disk: Path) -> Path | None:

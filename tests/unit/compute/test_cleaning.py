@@ -16,11 +16,11 @@ import sqlalchemy as sa
 from sqlalchemy.exc import DBAPIError
 
 from jetbridge.compute.devices import cleaning
-from jetbridge.compute.devices.pci.cleaner import MARK, run_cleaner
 from jetbridge.db import cleanings, compute_nodes, used_devices
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.pci.device import Condition, Status
+from jetbridge.virt.cleaner import MARK, Cleaner, Outcome
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 
@@ -49,11 +49,18 @@ class ManualPool:
         self.tasks.append(work)
 
 
+def run_cleaner(command: str, address: str, timeout: float, mark: str) -> Outcome:
+    return Cleaner(command, timeout).run(address, mark, threading.Event())
+
+
+def with_cleaner(bench: Bench, command: str | None, timeout: int = 60) -> Bench:
+    settings = replace(bench.host.settings, pci_cleaner=command)
+    return Bench(replace(bench.host, settings=settings, cleaner=Cleaner(command, timeout)), bench.folder)
+
+
 def with_released_device(make: MakeBench, command: str | None, timeout: int = 60) -> Bench:
     """Return a host whose only device a server has used and released."""
-    bench = make(devices=[CARD])
-    settings = replace(bench.host.settings, pci_cleaner=command, pci_cleaner_timeout=timeout)
-    bench = Bench(replace(bench.host, settings=settings), bench.folder)
+    bench = with_cleaner(make(devices=[CARD]), command, timeout)
     server = bench.server(request())
     tracker.claim(bench.host, CONTEXT, server.uuid, bench.selection())
     tracker.allocate(bench.host, CONTEXT, server.uuid, bench.node_id)
@@ -277,10 +284,7 @@ def test_a_cleaned_vf_leaves_its_siblings_alone(bench: MakeBench, tmp_path: Path
         "pf": {"vfs": 2, "max_vfs": 2, "vf_product_id": "1520"},
     }
     harness = bench(devices=[nic], device_spec=[{"vendor_id": "8086", "product_id": "1520"}])
-    harness = Bench(
-        replace(harness.host, settings=replace(harness.host.settings, pci_cleaner=script(tmp_path, "exit 0"))),
-        harness.folder,
-    )
+    harness = with_cleaner(harness, script(tmp_path, "exit 0"))
     server = harness.server(replace(request(), spec=({"vendor_id": "8086", "dev_type": "type-VF"},)))
     (claimed,) = tracker.claim(harness.host, CONTEXT, server.uuid, harness.selection()).devices
     tracker.release(harness.host, CONTEXT, server.uuid, harness.node_id)

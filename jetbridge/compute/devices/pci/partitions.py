@@ -29,7 +29,7 @@ _LOCK = "nvlink"
 def read_fabric(host: AgentHost, reports: Reports) -> Fabric:
     """Return the host's NVLink topology. While Fabric Manager fails, each of its GPUs has a problem."""
     groups, modules = read_nvlink_options(host.settings)
-    configured, manager = configured_fabric(groups), _manager(host)
+    configured, manager = configured_fabric(groups), host.fabric_manager
     if manager is None:
         return configured
     gpus = _controlled(host, reports)
@@ -45,7 +45,7 @@ def read_fabric(host: AgentHost, reports: Reports) -> Fabric:
 
 def activate(host: AgentHost, claim: Claim) -> None:
     """Activate the partition that consists of the claim's GPUs. Raises ``HypervisorError``."""
-    manager, uuid = _manager(host), claim.server.uuid
+    manager, uuid = host.fabric_manager, claim.server.uuid
     if manager is None or not (gpus := _gpus_of(host, claim)) or _is_running(host, uuid):
         return
 
@@ -76,7 +76,7 @@ def activate(host: AgentHost, claim: Claim) -> None:
 
 def deactivate(host: AgentHost, server_uuid: str) -> None:
     """Deactivate the server's partition unless its guest runs. Reconciliation retries after a failure."""
-    if (manager := _manager(host)) is None:
+    if (manager := host.fabric_manager) is None:
         return
     with host.locks.hold(_LOCK):
         for key in (key for key, owner in _recorded(host).items() if owner == server_uuid):
@@ -89,7 +89,7 @@ def deactivate(host: AgentHost, server_uuid: str) -> None:
 
 
 def reconcile(host: AgentHost) -> None:
-    for uuid in set(_recorded(host).values()) if _manager(host) else ():
+    for uuid in set(_recorded(host).values()) if host.fabric_manager else ():
         with host.locks.try_hold(uuid) as free:
             if free:
                 deactivate(host, uuid)
@@ -100,7 +100,7 @@ def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
 
     A running guest's inactive partition is not repaired, because activation resets the GPUs.
     """
-    if (manager := _manager(host)) is None:
+    if (manager := host.fabric_manager) is None:
         return
     with host.locks.hold(_LOCK):
         (_, active), recorded = _partitions(host, manager), _recorded(host)
@@ -127,11 +127,6 @@ def _deactivate(host: AgentHost, manager: FabricManager, key: str, owner: str) -
     host.database.write(lambda conn: nvlink.forget(conn, node.id, key))
     logger.info("Deactivated NVLink partition %s on host %s", key, host.name, extra=log_fields(None, owner))
     return True
-
-
-def _manager(host: AgentHost) -> FabricManager | None:
-    command = host.settings.pci_fabric_manager_command
-    return None if command is None else FabricManager(command, host.name)
 
 
 def _partitions(host: AgentHost, manager: FabricManager) -> tuple[dict[str, set[str]], set[str]]:

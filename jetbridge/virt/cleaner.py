@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import BinaryIO
 
+from jetbridge.virt.helper import Helper
+
 MARK = "JETBRIDGE_CLEANING"
 """The environment variable that marks a cleaner and its child processes, so that they can be found and killed."""
 LAST_LINES = 20
@@ -37,14 +39,30 @@ class Outcome:
     cut: bool = False
 
 
-def run_cleaner(
-    command: str, address: str, timeout: float, mark: str, stopping: threading.Event | None = None
-) -> Outcome:
-    """Run the cleaner until it exits, times out or ``stopping`` is set.
+@dataclass(frozen=True)
+class Cleaner:
+    """A host's cleaner. With a ``helper``, the helper runs the command of its own configuration."""
 
-    Failures are returned in the outcome, not raised. Background processes that the cleaner leaves are not waited for.
-    """
-    stopping = stopping or threading.Event()
+    command: str | None = None
+    timeout: float = 0
+    helper: Helper | None = None
+
+    def run(self, address: str, mark: str, cancel: threading.Event) -> Outcome:
+        """Run the cleaner until it exits, times out or ``cancel`` is set. Raises ``HypervisorError`` if the helper fails.
+
+        The cleaner's failures are returned in the outcome. Background processes that it leaves are not waited for.
+        """
+        if self.helper is not None:
+            return Outcome(**self.helper.call("clean_device", cancel, address=address, mark=mark))
+        assert self.command is not None
+        return _run(self.command, address, self.timeout, mark, cancel)
+
+    def kill(self, mark: str) -> None:
+        """Kill every process that has this mark in its environment."""
+        _kill_marked(mark)
+
+
+def _run(command: str, address: str, timeout: float, mark: str, stopping: threading.Event) -> Outcome:
     began = time.monotonic()
     # Use a file: a pipe would stay open as long as any daemon that the command started.
     with tempfile.TemporaryFile() as output:
@@ -66,7 +84,7 @@ def run_cleaner(
             cut = stopping.is_set()
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGKILL)
-            kill_marked(mark)
+            _kill_marked(mark)
             process.wait()
             reason = "the service stops" if cut else f"the cleaner timed out after {timeout:g} s"
         return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
@@ -102,8 +120,7 @@ def _tail(output: BinaryIO) -> str:
     return "\n".join(lines[-LAST_LINES:])[-MAX_OUTPUT_LENGTH:]
 
 
-def kill_marked(mark: str) -> None:
-    """Kill every process that has this mark in its environment."""
+def _kill_marked(mark: str) -> None:
     wanted = f"{MARK}={mark}".encode()
     for folder in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
