@@ -12,7 +12,7 @@ from jetbridge.compute.devices.accelerator.inventory import read_lines
 from jetbridge.compute.devices.pci import partitions
 from jetbridge.compute.devices.pci.one_time_use import after_renumbering
 from jetbridge.compute.host import AgentHost
-from jetbridge.config.nvlink_options import read_nvlink_options
+from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.db import compute_nodes, device_health, pci_devices, used_devices, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, InvalidConfiguration

@@ -1,81 +1,102 @@
-"""Options for authentication and authorisation."""
+"""Options for HTTPS, authentication and authorisation."""
 
 from __future__ import annotations
 
-from oslo_config import cfg
+from dataclasses import dataclass
+from pathlib import Path
 
-from jetbridge.config.service_options import ServiceUrl, service_settings
-from jetbridge.config.setting import Setting
+from jetbridge.config.service_options import ServiceUrl, service_options
+from jetbridge.config.setting import PEM, UserPath, choice, flag, integer, listed, settings_of, text
 
 KEYSTONE = "keystone_authtoken"
-PEM = "the path of a PEM file"
+
+_SERVICE_USER = service_options(KEYSTONE, endpoint="", example="", project_name="The service user's project.")
 
 
-def _setting(group: str, option: cfg.Opt, expects: str) -> Setting:
-    return Setting(group, f"{group}_{option.dest}", option, expects)
-
-
-_SERVICE_USER = service_settings(KEYSTONE, endpoint="", example="", project_name="The service user's project.")
-
-SETTINGS = (
-    _setting(
-        "api", cfg.StrOpt("ssl_cert_file", help="Serve HTTPS with this certificate chain. SIGHUP reloads it."), PEM
-    ),
-    _setting("api", cfg.StrOpt("ssl_key_file", help="The certificate's private key, without a passphrase."), PEM),
-    _setting("api", cfg.StrOpt("ssl_ca_file", help="The authority that the generated clouds.yaml trusts."), PEM),
-    _setting(
-        "api",
-        cfg.Opt(
-            "public_endpoint",
-            type=ServiceUrl(),
-            help="The API's address for clients: a load balancer, or the certificate's name.",
-        ),
-        "a URL without a path, such as https://gpu.example.org:8774",
-    ),
-    _setting(
-        "api",
-        cfg.BoolOpt(
-            "enable_instance_password", help="Repeat a request's adminPass in the response. None is ever generated."
-        ),
-        "true or false",
-    ),
-    *(each for each in _SERVICE_USER if each.name not in ("endpoint_override", "auth_type", "valid_interfaces")),
-    _setting(
-        "oslo_limit",
-        cfg.StrOpt(
-            "endpoint_id", help="The compute endpoint's id in Keystone. If set, device quotas come from unified limits."
-        ),
-        "an id from `openstack endpoint list`",
-    ),
-    _setting(KEYSTONE, cfg.StrOpt("auth_type", choices=["password"], help="How the service user logs in."), "password"),
-    _setting(
-        KEYSTONE,
-        cfg.Opt(
-            "www_authenticate_uri", type=ServiceUrl(), help="Keystone's address for clients, if it is not auth_url."
-        ),
-        "a URL such as https://controller:5000/v3",
-    ),
-    _setting(
-        KEYSTONE,
-        cfg.StrOpt(
-            "interface", choices=["public", "internal", "admin"], help="The Keystone endpoint that validates tokens."
-        ),
-        "public, internal or admin",
-    ),
-    _setting(
-        KEYSTONE,
-        cfg.IntOpt(
-            "token_cache_time", min=1, help="Seconds for which a validated token is cached, even if it is revoked."
-        ),
-        "a number of seconds",
-    ),
-    _setting(
-        KEYSTONE, cfg.ListOpt("service_token_roles", help="A service token needs one of these roles."), "role names"
-    ),
-    Setting(
-        "oslo_policy",
-        "policy_file",
-        cfg.StrOpt("policy_file", help="YAML file that overrides policy rules. Changes apply without a restart."),
+@dataclass(frozen=True)
+class AuthOptions:
+    auth_strategy: str = choice(
+        "[api]auth_strategy",
+        "none",
+        "none: every caller is the administrator (loopback addresses only). http_basic: the users of "
+        "[api]http_basic_auth_user_file. keystone: tokens, validated as [keystone_authtoken] says.",
+        ["none", "http_basic", "keystone"],
+    )
+    http_basic_auth_user_file: Path | None = text(  # noqa: RUF009
+        "[api]http_basic_auth_user_file",
+        None,
+        "File with a line user:BCRYPT-HASH:project:role,role for each user.",
         "the path of a file",
-    ),
-)
+        type=UserPath(),
+    )
+    api_ssl_cert_file: str | None = text(
+        "[api]ssl_cert_file", None, "Serve HTTPS with this certificate chain. SIGHUP reloads it.", PEM
+    )
+    api_ssl_key_file: str | None = text(
+        "[api]ssl_key_file", None, "The certificate's private key, without a passphrase.", PEM
+    )
+    api_ssl_ca_file: str | None = text(
+        "[api]ssl_ca_file", None, "The authority that the generated clouds.yaml trusts.", PEM
+    )
+    api_public_endpoint: str | None = text(
+        "[api]public_endpoint",
+        None,
+        "The API's address for clients: a load balancer, or the certificate's name.",
+        "a URL without a path, such as https://gpu.example.org:8774",
+        type=ServiceUrl(),
+    )
+    api_enable_instance_password: bool = flag(
+        "[api]enable_instance_password", False, "Repeat a request's adminPass in the response. None is ever generated."
+    )
+    keystone_authtoken_auth_url: str | None = _SERVICE_USER["auth_url"]
+    keystone_authtoken_username: str | None = _SERVICE_USER["username"]
+    keystone_authtoken_password: str | None = _SERVICE_USER["password"]
+    keystone_authtoken_project_name: str | None = _SERVICE_USER["project_name"]
+    keystone_authtoken_user_domain_name: str = _SERVICE_USER["user_domain_name"]
+    keystone_authtoken_project_domain_name: str = _SERVICE_USER["project_domain_name"]
+    keystone_authtoken_region_name: str | None = _SERVICE_USER["region_name"]
+    keystone_authtoken_cafile: str | None = _SERVICE_USER["cafile"]
+    keystone_authtoken_insecure: bool = _SERVICE_USER["insecure"]
+    keystone_authtoken_auth_type: str = choice(
+        "[keystone_authtoken]auth_type", "password", "How the service user logs in.", ["password"]
+    )
+    keystone_authtoken_www_authenticate_uri: str | None = text(
+        "[keystone_authtoken]www_authenticate_uri",
+        None,
+        "Keystone's address for clients, if it is not auth_url.",
+        "a URL such as https://controller:5000/v3",
+        type=ServiceUrl(),
+    )
+    keystone_authtoken_interface: str = choice(
+        "[keystone_authtoken]interface",
+        "internal",
+        "The Keystone endpoint that validates tokens.",
+        ["public", "internal", "admin"],
+    )
+    keystone_authtoken_token_cache_time: int = integer(
+        "[keystone_authtoken]token_cache_time",
+        300,
+        "Seconds for which a validated token is cached, even if it is revoked.",
+        expects="a number of seconds",
+    )
+    keystone_authtoken_service_token_roles: tuple[str, ...] = listed(
+        "[keystone_authtoken]service_token_roles",
+        ("service",),
+        "A service token needs one of these roles.",
+        "role names",
+    )
+    oslo_limit_endpoint_id: str | None = text(
+        "[oslo_limit]endpoint_id",
+        None,
+        "The compute endpoint's id in Keystone. If set, device quotas come from unified limits.",
+        "an id from `openstack endpoint list`",
+    )
+    policy_file: str | None = text(
+        "[oslo_policy]policy_file",
+        None,
+        "YAML file that overrides policy rules. Changes apply without a restart.",
+        "the path of a file",
+    )
+
+
+SETTINGS = settings_of(AuthOptions)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from jetbridge.config import options, rabbit_options
+from jetbridge.config import options, process_options
 from jetbridge.config.ini import OUR_FILES, Entry, is_ours
 from jetbridge.config.named_sections import family_of
 from jetbridge.findings import INFO, WARNING, Finding
@@ -83,8 +83,8 @@ def _unread_sections(entries: Sequence[Entry]) -> Finding:
     )
     sections = _listed(f"[{entry.section}]" for entry in entries)
     cause = f"its sections {sections} are not read by Jetbridge, because the file is not named {OUR_FILES}"
-    if any(entry.section == rabbit_options.SECTION for entry in entries):
-        cause += f". Exceptions: {_listed(setting.name for setting in rabbit_options.QUEUE_SETTINGS)}"
+    if any(entry.section == process_options.SECTION for entry in entries):
+        cause += f". Exceptions: {_listed(setting.name for setting in process_options.QUEUE_SETTINGS)}"
     fix = "set the options that Jetbridge needs in jetbridge.conf" + (f" (it supports {known})" if known else "")
     return Finding("config.not-read", INFO, str(entries[0].path), cause, fix)
 

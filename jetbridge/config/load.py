@@ -19,7 +19,7 @@ from jetbridge.config.dropped import dropped_findings
 from jetbridge.config.ini import OUR_FILES as OUR_FILES
 from jetbridge.config.ini import Entry, is_ours, read_entries
 from jetbridge.config.named_sections import family_of, match_section_case
-from jetbridge.config.rabbit_options import QUEUE_SETTINGS
+from jetbridge.config.process_options import QUEUE_SETTINGS
 from jetbridge.config.references import References
 from jetbridge.config.setting import Setting, parse_value
 from jetbridge.config.settings import Settings

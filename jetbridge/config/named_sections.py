@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
-from oslo_config import cfg, types
+from oslo_config import types
 
 from jetbridge.config.neutron_options import NODES, node_list
-from jetbridge.config.setting import Setting
+from jetbridge.config.setting import Setting, flag, integer, listed, setting_of, text
 from jetbridge.config.settings import Settings
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
@@ -24,67 +24,44 @@ class ResourceClass(types.String):
         super().__init__(regex=r"^(VGPU|CUSTOM_[A-Z0-9_]+)\Z", max_length=255)
 
 
-_MDEV_SETTINGS: tuple[Setting, ...] = (
-    Setting(
-        MDEV,
-        "device_addresses",
-        cfg.ListOpt(
-            "device_addresses",
-            help="The cards that carry this type: PCI addresses, of an SR-IOV card its physical function's or those of single virtual "
-            "functions, or names of virtual parents such as mtty_mtty. One type in enabled_mdev_types may omit this option. That type applies to all cards "
-            "that no section lists.",
-        ),
+_MDEV_FIELDS: tuple[Any, ...] = (
+    listed(
+        "[mdev_TYPE]device_addresses",
+        TypeOptions.device_addresses,
+        "The cards that carry this type: PCI addresses, of an SR-IOV card its physical function's or those of single "
+        "virtual functions, or names of virtual parents such as mtty_mtty. One type in enabled_mdev_types may omit "
+        "this option. That type applies to all cards that no section lists.",
         "PCI addresses separated by commas, such as 0000:3b:00.0,0000:5e:00.0",
     ),
-    Setting(
-        MDEV,
-        "mdev_class",
-        cfg.Opt(
-            "mdev_class",
-            type=ResourceClass(),
-            help="The resource class that flavors ask for this type by, such as CUSTOM_SMALL_VGPU for resources:CUSTOM_SMALL_VGPU=1.",
-        ),
+    text(
+        "[mdev_TYPE]mdev_class",
+        TypeOptions.mdev_class,
+        "The resource class that flavors ask for this type by, such as CUSTOM_SMALL_VGPU for "
+        "resources:CUSTOM_SMALL_VGPU=1.",
         "VGPU, or CUSTOM_ followed by A to Z, 0 to 9 and underscores",
+        type=ResourceClass(),
     ),
-    Setting(
-        MDEV,
-        "max_instances",
-        cfg.IntOpt(
-            "max_instances",
-            min=1,
-            help="How many of this type a host may have at most. Several cards are filled in the order of their addresses. Without it: as many as "
-            "the cards can carry.",
-        ),
-        "a whole number of at least 1",
+    integer(
+        "[mdev_TYPE]max_instances",
+        TypeOptions.max_instances,
+        "How many of this type a host may have at most. Several cards are filled in the order of their addresses. "
+        "Without it: as many as the cards can carry.",
     ),
-    Setting(
-        MDEV,
-        "display",
-        cfg.BoolOpt(
-            "display",
-            help="The guest's display is that of its vGPU, on a VNC socket of the host. The type's driver has to support it.",
-        ),
-        "true or false",
+    flag(
+        "[mdev_TYPE]display",
+        TypeOptions.display,
+        "The guest's display is that of its vGPU, on a VNC socket of the host. The type's driver has to support it.",
     ),
-    Setting(
-        MDEV,
-        "ramfb",
-        cfg.BoolOpt("ramfb", help="With display: provide a boot framebuffer until the guest loads the vGPU driver."),
-        "true or false",
+    flag(
+        "[mdev_TYPE]ramfb",
+        TypeOptions.ramfb,
+        "With display: provide a boot framebuffer until the guest loads the vGPU driver.",
     ),
 )
+_MDEV_SETTINGS = tuple(setting_of(field.metadata["setting"].name, field) for field in _MDEV_FIELDS)
 
-
-_PHYSNET_SETTINGS: tuple[Setting, ...] = (
-    Setting(
-        PHYSNET,
-        "numa_nodes",
-        node_list(
-            "The NUMA nodes that have the NICs of this physical network. It has to be in [neutron]physnets, too."
-        ),
-        NODES,
-    ),
-)
+_NODES_HELP = "The NUMA nodes that have the NICs of this physical network. It has to be in [neutron]physnets, too."
+_PHYSNET_SETTINGS = (Setting(PHYSNET, "numa_nodes", node_list(_NODES_HELP), NODES, PhysnetOptions.numa_nodes),)
 
 
 @dataclass(frozen=True)

@@ -1,11 +1,13 @@
-"""Defines the ``[neutron]`` options, with Nova's names."""
+"""Options for networks and ports, with Nova's names."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from oslo_config import cfg, types
 
-from jetbridge.config.service_options import service_settings
-from jetbridge.config.setting import Setting
+from jetbridge.config.service_options import service_options
+from jetbridge.config.setting import declare, flag, integer, listed, settings_of, text
 
 GROUP = "neutron"
 TUNNEL = "neutron_tunnel"
@@ -18,66 +20,68 @@ def node_list(meaning: str) -> cfg.Opt:
     return cfg.ListOpt("numa_nodes", item_type=types.Integer(min=0), help=meaning)
 
 
-SETTINGS: tuple[Setting, ...] = (
-    *service_settings(
-        GROUP,
-        endpoint=(
-            "URL of the Network service that has the networks and ports, such as http://controller:9696. Without it and auth_url they are "
-            "Jetbridge's own, served under /network."
-        ),
-        example="http://controller:9696",
-        project_name=(
-            "For auth_type password: the project of the services, where the user has the roles admin and service: it binds other "
-            "projects' ports."
-        ),
-    ),
-    Setting(
-        GROUP,
-        "neutron_timeout",
-        cfg.IntOpt("timeout", min=1, help="Timeout in seconds for requests to Neutron."),
-        "a whole number of at least 1",
-    ),
-    Setting(
-        GROUP,
-        "neutron_physnets",
-        cfg.ListOpt(
-            "physnets",
-            help="Physical networks with NUMA affinity. List each one's nodes in a section "
-            "[neutron_physnet_PHYSNET]. A server with a guest topology and a port on one of them gets a NUMA node there.",
-        ),
-        "names of physical networks separated by commas, such as physnet0,physnet1",
-    ),
-    Setting(
-        "DEFAULT",
-        "vif_plugging_timeout",
-        cfg.IntOpt(
-            "vif_plugging_timeout",
-            min=0,
-            help="Seconds that a build waits for Neutron to activate its ports. 0: no wait.",
-        ),
-        "a number of seconds",
-    ),
-    Setting(
-        "DEFAULT",
-        "vif_plugging_is_fatal",
-        cfg.BoolOpt(
-            "vif_plugging_is_fatal", help="Fail the build after vif_plugging_timeout, instead of logging a warning."
-        ),
-        "true or false",
-    ),
-    Setting(
-        "os_vif_ovs",
-        "ovsdb_connection",
-        cfg.StrOpt("ovsdb_connection", regex="^(unix|tcp):.", help="The host's Open vSwitch database."),
-        "unix:PATH or tcp:ADDRESS:PORT",
-    ),
-    Setting(
-        TUNNEL,
-        "neutron_tunnel_numa_nodes",
-        node_list("The NUMA nodes of the NICs that carry tunnelled networks (vxlan, gre, geneve)."),
-        NODES,
-    ),
+_NEUTRON = service_options(
+    GROUP,
+    endpoint="URL of the Network service that has the networks and ports, such as http://controller:9696. Without it "
+    "and auth_url they are Jetbridge's own, served under /network.",
+    example="http://controller:9696",
+    project_name="For auth_type password: the project of the services, where the user has the roles admin and "
+    "service: it binds other projects' ports.",
 )
+
+
+@dataclass(frozen=True)
+class NeutronOptions:
+    neutron_endpoint_override: str | None = _NEUTRON["endpoint_override"]
+    neutron_auth_type: str = _NEUTRON["auth_type"]
+    neutron_auth_url: str | None = _NEUTRON["auth_url"]
+    neutron_username: str | None = _NEUTRON["username"]
+    neutron_password: str | None = _NEUTRON["password"]
+    neutron_project_name: str | None = _NEUTRON["project_name"]
+    neutron_user_domain_name: str = _NEUTRON["user_domain_name"]
+    neutron_project_domain_name: str = _NEUTRON["project_domain_name"]
+    neutron_region_name: str | None = _NEUTRON["region_name"]
+    neutron_valid_interfaces: tuple[str, ...] = _NEUTRON["valid_interfaces"]
+    neutron_cafile: str | None = _NEUTRON["cafile"]
+    neutron_insecure: bool = _NEUTRON["insecure"]
+    neutron_timeout: int = integer("[neutron]timeout", 30, "Timeout in seconds for requests to Neutron.")
+    neutron_physnets: tuple[str, ...] = listed(
+        "[neutron]physnets",
+        (),
+        "Physical networks with NUMA affinity. List each one's nodes in a section [neutron_physnet_PHYSNET]. A server "
+        "with a guest topology and a port on one of them gets a NUMA node there.",
+        "names of physical networks separated by commas, such as physnet0,physnet1",
+        of_agents=True,
+    )
+    vif_plugging_timeout: int = integer(
+        "[DEFAULT]vif_plugging_timeout",
+        0,
+        "Seconds that a build waits for Neutron to activate its ports. 0: no wait.",
+        expects="a number of seconds",
+        minimum=0,
+    )
+    vif_plugging_is_fatal: bool = flag(
+        "[DEFAULT]vif_plugging_is_fatal",
+        True,
+        "Fail the build after vif_plugging_timeout, instead of logging a warning.",
+    )
+    ovsdb_connection: str = text(
+        "[os_vif_ovs]ovsdb_connection",
+        "unix:/run/openvswitch/db.sock",
+        "The host's Open vSwitch database.",
+        "unix:PATH or tcp:ADDRESS:PORT",
+        type=types.String(regex=r"^(unix|tcp):."),
+    )
+    neutron_tunnel_numa_nodes: tuple[int, ...] = declare(
+        TUNNEL,
+        node_list("The NUMA nodes of the NICs that carry tunnelled networks (vxlan, gre, geneve)."),
+        (),
+        NODES,
+        of_agents=True,
+    )
+
+
+SETTINGS = settings_of(NeutronOptions)
 
 NO_EFFECT = frozenset(
     (GROUP, name)

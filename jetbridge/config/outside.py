@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from jetbridge.config import options
-from jetbridge.config.setting import Setting, default_of
+from jetbridge.config.setting import Setting
 from jetbridge.config.settings import Settings
 
 
@@ -47,7 +47,7 @@ def without_outside_services(settings: Settings) -> Settings:
     """Replace the OpenStack services by the embedded ones, and export no traces."""
     sections = _openstack_sections()
     defaults = {
-        setting.field: default_of(setting)
+        setting.field: setting.default
         for setting in options.SETTINGS
         if setting.group in sections and (setting.group, setting.name) not in options.OF_HOSTS
     }

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 from urllib.parse import urlsplit
 
-from oslo_config import cfg, types
+from oslo_config import types
 
-from jetbridge.config.setting import Setting
+from jetbridge.config.setting import PEM, Setting, flag, listed, setting_of, text
 
 AUTH_TYPE = (
     "Authentication method. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set. http_basic: "
@@ -52,48 +53,55 @@ class ServiceUrl(types.String):
         return value
 
 
-def service_settings(
+def service_options(
     group: str, *, endpoint: str, example: str, project_name: str, auth_type: str = AUTH_TYPE
-) -> tuple[Setting, ...]:
-    """Define the connection options of the section ``group``. Their ``Settings`` fields have its name as a prefix.
+) -> dict[str, Any]:
+    """Declare the connection options of the section ``group``, and return their fields by option name.
 
     ``endpoint``, ``project_name`` and ``auth_type`` are the help texts that differ by service. ``example`` is a sample
     URL.
     """
-
-    def setting(option: cfg.Opt, expects: str) -> Setting:
-        return Setting(group, f"{group}_{option.dest}", option, expects)
-
-    return (
-        setting(
-            cfg.Opt("endpoint_override", type=ServiceUrl(filled_in=True), help=endpoint), f"a URL such as {example}"
+    section = f"[{group}]"
+    methods = AuthType(choices=["none", "http_basic", "password"])
+    for_login, for_keystone = "For auth_type http_basic and password.", "For auth_type password."
+    fields: list[Any] = [
+        text(
+            f"{section}endpoint_override", None, endpoint, f"a URL such as {example}", type=ServiceUrl(filled_in=True)
         ),
-        setting(
-            cfg.Opt("auth_type", type=AuthType(choices=["none", "http_basic", "password"]), help=auth_type),
-            "none, http_basic or password",
-        ),
-        setting(
-            cfg.Opt("auth_url", type=ServiceUrl(), help="Keystone, for auth_type password."),
+        text(f"{section}auth_type", "none", auth_type, "none, http_basic or password", type=methods),
+        text(
+            f"{section}auth_url",
+            None,
+            "Keystone, for auth_type password.",
             "a URL such as http://controller:5000/v3",
+            type=ServiceUrl(),
         ),
-        setting(cfg.StrOpt("username", help="For auth_type http_basic and password."), "a user's name"),
-        setting(cfg.StrOpt("password", secret=True, help="For auth_type http_basic and password."), "a password"),
-        setting(cfg.StrOpt("project_name", help=project_name), "a project's name, such as service"),
-        setting(cfg.StrOpt("user_domain_name", help="For auth_type password."), "a domain's name"),
-        setting(cfg.StrOpt("project_domain_name", help="For auth_type password."), "a domain's name"),
-        setting(
-            cfg.StrOpt("region_name", help="For auth_type password: the region to use in the service catalog."),
+        text(f"{section}username", None, for_login, "a user's name"),
+        text(f"{section}password", None, for_login, "a password", secret=True),
+        text(f"{section}project_name", None, project_name, "a project's name, such as service"),
+        text(f"{section}user_domain_name", "Default", for_keystone, "a domain's name"),
+        text(f"{section}project_domain_name", "Default", for_keystone, "a domain's name"),
+        text(
+            f"{section}region_name",
+            None,
+            "For auth_type password: the region to use in the service catalog.",
             "a region's name",
         ),
-        setting(
-            cfg.ListOpt(
-                "valid_interfaces",
-                help="For auth_type password: the catalog interfaces to use, in order of preference.",
-            ),
+        listed(
+            f"{section}valid_interfaces",
+            ("internal", "public"),
+            "For auth_type password: the catalog interfaces to use, in order of preference.",
             "names separated by commas, such as internal,public",
         ),
-        setting(
-            cfg.StrOpt("cafile", help="Certificates to trust, in place of the system's."), "the path of a PEM file"
-        ),
-        setting(cfg.BoolOpt("insecure", help="Skip TLS certificate verification."), "true or false"),
-    )
+        text(f"{section}cafile", None, "Certificates to trust, in place of the system's.", PEM),
+        flag(f"{section}insecure", False, "Skip TLS certificate verification."),
+    ]
+    return {field.metadata["setting"].name: field for field in fields}
+
+
+def service_settings(
+    group: str, *, endpoint: str, example: str, project_name: str, auth_type: str = AUTH_TYPE
+) -> tuple[Setting, ...]:
+    """Return the options of ``service_options``, for fields that have the section's name as a prefix."""
+    fields = service_options(group, endpoint=endpoint, example=example, project_name=project_name, auth_type=auth_type)
+    return tuple(setting_of(f"{group}_{name}", field) for name, field in fields.items())

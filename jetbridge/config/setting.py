@@ -1,4 +1,9 @@
-"""The definition of one option: section, name, help and parser."""
+"""The definition of one option, and the functions that declare it as a field of ``Settings``.
+
+They take the option's label, such as ``[pci]alias``, its default and its help. ``expects`` describes a valid value for
+error messages. ``old`` lists former labels, newest first. ``of_agents`` marks an option that a fleet reload applies.
+Other keywords go to oslo.config.
+"""
 
 from __future__ import annotations
 
@@ -8,25 +13,30 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from oslo_config import cfg, types
 
-from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.cpulist import parse_cpu_list
-from jetbridge.numa.networks import PhysnetOptions
+
+T = TypeVar("T")
+
+MAX_INT = 2**31 - 1
+TRUTH = "true or false"
+PEM = "the path of a PEM file"
 
 
 @dataclass(frozen=True)
 class Setting:
-    """An option and the ``Settings`` field that holds it. ``expects`` describes a valid value, for error messages."""
+    """An option and the ``Settings`` field that holds it."""
 
     group: str
     field: str
     option: cfg.Opt
     expects: str
+    default: Any = None
+    of_agents: bool = False
 
     @property
     def name(self) -> str:
@@ -54,6 +64,80 @@ class CpuSet(types.String):
         return value
 
 
+class UserPath(types.String):
+    """A path in which ``~`` stands for the home folder."""
+
+    def __call__(self, value: str) -> Any:
+        return Path(value).expanduser()
+
+
+def declare(group: str, option: cfg.Opt, default: Any, expects: str, of_agents: bool = False) -> Any:
+    """Return a dataclass field that carries its option."""
+    setting = Setting(group, "", option, expects, default, of_agents)
+    return dataclasses.field(default=default, repr=not option.secret, metadata={"setting": setting})
+
+
+def setting_of(name: str, declared: Any) -> Setting:
+    """Return the option of a declared field that is named ``name``."""
+    setting: Setting = declared.metadata["setting"]
+    return dataclasses.replace(setting, field=name)
+
+
+def settings_of(cls: Any) -> tuple[Setting, ...]:
+    """Return the options that a dataclass declares."""
+    return tuple(setting_of(field.name, field) for field in dataclasses.fields(cls) if field.metadata)
+
+
+def _declare(
+    kind: type[cfg.Opt],
+    label: str,
+    default: T,
+    help: str,
+    expects: str,
+    *,
+    old: Sequence[str] = (),
+    of_agents: bool = False,
+    **keywords: Any,
+) -> T:
+    group, name = label[1:].split("]")
+    former = [cfg.DeprecatedOpt(name, group) for group, name in (each[1:].split("]") for each in old)]
+    declared: T = declare(group, kind(name, help=help, deprecated_opts=former, **keywords), default, expects, of_agents)
+    return declared
+
+
+def flag(label: str, default: T, help: str, **keywords: Any) -> T:
+    return _declare(cfg.BoolOpt, label, default, help, TRUTH, **keywords)
+
+
+def integer(label: str, default: T, help: str, minimum: int = 1, maximum: int | None = None, **keywords: Any) -> T:
+    bounds = f"of at least {minimum}" if maximum is None else f"from {minimum} to {maximum}"
+    keywords.setdefault("expects", f"a whole number {bounds}")
+    return _declare(cfg.IntOpt, label, default, help, min=minimum, max=maximum, **keywords)
+
+
+def number(label: str, default: T, help: str, expects: str, **keywords: Any) -> T:
+    return _declare(cfg.FloatOpt, label, default, help, expects, **keywords)
+
+
+def text(label: str, default: T, help: str, expects: str, **keywords: Any) -> T:
+    return _declare(cfg.Opt, label, default, help, expects, **keywords)
+
+
+def choice(label: str, default: T, help: str, choices: Sequence[str], **keywords: Any) -> T:
+    expects = " or ".join(filter(None, [", ".join(choices[:-1]), choices[-1]]))
+    return _declare(cfg.StrOpt, label, default, help, expects, choices=choices, **keywords)
+
+
+def listed(label: str, default: T, help: str, expects: str, **keywords: Any) -> T:
+    """Declare an option whose values are separated by commas."""
+    return _declare(cfg.ListOpt, label, default, help, expects, **keywords)
+
+
+def repeated(label: str, help: str, expects: str, **keywords: Any) -> tuple[str, ...]:
+    """Declare an option that takes one line for each value."""
+    return _declare(cfg.MultiStrOpt, label, (), help, expects, **keywords)
+
+
 def converted(setting: Setting, texts: Sequence[str], origin: str) -> Any:
     """Convert an option's texts to its ``Settings`` value. The last text wins, unless the option is multi-valued.
 
@@ -71,7 +155,7 @@ def parse_value(setting: Setting, texts: Sequence[str]) -> Any:
     if setting.multi:
         return tuple(text for text in texts if text.strip())
     text = texts[-1]
-    if not text.strip() and default_of(setting) is None:
+    if not text.strip() and setting.default is None:
         return None
     try:
         value = setting.option.type(text)
@@ -81,14 +165,11 @@ def parse_value(setting: Setting, texts: Sequence[str]) -> Any:
         if "\n" in text:  # a wrongly indented line may hold a password
             raise ValueError(f"{setting.label} is invalid: its value includes the indented line below") from None
         raise ValueError(f"{setting.label} = {text!r}: {error}") from error
-    if setting.field in ("http_basic_auth_user_file", "image_dir"):
-        return Path(value).expanduser()
     return tuple(value) if isinstance(value, list) else value
 
 
 def default_of(setting: Setting) -> Any:
-    fields = (*dataclasses.fields(Settings), *dataclasses.fields(TypeOptions), *dataclasses.fields(PhysnetOptions))
-    return next(field.default for field in fields if field.name == setting.field)
+    return setting.default
 
 
 def json_text(value: object) -> str:

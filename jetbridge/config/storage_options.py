@@ -1,72 +1,84 @@
-"""Defines the options for fetching images and for copying disks between hosts."""
+"""Options for storing and fetching images, and for copying disks between hosts."""
 
 from __future__ import annotations
 
-from oslo_config import cfg
+from dataclasses import dataclass
+from pathlib import Path
 
-from jetbridge.config.service_options import service_settings
-from jetbridge.config.setting import Setting
+from oslo_config import types
 
-SETTINGS: tuple[Setting, ...] = (
-    *service_settings(
-        "glance",
-        endpoint="URL of the Image API that hosts download images from: Glance, or http://API-HOST:8774/image. "
-        "Without it and auth_url, hosts read [jetbridge]image_dir.",
-        example="http://controller:9292",
-        project_name="For auth_type password: the service user's project.",
-    ),
-    Setting(
-        "glance",
-        "glance_timeout",
-        cfg.IntOpt("timeout", min=1, help="Seconds without data after which a request to the Image API fails."),
-        "a whole number of at least 1",
-    ),
-    Setting(
-        "image_cache",
-        "image_cache_keep_seconds",
-        cfg.IntOpt(
-            "remove_unused_original_minimum_age_seconds",
-            min=3600,
-            help="Seconds that a host keeps a downloaded image after its last use.",
-        ),
-        "a whole number of at least 3600",
-    ),
-    Setting(
-        "jetbridge",
-        "min_free_disk_mb",
-        cfg.IntOpt(
-            "min_free_disk_mb",
-            min=0,
-            max=2**30,
-            help="Free space in MiB that uploads and disk copies must leave for guests and the database. "
-            "Unset: 5% of the file system, but at most 5 GiB.",
-        ),
-        "a whole number from 0 to 1073741824",
-    ),
-    Setting(
-        "libvirt",
-        "migration_inbound_addr",
-        cfg.StrOpt(
-            "migration_inbound_addr",
-            regex=r"^[\w%:][\w%:.-]*$",
-            help="The name or address at which other hosts reach this host over SSH. %s stands for the host's name.",
-        ),
-        "a host name or an IP address",
-    ),
-    Setting(
-        "libvirt",
-        "migration_ssh_command",
-        cfg.StrOpt("migration_ssh_command", regex=r"\S", help="The SSH command for copying a disk from another host."),
-        "a command such as ssh -i /etc/jetbridge/migration-key",
-    ),
-    Setting(
-        "libvirt",
-        "migration_rsync_root",
-        cfg.StrOpt(
-            "migration_rsync_root",
-            regex="^/",
-            help="The folder to which `rrsync -ro` in this host's authorized_keys confines other hosts.",
-        ),
-        "an absolute path such as /var/lib/jetbridge/instances",
-    ),
+from jetbridge.config.service_options import service_options
+from jetbridge.config.setting import UserPath, integer, settings_of, text
+
+_GLANCE = service_options(
+    "glance",
+    endpoint="URL of the Image API that hosts download images from: Glance, or http://API-HOST:8774/image. Without it "
+    "and auth_url, hosts read [jetbridge]image_dir.",
+    example="http://controller:9292",
+    project_name="For auth_type password: the service user's project.",
 )
+
+
+@dataclass(frozen=True)
+class StorageOptions:
+    image_dir: Path | None = text(  # noqa: RUF009
+        "[jetbridge]image_dir",
+        None,
+        "Folder of the images' data. Without it: `images` in the state folder. With services on several machines, "
+        "either share this folder or set [glance]endpoint_override.",
+        "the path of a folder",
+        type=UserPath(),
+    )
+    glance_endpoint_override: str | None = _GLANCE["endpoint_override"]
+    glance_auth_type: str = _GLANCE["auth_type"]
+    glance_auth_url: str | None = _GLANCE["auth_url"]
+    glance_username: str | None = _GLANCE["username"]
+    glance_password: str | None = _GLANCE["password"]
+    glance_project_name: str | None = _GLANCE["project_name"]
+    glance_user_domain_name: str = _GLANCE["user_domain_name"]
+    glance_project_domain_name: str = _GLANCE["project_domain_name"]
+    glance_region_name: str | None = _GLANCE["region_name"]
+    glance_valid_interfaces: tuple[str, ...] = _GLANCE["valid_interfaces"]
+    glance_cafile: str | None = _GLANCE["cafile"]
+    glance_insecure: bool = _GLANCE["insecure"]
+    glance_timeout: int = integer(
+        "[glance]timeout", 600, "Seconds without data after which a request to the Image API fails."
+    )
+    image_cache_keep_seconds: int = integer(
+        "[image_cache]remove_unused_original_minimum_age_seconds",
+        86400,
+        "Seconds that a host keeps a downloaded image after its last use.",
+        minimum=3600,
+    )
+    min_free_disk_mb: int | None = integer(
+        "[jetbridge]min_free_disk_mb",
+        None,
+        "Free space in MiB that uploads and disk copies must leave for guests and the database. Unset: 5% of the file "
+        "system, but at most 5 GiB.",
+        minimum=0,
+        maximum=2**30,
+    )
+    migration_inbound_addr: str = text(
+        "[libvirt]migration_inbound_addr",
+        "%s",
+        "The name or address at which other hosts reach this host over SSH. %s stands for the host's name.",
+        "a host name or an IP address",
+        type=types.String(regex=r"^[\w%:][\w%:.-]*$"),
+    )
+    migration_ssh_command: str = text(
+        "[libvirt]migration_ssh_command",
+        "ssh",
+        "The SSH command for copying a disk from another host.",
+        "a command such as ssh -i /etc/jetbridge/migration-key",
+        type=types.String(regex=r"\S"),
+    )
+    migration_rsync_root: str = text(
+        "[libvirt]migration_rsync_root",
+        "/",
+        "The folder to which `rrsync -ro` in this host's authorized_keys confines other hosts.",
+        "an absolute path such as /var/lib/jetbridge/instances",
+        type=types.String(regex=r"^/"),
+    )
+
+
+SETTINGS = settings_of(StorageOptions)

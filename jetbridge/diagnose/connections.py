@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.config.rabbit_options import SECTION
+from jetbridge.config.process_options import SECTION
 from jetbridge.diagnose.machine import Machine
 from jetbridge.findings import WARNING
 from jetbridge.reasons import some

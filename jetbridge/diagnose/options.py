@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.inventory import offered
-from jetbridge.config.nvlink_options import read_nvlink_options
+from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.diagnose.connections import check_connections
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.quirks import check_quirks

@@ -13,8 +13,8 @@ from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
 from jetbridge.compute.operations.build import FIRST
+from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.fleet import Fleet, load_fleet
-from jetbridge.config.nvlink_options import read_nvlink_options
 from jetbridge.config.options import OF_AGENTS, SETTINGS
 from jetbridge.config.origin import naming_origin
 from jetbridge.config.overrides import apply_overrides

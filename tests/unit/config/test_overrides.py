@@ -63,7 +63,7 @@ def test_a_multi_valued_option_is_replaced_as_a_whole() -> None:
     ("overrides", "message"),
     [
         ({"pic": {"alias": []}}, r"lab.yaml: config: section 'pic' is not known; did you mean pci"),
-        ({"zzzzzz": {}}, "use one of pci, filter_scheduler"),
+        ({"zzzzzz": {}}, "use one of pci, devices"),
         ({"pci": {"allias": []}}, r"\[pci\]allias is not known; did you mean \[pci\]alias"),
         ({"scheduler": {"enabled_filters": []}}, r"did you mean \[filter_scheduler\]enabled_filters"),
         ({"scheduler": {"zzzzzz": 1}}, "use one of max_attempts"),

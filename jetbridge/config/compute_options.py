@@ -1,0 +1,138 @@
+"""Options for a host's capacity, its hypervisor and its guests' consoles."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from oslo_config import types
+
+from jetbridge.config.setting import CpuSet, choice, flag, integer, number, settings_of, text
+
+
+@dataclass(frozen=True)
+class ComputeOptions:
+    packing_host_numa_cells_allocation_strategy: bool = flag(
+        "[compute]packing_host_numa_cells_allocation_strategy",
+        False,
+        "Fill the most used NUMA nodes of a host first, instead of spreading guests over the nodes.",
+    )
+    cpu_dedicated_set: str | None = text(
+        "[compute]cpu_dedicated_set",
+        None,
+        "Host CPUs for guests with pinned CPUs, for example 4-15,^8. Without it and cpu_shared_set all CPUs are for "
+        "both kinds of guests, so that floating ones run on pinned CPUs too; with one of the two options alone the "
+        "host takes guests of that kind only.",
+        "a CPU list such as 4-15,^8",
+        type=CpuSet(),
+        of_agents=True,
+    )
+    cpu_shared_set: str | None = text(
+        "[compute]cpu_shared_set",
+        None,
+        "Host CPUs for guests whose CPUs float, and for emulator threads, for example 0-3.",
+        "a CPU list such as 0-3",
+        type=CpuSet(),
+        of_agents=True,
+    )
+    cpu_allocation_ratio: float = number(
+        "[DEFAULT]cpu_allocation_ratio",
+        4.0,
+        "CPU overcommit: virtual CPUs per host CPU.",
+        "a number above 0, such as 1.5",
+        min=0.01,
+        of_agents=True,
+    )
+    ram_allocation_ratio: float = number(
+        "[DEFAULT]ram_allocation_ratio",
+        1.0,
+        "Memory overcommit: guest memory divided by host memory.",
+        "a number above 0, such as 1.5",
+        min=0.01,
+        of_agents=True,
+    )
+    disk_allocation_ratio: float = number(
+        "[DEFAULT]disk_allocation_ratio",
+        1.0,
+        "Disk overcommit: guest disk size divided by host disk size.",
+        "a number above 0, such as 1.5",
+        min=0.01,
+        of_agents=True,
+    )
+    reserved_host_memory_mb: int = integer(
+        "[DEFAULT]reserved_host_memory_mb",
+        512,
+        "Memory that is kept for the host itself, in MiB.",
+        minimum=0,
+        of_agents=True,
+    )
+    reserved_host_disk_mb: int = integer(
+        "[DEFAULT]reserved_host_disk_mb", 0, "Disk that is kept for the host itself, in MiB.", minimum=0, of_agents=True
+    )
+    resize_confirm_window: int = integer(
+        "[DEFAULT]resize_confirm_window",
+        0,
+        "Seconds after which a resize or migration is confirmed automatically. 0 waits for the user.",
+        minimum=0,
+    )
+    update_resources_interval: int = integer(
+        "[DEFAULT]update_resources_interval",
+        60,
+        "Seconds between two discovery and reconciliation passes over a host. A process with many hosts stretches it "
+        "to at most three passes a second.",
+        of_agents=True,
+    )
+    host: str | None = text(
+        "[DEFAULT]host",
+        None,
+        "This machine's name as a compute host. Defaults to the system's host name.",
+        "a host name",
+    )
+    resume_guests_state_on_host_boot: bool = flag(
+        "[DEFAULT]resume_guests_state_on_host_boot",
+        False,
+        "After a host reboot, start the guests that were running.",
+        of_agents=True,
+    )
+    connection_uri: str = text(
+        "[libvirt]connection_uri",
+        "qemu:///system",
+        "The libvirt connection URI, for example qemu:///system. SASL credentials come from /etc/libvirt/auth.conf.",
+        "a libvirt URI such as qemu:///system",
+    )
+    virt_type: str = choice(
+        "[libvirt]virt_type",
+        "kvm",
+        "kvm, or qemu for machines without hardware virtualization (slow). Devices can be given to guests with both.",
+        ["kvm", "qemu"],
+        of_agents=True,
+    )
+    num_pcie_ports: int = integer(
+        "[libvirt]num_pcie_ports",
+        0,
+        "PCIe root ports of each guest, for devices added later. 0: as many as libvirt makes by itself.",
+        minimum=0,
+        maximum=28,
+        of_agents=True,
+    )
+    vnc_enabled: bool = flag(
+        "[vnc]enabled",
+        True,
+        "Give guests an emulated display with a VNC console. QEMU opens no network port.",
+        of_agents=True,
+    )
+    console_relay_address: str = text(
+        "[vnc]server_proxyclient_address",
+        "127.0.0.1",
+        "The address at which API processes reach this host for VNC and serial consoles. Each session uses a "
+        "temporary port and is not encrypted, so use a management network.",
+        "a host name or an IP address",
+        type=types.HostAddress(),
+        of_agents=True,
+    )
+    novnc_dir: str = text("[vnc]novnc_dir", "/usr/share/novnc", "The noVNC files that the API serves.", "a folder")
+    console_ticket_seconds: int = integer(
+        "[consoleauth]token_ttl", 600, "Seconds for which a console URL can open sessions."
+    )
+
+
+SETTINGS = settings_of(ComputeOptions)
