@@ -14,7 +14,7 @@ from jetbridge.db.tables import instances
 from jetbridge.model.aggregate import NO_AGGREGATES, Membership
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim
-from jetbridge.model.host_state import HostState, Hypervisor
+from jetbridge.model.host_state import DeviceInventory, HostState, Hypervisor
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import PciDevice, Status
@@ -41,6 +41,8 @@ def host_state(
     pools: tuple[Pool, ...] | None,
     agent: tuple[bool, bool, str | None] = (False, False, None),
     aggregates: Membership = NO_AGGREGATES,
+    installed: tuple[Pool, ...] = (),
+    inventories: tuple[DeviceInventory, ...] = (),
 ) -> HostState:
     """Build a host's state from its rows. ``agent`` is its service's (enabled, alive, disabled reason)."""
     enabled, alive, disabled_reason = agent
@@ -67,6 +69,8 @@ def host_state(
         disabled_reason=disabled_reason,
         numa=None if node.numa is None else with_usage(node.numa, guests),
         pools=pools,
+        installed=installed,
+        inventories=inventories,
         networks=network_names,
         devices_known=node.probe_error is None,
         uuid=node.uuid,

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import groupby
 from operator import itemgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
@@ -57,25 +58,55 @@ Hosts with identical devices get the same string, so it is parsed once.
 """
 
 
+class HostPools(NamedTuple):
+    """A host's assignable devices, and all of its devices. The latter have no provider and no topology groups."""
+
+    free: tuple[Pool, ...] = ()
+    installed: tuple[Pool, ...] = ()
+
+
 def by_node(conn: Connection, compute_node_ids: Collection[int] | None = None) -> dict[int, tuple[Pool, ...]]:
     """Return the pools of the given hosts, or of all, in one query.
 
     Only assignable devices are counted, and hosts without any are omitted. The pools and their order match
     ``pci.pool.pools_of``.
     """
+    return {node: pools.free for node, pools in with_installed(conn, compute_node_ids).items() if pools.free}
+
+
+def with_installed(conn: Connection, compute_node_ids: Collection[int] | None = None) -> dict[int, HostPools]:
+    """Like ``by_node``, but also return the devices that are not free."""
     wanted = None if compute_node_ids is None else frozenset(compute_node_ids)
-    kinds: dict[Hashable, tuple[Pool, ...]] = {}  # hosts whose devices are alike share their pools
-    found: dict[int, tuple[Pool, ...]] = {}
+    kinds: dict[Hashable, HostPools] = {}  # hosts whose devices are alike share their pools
+    found: dict[int, HostPools] = {}
     here = conn.dialect.name == "sqlite"
     groups: Callable[[Any], Iterable[tuple[Any, ...]]] = _groups if here else iter
     for node, devices in (_AS_TEXT.rows if here else _grouped)(conn, compute_node_ids):
         if wanted is not None and node not in wanted:
             continue
         if devices not in kinds:
-            kinds[devices] = assembled(_part(*group) for group in groups(devices))
-        if kinds[devices]:
-            found[node] = kinds[devices]
+            rows = list(groups(devices))
+            free = assembled(_part(*row) for row in rows)
+            kinds[devices] = HostPools(free, tuple(_installed(*row[:7], row[9], row[12]) for row in rows))
+        found[node] = kinds[devices]
     return found
+
+
+@lru_cache(maxsize=4096)
+def _installed(
+    vendor_id: str,
+    product_id: str,
+    numa_node: int | None,
+    dev_type: str,
+    address: str,
+    tags: str,
+    parent_ifname: str | None,
+    devices: int,
+    resource_class: str | None,
+) -> Pool:
+    """Build the pool of a group's devices, free or not. Cached, because boots do not change it."""
+    facts = vendor_id, product_id, numa_node, DeviceType(dev_type), address, devices, decoded(tags), parent_ifname
+    return Pool(*facts, resource_class=resource_class)
 
 
 def _grouped(conn: Connection, compute_node_ids: Collection[int] | None) -> Iterator[tuple[int, tuple[Any, ...]]]:

@@ -15,7 +15,7 @@ from jetbridge.pci.pool import Pool
 class Fingerprint(frozenset[Hashable]):
     """A host's fingerprint. Hosts with equal fingerprints get the same filter result for the same request.
 
-    ``devices`` covers the inputs of the PCI fit, ``cells`` the additional inputs of the NUMA fit, and ``room`` the
+    ``devices`` covers the devices of every kind, ``cells`` the additional inputs of the NUMA fit, and ``room`` the
     rest. It is a frozenset because every request looks it up, and a frozenset caches its hash and is compared in C.
     """
 
@@ -42,13 +42,38 @@ class Hypervisor(NamedTuple):
 
 UNKNOWN_HYPERVISOR = Hypervisor()
 
+VGPU, ACCELERATOR = "vgpu", "accelerator"
+NO_INSTANCES = "no instances"
+
+
+class DeviceInventory(NamedTuple):
+    """The vGPUs or accelerators of one resource class on one card.
+
+    ``traits`` omits those that operators set in Placement. ``provider`` is the card's UUID there, once it is reported.
+    ``withheld`` says why the card offers nothing: its condition, such as "quarantined", or ``NO_INSTANCES``.
+    """
+
+    kind: str
+    name: str
+    resource_class: str
+    free: int
+    total: int
+    traits: frozenset[str] = frozenset()
+    provider: str | None = None
+    withheld: str | None = None
+
+    @property
+    def fingerprint(self) -> Hashable:
+        return self.kind, self.name, self.resource_class, self.free, self.total, self.traits, self.withheld
+
 
 @dataclass(frozen=True)
 class HostState:
     """A host at one ``generation``.
 
     ``vcpus``, ``memory_mb`` and ``disk_gb`` are totals, and ``*_used`` is the usage of its servers. ``numa`` includes
-    that usage, and is None if the host has no NUMA nodes. ``pools`` is None if no enabled filter needs them.
+    that usage, and is None if the host has no NUMA nodes. ``pools`` are the free PCI devices, or None if no enabled
+    filter needs them. ``installed`` are all PCI devices, free or not. ``inventories`` are the vGPUs and accelerators.
     """
 
     compute_node_id: int
@@ -82,6 +107,8 @@ class HostState:
     io_ops: int | None = None  # running builds, snapshots and moves; None: no enabled filter needs the count
     pending: tuple[str, ...] = ()  # servers that are counted as used here and have not claimed yet
     memory_mb_pinned: int = 0  # of guests with devices; counted only if the host overcommits memory
+    installed: tuple[Pool, ...] = ()
+    inventories: tuple[DeviceInventory, ...] = ()
 
     @property
     def profile(self) -> Hashable:
@@ -94,8 +121,10 @@ class HostState:
         pools = (
             None if self.pools is None else tuple([pool.fingerprint for pool in self.pools])
         )  # faster than a generator
+        installed = tuple([pool.fingerprint for pool in self.installed])
+        inventories = tuple([each.fingerprint for each in self.inventories])
         return Fingerprint(
-            devices=(self.devices_known, pools),
+            devices=(self.devices_known, pools, installed, inventories),
             cells=(self.numa, self.cpu_allocation_ratio, self.ram_allocation_ratio),
             room=(
                 self.vcpus,

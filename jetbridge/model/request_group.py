@@ -6,6 +6,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+OWNER_TRAIT = "OWNER_NOVA"
+"""Marks the compute service's providers in a shared Placement (os-traits, OWNER namespace). PCI groups require it."""
+
 
 @dataclass(frozen=True)
 class RequestGroup:

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from jetbridge.errors import Invalid
+from jetbridge.model.request_group import OWNER_TRAIT as OWNER_TRAIT
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from jetbridge.placement.names import is_resource_class, is_trait, resource_class_name, trait_names
@@ -20,9 +21,6 @@ GROUP_POLICIES = ("none", ISOLATE)
 
 SIZES = frozenset({"VCPU", "PCPU", "MEMORY_MB", "DISK_GB"})
 """The classes of the root provider. Their amounts come from the flavor's fields, not from extra specs."""
-
-OWNER_TRAIT = "OWNER_NOVA"
-"""Marks the compute service's providers in a shared Placement (os-traits, OWNER namespace). PCI groups require it."""
 
 ACCELERATOR_TRAIT = "OWNER_CYBORG"
 """The owner trait of the accelerator service's providers."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from jetbridge.model.capacity import disk_gb
-from jetbridge.model.host_state import HostState
+from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.numa.usage import with_usage
@@ -14,6 +14,7 @@ from jetbridge.pci.device import VIRTUAL, DeviceType
 from jetbridge.pci.fit import Choice
 from jetbridge.pci.pool import Pool, pool_key
 from jetbridge.placement.groups import provider_choice
+from jetbridge.scheduler.devices import candidates, device_groups
 from jetbridge.scheduler.filters.numa import numa_limits
 
 Providers = Mapping[str, Sequence[str]]
@@ -47,9 +48,29 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
         running_servers=state.running_servers + 1,
         numa=topology,
         pools=pools,
+        inventories=_inventories_after(state.inventories, spec, providers),
         io_ops=None if state.io_ops is None else state.io_ops + 1,
         pending=(*state.pending, spec.instance_uuid),
     )
+
+
+def _inventories_after(
+    inventories: tuple[DeviceInventory, ...], spec: RequestSpec, providers: Providers
+) -> tuple[DeviceInventory, ...]:
+    """Subtract the server's vGPUs and accelerators: from the chosen providers, or else from the fullest card that fits."""
+    if not inventories:
+        return inventories
+    free = {each: each.free for each in inventories}
+    for group in device_groups(spec):
+        chosen = providers.get(group.requester_id, ())
+        cards = [each for each in inventories if each.provider in chosen] or candidates(group, inventories)
+        for name, amount in group.resources.items():
+            for card in sorted(cards, key=lambda card: (free[card] < amount, free[card])):
+                if card.resource_class == name:
+                    taken = min(amount, free[card])
+                    free[card] -= taken
+                    amount -= taken
+    return tuple(each._replace(free=free[each]) for each in inventories)
 
 
 def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:

@@ -66,7 +66,9 @@ def without_claim(conn: Connection, fleet: Fleet, claim: Claim) -> Fleet:
     agent = (state.enabled, state.alive, state.disabled_reason)
     node = compute_nodes.get(conn, claim.compute_node_id)
     freed = host_state(node, usage, guests, state.networks, pools_of(devices), agent, state.aggregates)
-    return fleet.changed({place: replace(freed, io_ops=state.io_ops)})
+    return fleet.changed(
+        {place: replace(freed, io_ops=state.io_ops, installed=state.installed, inventories=state.inventories)}
+    )
 
 
 def reworded(outcome: Outcome) -> Outcome:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime
 
-from jetbridge.db import aggregates, compute_nodes, generations, networks, pools
+from jetbridge.db import aggregates, compute_nodes, device_inventories, generations, networks, pools
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import Usage
 from jetbridge.db.connection import Connection
@@ -37,7 +37,7 @@ class SnapshotCache:
 
     Device pools are read only with ``with_pools``. A read costs two queries, for generations and services; on a
     database server, a checksum of the generations is read first. If hosts changed, it adds one query each for hosts,
-    usage, guest topologies (if any), networks, aggregates and pools.
+    usage, guest topologies (if any), networks, aggregates, pools, vGPU cards and accelerators.
     """
 
     def __init__(
@@ -124,19 +124,23 @@ class SnapshotCache:
         fitted = any(used.fitted for used in usage.values())
         guests = compute_nodes.guest_topologies(conn, which) if fitted else {}
         names = networks.by_node(conn, which)
-        devices = pools.by_node(conn, which) if self._with_pools else None
+        devices = pools.with_installed(conn, which) if self._with_pools else {}
+        inventories = device_inventories.by_node(conn, which)
         memberships = aggregates.memberships(conn, which)
         loaded = {}
         for node in compute_nodes.listing(conn, which):
             if node.id in moved:
+                free, installed = devices.get(node.id, pools.HostPools())
                 loaded[node.id] = host_state(
                     node,
                     usage.get(node.id, Usage()),
                     guests.get(node.id, ()),
                     names.get(node.id, frozenset()),
-                    None if devices is None else devices.get(node.id, ()),
+                    free if self._with_pools else None,
                     agents.of(node.host),
                     memberships.get(node.id, NO_AGGREGATES),
+                    installed,
+                    inventories.get(node.id, ()),
                 )
         logger.debug("Loaded %d of the hosts from the database", len(loaded))
         return loaded

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from jetbridge.config.settings import Settings
 from jetbridge.model.aggregate import Membership
-from jetbridge.model.host_state import HostState
+from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.request import NumaPolicy
 from jetbridge.reasons import Reason
@@ -58,6 +58,8 @@ def refusals(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
 IDENTITY = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid", "pending"}
 OTHER: dict[str, Any] = {
     "numa": host(host_cell(0, shared=4)),
+    "installed": gpus(1),
+    "inventories": (DeviceInventory("vgpu", "card", "VGPU", 1, 1),),
     "pools": gpus(1),
     "disabled_reason": "because",
     "availability_zone": "other",

@@ -75,6 +75,8 @@ def test_the_statement_count_does_not_depend_on_how_many_hosts_changed(cloud: Cl
         "host_networks",
         "aggregate_hosts",
         "pci_devices",
+        "vgpu_cards",
+        "attach_handles",
         "compute_nodes",
     ]  # no query for guest topologies: no guest has one
     assert sorted(first) == sorted([*reload, "services"])  # the first read also lists the agents' hosts
