@@ -13,7 +13,7 @@ from functools import partial
 from jetbridge.compute import consoles, disks, full_disk, lost_disks, ownership, quarantine, space, store
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices import cleaning
-from jetbridge.compute.devices.base import FollowUp
+from jetbridge.compute.devices.base import Connects, FollowUp, having
 from jetbridge.compute.devices.pci.replacement import replace_devices
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
@@ -116,8 +116,8 @@ class ComputeAgent:
 
     def _run_start_checks(self) -> None:
         self._follow_paused_guests()
-        for driver in self.host.drivers:
-            driver.started()
+        for driver in having(Connects, self.host.drivers):
+            driver.check_connections()
 
     def inventory(self, *, starting: bool = False) -> None:
         """Discover the host's hardware and store it."""

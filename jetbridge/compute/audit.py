@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 
 from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, store
-from jetbridge.compute.devices.base import AuditFinding, HostView
+from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, having
 from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import classify_consumers
@@ -175,7 +175,7 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         for uuid, has in sorted(allocated.items())
         if uuid in sizes and uuid not in busy and not sizes[uuid].items() <= has.items()
     ]
-    for driver in host.drivers:
+    for driver in having(HasProviders, host.drivers):
         for record in records:
             owned = driver.allocated(view, record) if record.kind == driver.kind and record.uuid in live else None
             if owned is not None:

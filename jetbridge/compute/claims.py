@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from jetbridge.compute import firmware, ownership, store
-from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction
+from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction, Plans, Shares, having
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
@@ -47,7 +47,7 @@ def reserve(
     Raises ``ClaimLost`` or ``ComputeResourcesUnavailable`` if it does not fit, and ``BuildAborted`` if the server of a
     current claim no longer waits for a host.
     """
-    plans = [driver.plan(context, wanted, selection) for driver in host.drivers]
+    planned = {driver.kind: driver.plan(context, wanted, selection) for driver in having(Plans, host.drivers)}
     uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
 
     def write(tx: HostTransaction) -> Claim:
@@ -63,8 +63,8 @@ def reserve(
         claim = replace(wanted, server=server, topology=fit.topology)
         time_limits.start(tx.conn, claim, host.now())
         claims.create(tx.conn, claim, now=host.now(), current=predecessor)
-        for driver, plan in zip(host.drivers, plans, strict=True):
-            driver.reserve(tx, claim, fit, plan)
+        for driver in host.drivers:
+            planned.get(driver.kind, driver.reserve)(tx, claim, fit)
         if places and fit.topology != wanted.spec.numa_topology:
             servers.set_numa_topology(tx.conn, uuid, fit.topology)
         in_transaction(tx.conn, fit)
@@ -92,6 +92,14 @@ def activate(
         store.locked(host, context, claim.compute_node_id, write)
     else:
         host.database.write(in_transaction)
+
+
+def exchange(
+    host: AgentHost, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]
+) -> None:
+    """Move the devices that two claims on this host share."""
+    for driver in having(Shares, host.drivers):
+        driver.exchange(tx, leaving, entering, shared)
 
 
 def release(

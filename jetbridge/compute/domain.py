@@ -5,15 +5,14 @@ from __future__ import annotations
 import json
 import logging
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
 
 from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, space, store
-from jetbridge.compute.devices.base import DeviceDriver, GuestDevice
-from jetbridge.compute.devices.functions import device_reports
+from jetbridge.compute.devices.base import Connects, DeviceDriver, FollowsPower, having
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
@@ -26,22 +25,12 @@ from jetbridge.image.files import ImageFile
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
-from jetbridge.pci.device import PciDevice
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.files import reset_console_log
-from jetbridge.virt.guest import (
-    GuestAccelerator,
-    GuestFiles,
-    GuestNic,
-    GuestOptions,
-    GuestVgpu,
-    build_domain,
-    guest_spec,
-)
+from jetbridge.virt.guest import GuestDevices, GuestFiles, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.manual import keep_devices
-from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.vfio import still_held
 from jetbridge.virt.xml import passthrough_elements
@@ -125,9 +114,8 @@ def define_domain(
     lost_disks.leave_note(host, claim)
     _provide_scratch_disks(host, claim)
     verify_devices(context, claim, drivers)
-    xml = domain_xml(
-        host, context, claim, [each for driver in drivers for each in driver.guest_devices(context, claim)]
-    )
+    devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
+    xml = domain_xml(host, context, claim, devices)
     if previous:
         xml = keep_devices(xml, previous)
         xml = keep_layout(xml, previous) if f"/{claim.server.folder}/" in previous else xml
@@ -139,18 +127,16 @@ def define_domain(
     manual_edits.record_definition(host, claim)
 
 
-def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: Sequence[GuestDevice]) -> str:
+def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices) -> str:
     server, node = claim.server, store.node(host)
     root_disk, config_drive = host.connection.disk_paths(server.folder)
     properties, disks = claim.spec.image_properties, host.connection.disks
     translation = guest_spec(
         server,
         image_properties=properties,
-        requests=claim.spec.pci_requests,
-        devices=[each for each in devices if isinstance(each, PciDevice)],
+        devices=devices,
         topology=claim.topology,
         host=node.numa,
-        nics=[each for each in devices if isinstance(each, GuestNic)],
         files=GuestFiles(
             console_log=host.connection.console_log_path(server.folder),
             root_disk=root_disk,
@@ -164,22 +150,10 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         ),
         settings=stored_settings(server.flavor, properties),
         options=_options(host, node),
-        vgpus=[each for each in devices if isinstance(each, GuestVgpu)],
-        accelerators=[each for each in devices if isinstance(each, GuestAccelerator)],
-        facts=_device_facts(host, context, claim, devices),
     )
     for warning in translation.warnings:
         logger.warning("%s", warning, extra=log_fields(context, server.uuid))
     return build_domain(translation.guest)
-
-
-def _device_facts(host: AgentHost, context: RequestContext, claim: Claim, devices: Sequence[GuestDevice]) -> Facts:
-    """Describe the devices that have no row in ``pci_devices``. An mdev counts as large as its parent."""
-    if not claim.spec.port_profiles and all(isinstance(each, PciDevice | GuestNic) for each in devices):
-        return {}
-    functions = host.functions_of(claim)
-    reports = device_reports(host, context, claim.server.uuid, only=set(functions.values()))
-    return {key: DeviceFacts.of(reports[address]) for key, address in functions.items() if address in reports}
 
 
 def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1) -> None:
@@ -196,7 +170,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
     with ExitStack() as undo:
         undo.callback(ownership.after_stop, host, claim.server.uuid)
-        for driver in drivers:
+        for driver in having(FollowsPower, drivers):
             driver.before_start(claim)
         try:
             _start(host, context, claim, tries)
@@ -206,6 +180,12 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         undo.pop_all()
     if ran_before and drivers:
         quarantine.after_start(host, claim)
+
+
+def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+    """Wait until other services have connected the devices of a new guest."""
+    for driver in having(Connects, host.drivers_of(claim)):
+        driver.wait_ready(claim, check_cancelled)
 
 
 def _follow_device_changes(
@@ -235,9 +215,8 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
                 host.connection.start_domain(ownership.own_domain(host, server))
         except HypervisorError as error:
-            explanations = [
-                text for driver in host.drivers_of(claim) for text in driver.explain(context, claim, error.message)
-            ]
+            drivers = having(FollowsPower, host.drivers_of(claim))
+            explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
             if explanations:
                 # Put the actionable explanation first, because a fault's message is truncated.
                 reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"

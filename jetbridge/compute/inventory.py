@@ -11,7 +11,7 @@ from typing import Any
 
 from jetbridge.compute.devices import used
 from jetbridge.compute.devices.accelerator.inventory import check_owners
-from jetbridge.compute.devices.base import Scan
+from jetbridge.compute.devices.base import Discovers, Scan, having
 from jetbridge.compute.devices.vgpu.cards import vgpu_claims
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
@@ -94,7 +94,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     )
     log_health(host, {} if starting else changes.old_health, changes.health)
     result = changes.devices
-    for driver in reversed(host.drivers):  # accelerators first: the vGPU driver skips their cards
+    for driver in reversed(having(Discovers, host.drivers)):  # accelerators first: the vGPU driver skips their cards
         driver.discover(node, Scan(probe.documents, probe.reports), starting=starting)
     for warning in result.warnings:
         if warning.new or starting:

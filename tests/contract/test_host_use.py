@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.block_devices import BlockDevices
-from jetbridge.virt.guest import GuestVgpu, build_domain
+from jetbridge.virt.guest import MdevHostdev, build_domain
 from jetbridge.virt.libvirt import LibvirtConnection, LocalHostFiles
 from tests.unit.virt.fleets import opened
 from tests.unit.virt.guests import MDEVS, translate
@@ -38,7 +38,7 @@ def test_an_exclusive_claim_as_of_zfs_is_found(loop):
 
 @pytest.mark.parametrize("hypervisor", ["libvirt", "simulator"])
 def test_two_vgpus_share_one_ramfb(tmp_path, hypervisor):
-    guest = translate(vgpus=tuple(GuestVgpu(uuid, display=True, ramfb=True) for uuid in MDEVS[:2])).guest
+    guest = translate(vgpus=tuple(MdevHostdev(uuid=uuid, display=True, ramfb=True) for uuid in MDEVS[:2])).guest
     if hypervisor == "libvirt":
         connection = LibvirtConnection("test:///default", "node1", tmp_path)
         guest = replace(guest, virt_type="test", cpu=replace(guest.cpu, mode=None))

@@ -11,7 +11,7 @@ from jetbridge.errors import HypervisorError, NotSupported
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT, required_traits
 from jetbridge.virt.capabilities import host_resources
-from jetbridge.virt.guest import GuestOptions, GuestVgpu, build_domain
+from jetbridge.virt.guest import GuestOptions, MdevHostdev, build_domain
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
 from jetbridge.virt.host_traits import host_traits
@@ -48,7 +48,9 @@ def random_parts(rng):
     return {
         "requests": (request("r", len(gpus)),) if gpus else (),
         "devices": gpus,
-        "vgpus": rng.choice([(), (GuestVgpu(MDEVS[0]),), (GuestVgpu(MDEVS[0], display=True, ramfb=True),)]),
+        "vgpus": rng.choice(
+            [(), (MdevHostdev(uuid=MDEVS[0]),), (MdevHostdev(uuid=MDEVS[0], display=True, ramfb=True),)]
+        ),
         "nics": rng.sample([*NICS, *port_nics().values()], rng.randrange(4)),
         "files": rng.choice([FILES, ALL_FILES, MANY_FILES]),
         "options": replace(EMULATED, num_pcie_ports=rng.choice([0, 8]), vnc=rng.random() < 0.5, secure_boot=True),

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 import pytest
 
 from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import DeviceDriver
 from jetbridge.compute.devices.registry import DRIVERS
-from jetbridge.compute.host import AgentHost
 from jetbridge.config.settings import Settings
 from jetbridge.db import servers
 from jetbridge.model.claim import Role
 from jetbridge.model.server import TaskState
 from jetbridge.service import agents
-from jetbridge.virt.guest import GuestAccelerator
+from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import EVERYTHING, HOSTS, Guest, delete_all, every_kind, prepare
 from tests.unit.compute.conftest import CONTEXT
@@ -58,7 +57,7 @@ class TestALiveClaim:
     def test_every_step_can_be_repeated_and_teardown_can_be_undone(self, driver, claim):
         before = driver.guest_devices(CONTEXT, claim)
         assert driver.serves(claim)
-        assert before
+        assert before != GuestDevices()
         for _ in range(2):
             driver.teardown(CONTEXT, claim)
         for _ in range(2):
@@ -108,10 +107,7 @@ class TestOrphans:
 def test_a_fifth_kind_needs_no_change_to_any_operation(tmp_path, monkeypatch):
     dongle, unlocked = "0000:09:00.0", set()
 
-    @dataclass(frozen=True)
     class DongleDriver(DeviceDriver):
-        host: AgentHost
-
         kind = step = "dongle"
 
         def serves(self, claim):
@@ -121,7 +117,7 @@ def test_a_fifth_kind_needs_no_change_to_any_operation(tmp_path, monkeypatch):
             unlocked.add(self.host.name)
 
         def guest_devices(self, context, claim):
-            return [GuestAccelerator(address=dongle)]
+            return GuestDevices((PciHostdev(managed=True, source=read_address(dongle)),))
 
         def teardown(self, context, claim):
             unlocked.discard(self.host.name)

@@ -1,16 +1,16 @@
-"""The interface between operations and device kinds.
+"""The interface between the agent and the device kinds: ``DeviceDriver``, and one protocol for each optional ability.
 
-A claim passes through ``plan``, ``reserve``, ``prepare``, ``verify``, ``guest_devices`` and ``activate``, and ends with
+A claim passes through ``reserve``, ``prepare``, ``verify``, ``guest_devices`` and ``activate``, and ends with
 ``teardown`` and ``release``. A crash can repeat any method but ``reserve``, so they must be idempotent.
 """
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeVar, cast
 
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -24,9 +24,12 @@ from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.fit import Choice
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.guest import GuestAccelerator, GuestNic, GuestVgpu
+from jetbridge.virt.guest import GuestDevices
 
-GuestDevice = PciDevice | GuestVgpu | GuestAccelerator | GuestNic
+if TYPE_CHECKING:
+    from jetbridge.compute.host import AgentHost
+
+T = TypeVar("T")
 
 
 class FollowUp(enum.Enum):
@@ -142,8 +145,11 @@ class Contribution:
     owned: frozenset[tuple[str, str]] = frozenset()  # consumer and provider name of each device in use
 
 
+@dataclass(frozen=True)
 class DeviceDriver:
-    """One device kind on one host. Every method has an empty default; a driver overrides those it needs."""
+    """One device kind on one host. A driver overrides the methods it needs, and inherits the protocols it supports."""
+
+    host: AgentHost
 
     kind: ClassVar[str]
     """Stored with the driver's resource providers."""
@@ -151,47 +157,12 @@ class DeviceDriver:
     """The name of the step that runs ``prepare`` and ``teardown``. None if the driver has neither."""
     noun: ClassVar[str] = "devices"
     single_binding: ClassVar[bool] = False
-    """Only one claim of a server can be prepared at a time.
-
-    A move tears down the source before it prepares the target.
-    """
+    """Only one claim of a server can be prepared at a time, so a move tears down the source first."""
     independent_devices: ClassVar[bool] = True
-    """False if several devices of this kind can conflict in one guest.
+    """False if several devices of this kind can conflict in one guest. A failed start with several quarantines none."""
 
-    A failed start with several then quarantines none.
-    """
-
-    # --- the host ---
-
-    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
-        """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
-
-    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
-        """Return the resource providers to report. ``observed`` is their state in Placement, or None before it is read.
-
-        Providers that are left out get deleted, so raise ``JetbridgeError`` if the devices are unknown.
-        """
-        return Contribution()
-
-    def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
-        """Record the providers' UUIDs, given by name, after a report."""
-
-    def started(self) -> None:
-        """Run slow checks, once, in the background after the agent has started."""
-
-    # --- one claim ---
-
-    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Any:
-        """Read the data that ``reserve`` needs from outside the database. The result is its ``plan`` argument."""
-
-    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Any) -> None:
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit) -> None:
         """Assign devices to the claim, in the database only. Raise ``ComputeResourcesUnavailable`` to refuse it."""
-
-    def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
-        """Move the shared devices between two claims on this host.
-
-        Update ``shared`` so that a revert can move them back.
-        """
 
     def serves(self, claim: Claim) -> bool:
         """Return whether the reserved claim has devices of this kind. If not, only ``release`` is called for it."""
@@ -203,25 +174,12 @@ class DeviceDriver:
     def verify(self, context: RequestContext, claim: Claim) -> None:
         """Before every start: check the devices' identity, and restore those that a host reboot removed."""
 
-    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
-        return ()
+    def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
+        return GuestDevices()
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
         """Map the PCI address or mdev UUID of each of the claim's devices to the PCI function that provides it."""
         return {}
-
-    def before_start(self, claim: Claim) -> None:
-        """Set up host state that may exist only while the guest runs."""
-
-    def after_stop(self, server_uuid: str) -> None:
-        """Undo ``before_start``, whether it ran or not. Called for every server. Leave failures to ``reconcile``."""
-
-    def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
-        """Return causes and fixes for the hypervisor's refusal to start the guest."""
-        return ()
-
-    def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
-        """After a build has started the guest: wait for another service to finish connecting the devices."""
 
     def activate(self, tx: HostTransaction, claim: Claim) -> None:
         """Record that the guest has the devices."""
@@ -236,8 +194,6 @@ class DeviceDriver:
         """Return whether a delete must call ``release`` before it removes the allocation from Placement."""
         return False
 
-    # --- consistency ---
-
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         """Free orphaned devices that no guest uses, and repair what ``audit`` would report."""
 
@@ -245,6 +201,76 @@ class DeviceDriver:
         """Compare the database with the host. Change nothing."""
         return ()
 
+
+def having(ability: type[T], drivers: Iterable[DeviceDriver]) -> list[T]:
+    """Return the drivers that inherit one of the protocols below."""
+    return [cast(T, driver) for driver in drivers if ability in type(driver).__mro__]
+
+
+class Discovers(Protocol):
+    """A kind whose devices are found on the host."""
+
+    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
+        """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
+
+
+class HasProviders(Protocol):
+    """A kind that is scheduled through Placement."""
+
+    kind: ClassVar[str]
+    noun: ClassVar[str]
+
+    def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+        """Return the resource providers to report. ``observed`` is their state in Placement, or None before it is read.
+
+        Providers that are left out get deleted, so raise ``JetbridgeError`` if the devices are unknown.
+        """
+
+    def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
+        """Record the providers' UUIDs, given by name, after a report."""
+
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int] | None:
         """Return how many of the provider's devices each consumer owns, or None if the audit cannot know."""
         return None
+
+
+Reservation = Callable[[HostTransaction, Claim, Fit], None]
+
+
+class Plans(Protocol):
+    """A kind that must read the host or Placement before it can reserve."""
+
+    kind: ClassVar[str]
+
+    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
+        """Read outside the transaction, and return the function that runs in place of ``reserve``."""
+
+
+class Shares(Protocol):
+    """A kind whose devices a server keeps in a resize on the same host."""
+
+    def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
+        """Move the shared devices between the claims. Update ``shared`` so that a revert can move them back."""
+
+
+class FollowsPower(Protocol):
+    """A kind that takes part in the guest's start and stop."""
+
+    def before_start(self, claim: Claim) -> None:
+        """Set up host state that may exist only while the guest runs."""
+
+    def after_stop(self, server_uuid: str) -> None:
+        """Undo ``before_start``, whether it ran or not. Called for every server. Leave failures to ``reconcile``."""
+
+    def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
+        """Return causes and fixes for the hypervisor's refusal to start the guest."""
+
+
+class Connects(Protocol):
+    """A kind whose devices another service connects."""
+
+    def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        """After a build has started the guest: wait until the service has connected the devices."""
+
+    def check_connections(self) -> None:
+        """Log what the service changed while the agent was down. Runs once, in the background."""

@@ -6,7 +6,9 @@ from collections.abc import Container, Mapping
 from typing import Any
 
 from jetbridge.compute.host import AgentHost
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts
 from jetbridge.virt.nodedev import host_report
 
 
@@ -21,3 +23,9 @@ def device_reports(
     with host.hypervisor_span(context, "node_devices", server_uuid):
         documents = host.connection.node_devices()
     return {report["address"]: report for report in host_report(documents, host.files, host=host.name, only=only)}
+
+
+def function_facts(host: AgentHost, context: RequestContext, claim: Claim, functions: Mapping[str, str]) -> Facts:
+    """Describe the place and size of ``DeviceDriver.functions``. An mdev counts as large as its parent."""
+    reports = device_reports(host, context, claim.server.uuid, only=set(functions.values()))
+    return {key: DeviceFacts.of(reports[address]) for key, address in functions.items() if address in reports}

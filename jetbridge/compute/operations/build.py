@@ -124,8 +124,7 @@ def _undefine(build: BuildContext) -> None:
 
 def _start(build: BuildContext) -> BuildContext:
     domain.start_domain(build.host, build.context, build.claim)
-    for driver in build.drivers:
-        driver.wait_ready(build.claim, lambda: _check_still_wanted(build))
+    domain.wait_ready(build.host, build.claim, lambda: _check_still_wanted(build))
     return build
 
 

@@ -95,8 +95,7 @@ def _make_current(host: AgentHost, job: Job, entering: Claim) -> None:
     def write(tx: HostTransaction) -> None:
         shared = dict(job.details.shared)
         if leaving is not None and entering.overlaps:
-            for driver in host.drivers:
-                driver.exchange(tx, leaving, entering, shared)
+            claims.exchange(host, tx, leaving, entering, shared)
         job.save(tx.conn, shared=shared)
         claim_rows.switch(tx.conn, leaving, entering)
 

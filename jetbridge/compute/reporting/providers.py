@@ -14,7 +14,7 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from jetbridge.compute.devices.base import Contribution
+from jetbridge.compute.devices.base import Contribution, HasProviders, having
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import remove_orphaned_allocations
 from jetbridge.compute.reporting.provider_writer import ExistingProvider, ProviderWriter
@@ -228,7 +228,7 @@ class ProviderReport:
         return bool(to_heal) and healed
 
     def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, ExistingProvider]) -> None:
-        for driver in self._host.drivers:
+        for driver in having(HasProviders, self._host.drivers):
             of_driver = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
             driver.reported(
                 node,
@@ -251,7 +251,7 @@ class ProviderReport:
     ) -> _DesiredTree:
         parts: dict[str, Contribution] = {
             driver.kind: driver.providers(node, None if observed is None else observed.get(driver.kind, {}))
-            for driver in self._host.drivers
+            for driver in having(HasProviders, self._host.drivers)
         }
         root = root_provider(
             node.hypervisor_hostname,

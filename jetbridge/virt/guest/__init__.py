@@ -5,22 +5,17 @@ from jetbridge.virt.guest.disks import GuestFiles
 from jetbridge.virt.guest.document import build_domain, hostdev_xml, hostdevs_of, mdevs_of, parse_domain, uses_nvram
 from jetbridge.virt.guest.nics import GuestNic, attached_xml, host_backed_paths, nic_xml
 from jetbridge.virt.guest.options import GuestOptions
-from jetbridge.virt.guest.spec import GuestSpec, HostAddress, PciHostdev
-from jetbridge.virt.guest.translate import (
-    GuestAccelerator,
-    GuestVgpu,
-    Translation,
-    guest_spec,
-)
+from jetbridge.virt.guest.spec import GuestSpec, HostAddress, MdevHostdev, PciHostdev
+from jetbridge.virt.guest.translate import GuestDevices, Translation, guest_spec
 
 __all__ = [
-    "GuestAccelerator",
+    "GuestDevices",
     "GuestFiles",
     "GuestNic",
     "GuestOptions",
     "GuestSpec",
-    "GuestVgpu",
     "HostAddress",
+    "MdevHostdev",
     "PciHostdev",
     "Translation",
     "attached_xml",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from jetbridge.errors import InvalidConfiguration, PciDeviceUnsupportedHypervisor
@@ -13,13 +13,10 @@ from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.model.server import Server
 from jetbridge.numa.topology import GuestTopology, HostTopology
-from jetbridge.pci.device import PciDevice
-from jetbridge.pci.request import PciRequest
-from jetbridge.virt.guest.address import read_address
 from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
 from jetbridge.virt.guest.options import GuestOptions
-from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts, with_pci_layout
+from jetbridge.virt.guest.pci_layout import Facts, with_pci_layout
 from jetbridge.virt.guest.peripherals import with_peripherals
 from jetbridge.virt.guest.placement import Placement, placement
 from jetbridge.virt.guest.platform import with_cpu_tuning, with_features, with_firmware
@@ -44,24 +41,23 @@ _MAX_PCIE_PORTS = 28
 
 
 @dataclass(frozen=True)
-class GuestAccelerator:
-    """The device of a bound ARQ: the PCI function at ``address``, or the mediated device with the UUID ``mdev``."""
+class GuestDevices:
+    """The devices that a guest gets. ``facts`` give their place and size on the host."""
 
-    address: str | None = None
-    mdev: str | None = None
+    hostdevs: tuple[PciHostdev, ...] = ()
+    mdevs: tuple[MdevHostdev, ...] = ()
+    nics: tuple[GuestNic, ...] = ()
+    facts: Facts = field(default_factory=dict)
+    warnings: tuple[str, ...] = ()
 
-
-@dataclass(frozen=True)
-class GuestVgpu:
-    """A guest's vGPU: a mediated device by ``uuid``, or a VF with a vendor type by ``address``.
-
-    ``display`` and ``ramfb`` come from ``[mdev_TYPE]``, and apply only to mediated devices.
-    """
-
-    uuid: str | None = None
-    address: str | None = None
-    display: bool = False
-    ramfb: bool = False
+    def __add__(self, other: GuestDevices) -> GuestDevices:
+        return GuestDevices(
+            self.hostdevs + other.hostdevs,
+            self.mdevs + other.mdevs,
+            self.nics + other.nics,
+            {**other.facts, **self.facts},
+            self.warnings + other.warnings,
+        )
 
 
 @dataclass(frozen=True)
@@ -74,33 +70,26 @@ def guest_spec(
     server: Server,
     *,
     image_properties: Mapping[str, str],
-    requests: Sequence[PciRequest],
-    devices: Sequence[PciDevice],
+    devices: GuestDevices,
     topology: GuestTopology | None,
     host: HostTopology | None,
-    nics: Sequence[GuestNic],
     files: GuestFiles,
     options: GuestOptions,
-    vgpus: Sequence[GuestVgpu] = (),
-    accelerators: Sequence[GuestAccelerator] = (),
     settings: GuestSettings | None = None,
-    facts: Facts | None = None,
 ) -> Translation:
     """Build the guest definition of ``server``.
 
-    Each of ``devices`` has the ``request_id`` that it was claimed for; one with an unknown request is omitted with a
-    warning. The devices of port requests are attached through ``nics``. ``topology`` is as fitted by the claim to
-    ``host``. ``settings`` defaults to those of the flavor and ``image_properties``. ``facts`` describe the vGPUs and
-    accelerators.
+    ``topology`` is as fitted by the claim to ``host``. ``settings`` defaults to those of the flavor and
+    ``image_properties``.
 
-    Raises ``PciDeviceUnsupportedHypervisor``, ``PciDeviceWrongAddressFormat``, and ``NotSupported`` for a setting that
-    cannot be honoured.
+    Raises ``PciDeviceUnsupportedHypervisor``, and ``NotSupported`` for a setting that cannot be honoured.
     """
-    hostdevs, device_warnings = _hostdevs(server, requests, devices, options.virt_type)
+    if devices.hostdevs and options.virt_type not in _CPU_MODES:
+        raise PciDeviceUnsupportedHypervisor(type=options.virt_type)
     flavor = server.flavor
     settings = settings or guest_settings(flavor, image_properties)
-    elements = [tuned_element(nic, settings, flavor.vcpus) for nic in nics]
-    shared = any(nic.shares_memory for nic in nics)
+    elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
+    shared = any(nic.shares_memory for nic in devices.nics)
     placed = _placement(topology, host, options)
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells)))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
@@ -137,80 +126,22 @@ def guest_spec(
         disks=drives,
         controllers=(*disk_controllers(drives, settings), *_pcie_ports(options, machine)),
         interfaces=tuple(element for element in elements if isinstance(element, Interface)),
-        hostdevs=(
-            *hostdevs,
-            *_vendor_functions(vgpus),
-            *_accelerator_functions(accelerators),
-            *(element for element in elements if isinstance(element, PciHostdev)),
-        ),
-        mdevs=(*_mediated_devices(vgpus), *_accelerator_mdevs(accelerators)),
+        hostdevs=(*devices.hostdevs, *(element for element in elements if isinstance(element, PciHostdev))),
+        mdevs=_with_one_ramfb(devices.mdevs),
     )
     guest = with_firmware(guest, settings, options, _text(files.nvram))
     guest = with_features(guest, settings, options)
     guest = with_cpu_tuning(guest, settings)
     guest = with_peripherals(guest, settings, options, files.console_log)
-    facts = {**(facts or {}), **_facts(requests, devices)}
-    guest = with_pci_layout(with_vcpu_support(guest, options), facts)
-    guest, size_warnings = with_address_space(guest, facts, options)
-    return Translation(guest, (*device_warnings, *size_warnings, *settings.warnings))
+    guest = with_pci_layout(with_vcpu_support(guest, options), devices.facts)
+    guest, size_warnings = with_address_space(guest, devices.facts, options)
+    return Translation(guest, (*devices.warnings, *size_warnings, *settings.warnings))
 
 
-def _facts(requests: Sequence[PciRequest], devices: Sequence[PciDevice]) -> Facts:
-    ports = {request.request_id for request in requests if request.from_port}  # each can be detached alone
-    return {
-        device.address: DeviceFacts.of(
-            {**device.extra_info, "address": device.address, "numa_node": device.numa_node},
-            own_slot=device.parent_addr is not None or device.request_id in ports,
-        )
-        for device in devices
-    }
-
-
-def _hostdevs(
-    server: Server, requests: Sequence[PciRequest], devices: Sequence[PciDevice], virt_type: str
-) -> tuple[tuple[PciHostdev, ...], tuple[str, ...]]:
-    known = {request.request_id for request in requests}
-    warnings = tuple(
-        f"device {device.address} of server {server.uuid} has request {device.request_id}, which the server"
-        " doesn't have: it is left out of the guest"
-        for device in devices
-        if device.request_id not in known
-    )
-    chosen = [
-        device
-        for request in requests
-        if not request.from_port
-        for device in devices
-        if device.request_id == request.request_id
-    ]
-    if devices and virt_type not in _CPU_MODES:
-        raise PciDeviceUnsupportedHypervisor(type=virt_type)
-    return (
-        tuple(PciHostdev(managed=device.managed, source=read_address(device.address)) for device in chosen),
-        warnings,
-    )
-
-
-def _vendor_functions(vgpus: Sequence[GuestVgpu]) -> tuple[PciHostdev, ...]:
-    # Not managed: the vendor driver that sets their type also exposes them to VFIO, so they must stay bound to it.
-    return tuple(PciHostdev(managed=False, source=read_address(vgpu.address)) for vgpu in vgpus if vgpu.address)
-
-
-def _accelerator_functions(accelerators: Sequence[GuestAccelerator]) -> tuple[PciHostdev, ...]:
-    return tuple(PciHostdev(managed=True, source=read_address(each.address)) for each in accelerators if each.address)
-
-
-def _accelerator_mdevs(accelerators: Sequence[GuestAccelerator]) -> tuple[MdevHostdev, ...]:
-    return tuple(MdevHostdev(uuid=each.mdev) for each in accelerators if each.mdev)
-
-
-def _mediated_devices(vgpus: Sequence[GuestVgpu]) -> tuple[MdevHostdev, ...]:
-    with_ramfb = next((vgpu for vgpu in vgpus if vgpu.ramfb), None)  # a guest has only one boot framebuffer
-    return tuple(
-        MdevHostdev(uuid=vgpu.uuid, display=vgpu.display or None, ramfb=vgpu is with_ramfb or None)
-        for vgpu in vgpus
-        if vgpu.uuid
-    )
+def _with_one_ramfb(mdevs: Sequence[MdevHostdev]) -> tuple[MdevHostdev, ...]:
+    """Leave ramfb on the first device that has it. A guest has only one boot framebuffer."""
+    first = next((mdev for mdev in mdevs if mdev.ramfb), None)
+    return tuple(mdev if mdev is first else replace(mdev, ramfb=None) for mdev in mdevs)
 
 
 def _identity(server: Server) -> Identity:

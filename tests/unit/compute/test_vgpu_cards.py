@@ -27,6 +27,7 @@ from tests.unit.compute.vgpu_hosts import (
     boot,
     claim,
     existing,
+    in_guest,
     make_foreign,
     settings,
     totals,
@@ -195,9 +196,9 @@ def test_an_accelerator_function_offers_no_vgpus(bench: MakeBench) -> None:
 @pytest.mark.parametrize("options", [TypeOptions(), TypeOptions(display=True), TypeOptions(display=True, ramfb=True)])
 def test_display_and_ramfb_options_reach_the_guest_vgpu(bench: MakeBench, options: TypeOptions) -> None:
     host = bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=options))
-    _, [assigned] = boot(host, ONE)
-    [shown] = vgpus.guest_vgpus(host.host, [assigned])
-    assert (shown.uuid, shown.display, shown.ramfb) == (assigned.uuid, options.display, options.ramfb)
+    server, [assigned] = boot(host, ONE)
+    [shown] = in_guest(host, server).mdevs
+    assert (shown.uuid, bool(shown.display), bool(shown.ramfb)) == (assigned.uuid, options.display, options.ramfb)
 
 
 def test_an_enabled_type_that_is_not_offered_is_logged_at_start(

@@ -34,6 +34,7 @@ from tests.unit.compute.vgpu_hosts import (
     claim,
     delete,
     existing,
+    in_guest,
     make_foreign,
     recorded_vgpus,
     settings,
@@ -102,7 +103,7 @@ def test_a_vf_type_is_set_on_boot_and_cleared_on_delete(bench: MakeBench) -> Non
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 4}}  # the driver does not reveal that only two fit
     server, [assigned] = boot(host, card)
     assert (assigned.parent, vf_type(host, 1)) == ("pci_0000_65_00_1", "558")
-    assert [vgpu.address for vgpu in vgpus.guest_vgpus(host.host, [assigned])] == ["0000:65:00.1"]
+    assert [(str(vf.source), vf.managed) for vf in in_guest(host, server).hostdevs] == [("0000:65:00.1", False)]
     boot(host, card)
     take_inventory(host.host)
     assert totals(host) == {"pci_0000_65_00_0": {"VGPU": 2}}
@@ -158,9 +159,9 @@ def test_a_server_gets_several_vgpus_of_one_card_and_one_of_a_virtual_parent(ben
     host = bench(nodedevs=str(LAB), settings=settings("labvgpu-1", "mtty-2", mtty_2=TypeOptions(("mtty_mtty",))))
     # Each parent in the lab's node devices already has one foreign mdev.
     assert totals(host) == {"pci_0000_42_00_0": {"VGPU": 23}, "mtty_mtty": {"VGPU": 11}}
-    _, assigned = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
+    server, assigned = boot(host, VgpuRequest("pci_0000_42_00_0", "VGPU", 2), VgpuRequest("mtty_mtty", "VGPU", 1))
     assert [vgpu.parent for vgpu in assigned] == ["pci_0000_42_00_0", "pci_0000_42_00_0", "mtty_mtty"]
-    assert [vgpu.uuid for vgpu in vgpus.guest_vgpus(host.host, assigned)] == [vgpu.uuid for vgpu in assigned]
+    assert [vgpu.uuid for vgpu in in_guest(host, server).mdevs] == [vgpu.uuid for vgpu in assigned]
 
 
 def test_a_claim_that_fails_leaves_nothing_reserved(bench: MakeBench) -> None:

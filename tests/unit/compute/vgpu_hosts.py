@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from jetbridge.compute import store
@@ -17,6 +18,7 @@ from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import Vgpu
 from jetbridge.model.server import Server, VmState
+from jetbridge.virt.guest import GuestDevices
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection
 from tests.unit.compute import tracker
@@ -65,7 +67,7 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
         """This host has no Placement to read the allocation from."""
 
         def plan(self, context, claim, selection):
-            return wanted, vgpus.read_vgpus(self.host)
+            return partial(self._reserve, wanted, vgpus.read_vgpus(self.host))
 
     claimed = tracker.claim(replace(bench.host, driver_types=[Allocated]), CONTEXT, server.uuid, bench.selection())
     return server, claimed.vgpus
@@ -82,6 +84,10 @@ def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
         )
     )
     return server, created
+
+
+def in_guest(bench: Bench, server: Server) -> GuestDevices:
+    return VgpuDriver(bench.host).guest_devices(CONTEXT, store.current_claim(bench.host, server.uuid))
 
 
 def delete(bench: Bench, server: Server) -> None:

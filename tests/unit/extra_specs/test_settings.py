@@ -12,7 +12,7 @@ from jetbridge.extra_specs.resolve import guest_settings, stored_settings
 from jetbridge.extra_specs.table import KEYS
 from jetbridge.numa.request import guest_topology
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostTopology, PagePool
-from jetbridge.virt.guest import GuestOptions, build_domain, guest_spec
+from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from tests.unit.extra_specs.samples import GUEST_KEYS, PREREQUISITES, guest_of, random_keys, split, values_of
 from tests.unit.virt.guests import FILES, HOST, SERVER
 
@@ -99,11 +99,9 @@ def test_an_aarch64_guest_gets_uefi_and_its_64_kib_base_pages_are_not_huge_pages
     guest = guest_spec(
         SERVER,
         image_properties={},
-        requests=(),
-        devices=(),
+        devices=GuestDevices(),
         topology=GuestTopology((GuestCell(0, frozenset(range(4)), frozenset(), 4096, "small", 0, 64),)),
         host=HostTopology((replace(HOST.cells[0], pages=(PagePool(64, 10**6), PagePool(524288, 4))),)),
-        nics=(),
         files=FILES,
         options=GuestOptions(arch="aarch64"),
     ).guest

@@ -8,6 +8,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from jetbridge.compute.devices.pci.driver import passed_through
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import PowerState, Server, VmState
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, HostCell, HostTopology
@@ -15,7 +16,17 @@ from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import PciRequest
 from jetbridge.virt.connection import NetworkInfo
-from jetbridge.virt.guest import GuestFiles, GuestNic, GuestOptions, GuestVgpu, Translation, guest_spec
+from jetbridge.virt.guest import (
+    GuestDevices,
+    GuestFiles,
+    GuestNic,
+    GuestOptions,
+    MdevHostdev,
+    PciHostdev,
+    Translation,
+    guest_spec,
+    read_address,
+)
 
 GPU = {"vendor_id": "10de", "product_id": "1eb8"}
 MDEVS = ("4b20d080-1b54-4048-85b3-a6a62d165c01", "4b20d080-1b54-4048-85b3-a6a62d165c02")
@@ -103,19 +114,17 @@ def translate(
     nics: Sequence[GuestNic] = (),
     files: GuestFiles = FILES,
     options: GuestOptions | None = None,
-    vgpus: tuple[GuestVgpu, ...] = (),
+    vfs: tuple[PciHostdev, ...] = (),
+    vgpus: tuple[MdevHostdev, ...] = (),
 ) -> Translation:
     return guest_spec(
         server,
         image_properties=image_properties or {},
-        requests=requests,
-        devices=devices,
+        devices=passed_through(server.uuid, requests, devices) + GuestDevices(vfs, vgpus, tuple(nics)),
         topology=topology,
         host=HOST,
-        nics=nics,
         files=files,
         options=options or GuestOptions(),
-        vgpus=vgpus,
     )
 
 
@@ -195,8 +204,8 @@ def golden_cases() -> Mapping[str, Translation]:
         ),
         "mixed-2-mib-pages": translate(topology=mixed),
         "shared-cpus-of-one-cell": translate(topology=shared, **one_gpu),
-        "two-vgpus": translate(vgpus=(GuestVgpu(uuid=MDEVS[0]), GuestVgpu(uuid=MDEVS[1]))),
-        "vgpu-with-display": translate(vgpus=(GuestVgpu(uuid=MDEVS[0], display=True, ramfb=True),)),
-        "gpu-and-vendor-vgpu": translate(vgpus=(GuestVgpu(address="0000:65:00.4"),), **one_gpu),
+        "two-vgpus": translate(vgpus=(MdevHostdev(uuid=MDEVS[0]), MdevHostdev(uuid=MDEVS[1]))),
+        "vgpu-with-display": translate(vgpus=(MdevHostdev(uuid=MDEVS[0], display=True, ramfb=True),)),
+        "gpu-and-vendor-vgpu": translate(vfs=(PciHostdev(source=read_address("0000:65:00.4")),), **one_gpu),
         "kept-off-dedicated-cpus": translate(options=GuestOptions(shared_cpus=frozenset({0, 1, 2, 3, 8, 9}))),
     }

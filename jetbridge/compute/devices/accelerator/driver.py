@@ -6,7 +6,7 @@ Cyborg binds one set of ARQs per server. During a move, the allocation in Placem
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.accelerator.inventory import address_of, identity_of
@@ -15,15 +15,15 @@ from jetbridge.compute.devices.base import (
     AuditFinding,
     Contribution,
     DeviceDriver,
+    Discovers,
     Fit,
     FollowUp,
-    GuestDevice,
+    HasProviders,
     HostTransaction,
     HostView,
     Scan,
 )
-from jetbridge.compute.devices.functions import device_reports
-from jetbridge.compute.host import AgentHost
+from jetbridge.compute.devices.functions import device_reports, function_facts
 from jetbridge.db import pci_devices, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch
@@ -31,13 +31,10 @@ from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
-from jetbridge.virt.guest import GuestAccelerator
+from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
 
 
-@dataclass(frozen=True)
-class AcceleratorDriver(DeviceDriver):
-    host: AgentHost
-
+class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
     kind = providers.KIND
     step = "accelerators"
     single_binding = True
@@ -51,7 +48,7 @@ class AcceleratorDriver(DeviceDriver):
     def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
         providers.reported(self.host, node, uuids, observed)
 
-    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit) -> None:
         """Adopt the ARQs that the conductor bound for a build."""
         if self.serves(claim):
             server_arqs.assign(tx.conn, claim.server.uuid, claim.uuid)
@@ -82,12 +79,18 @@ class AcceleratorDriver(DeviceDriver):
         if any(arq.attach_type == AttachType.MDEV for arq in arqs):
             requests.make_mdevs(host, context, claim.server)
 
-    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
-        return [_guest_device(arq) for arq in self._arqs(claim) if arq.port_id is None]
+    def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
+        arqs = [arq for arq in self._arqs(claim) if arq.port_id is None]  # the others reach the guest as NICs
+        addresses = [address_of(arq.attach_info) for arq in arqs if not _mdev(arq)]
+        return GuestDevices(
+            tuple(PciHostdev(managed=True, source=read_address(address)) for address in addresses if address),
+            tuple(MdevHostdev(uuid=uuid) for arq in arqs if (uuid := _mdev(arq))),
+            facts=function_facts(self.host, context, claim, self.functions(claim)),
+        )
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
         located = ((arq, address_of(arq.attach_info)) for arq in self._arqs(claim))
-        return {_guest_device(arq).mdev or address: address for arq, address in located if address}
+        return {_mdev(arq) or address: address for arq, address in located if address}
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
@@ -135,7 +138,5 @@ class AcceleratorDriver(DeviceDriver):
         return [arq for arq in self.host.bindings.of_server(claim.server.uuid) if arq.claim_uuid == claim.uuid]
 
 
-def _guest_device(arq: ServerArq) -> GuestAccelerator:
-    if arq.attach_type == AttachType.MDEV:
-        return GuestAccelerator(mdev=arq.handle_uuid)
-    return GuestAccelerator(address=address_of(arq.attach_info))
+def _mdev(arq: ServerArq) -> str | None:
+    return arq.handle_uuid if arq.attach_type == AttachType.MDEV else None

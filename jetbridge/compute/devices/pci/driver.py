@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute.devices.base import (
@@ -13,9 +13,11 @@ from jetbridge.compute.devices.base import (
     Contribution,
     DeviceDriver,
     Fit,
-    GuestDevice,
+    FollowsPower,
+    HasProviders,
     HostTransaction,
     HostView,
+    Shares,
 )
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.devices.pci import assignment, orphans, partitions, providers
@@ -33,16 +35,16 @@ from jetbridge.pci.assessment import group_in_use, related
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.health import group_not_viable
 from jetbridge.pci.report import identity_mismatch
+from jetbridge.pci.request import PciRequest
+from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
+from jetbridge.virt.guest.pci_layout import DeviceFacts
 from jetbridge.virt.usage import read_usage
 from jetbridge.virt.vfio import physical_functions_with_vfs
 
 logger = logging.getLogger(__name__)
 
 
-@dataclass(frozen=True)
-class PciDriver(DeviceDriver):
-    host: AgentHost
-
+class PciDriver(DeviceDriver, HasProviders, Shares, FollowsPower):
     kind = providers.KIND
 
     def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
@@ -51,7 +53,7 @@ class PciDriver(DeviceDriver):
     def reported(self, node: ComputeNode, uuids: Mapping[str, str], observed: Mapping[str, ObservedProvider]) -> None:
         providers.reported(self.host, node, uuids, observed)
 
-    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: None) -> None:
+    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit) -> None:
         for device in assignment.claim_devices(self.host, tx, claim, fit.devices, fit.choice, fit.shared):
             if claim.topology is not None and device.numa_node is None:
                 tx.after_commit.append(partial(_warn_of_unknown_node, tx.context, claim, device))
@@ -81,8 +83,8 @@ class PciDriver(DeviceDriver):
                     server=claim.server.uuid, recorded=device.identity, host=host.name, found=found
                 )
 
-    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
-        return self._devices(claim)
+    def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
+        return passed_through(claim.server.uuid, claim.spec.pci_requests, self._devices(claim))
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
         return {device.address: device.address for device in self._devices(claim)}
@@ -131,6 +133,33 @@ class PciDriver(DeviceDriver):
     def _devices(self, claim: Claim) -> list[PciDevice]:
         with self.host.database.read() as conn:
             return pci_devices.of_claim(conn, claim)
+
+
+def passed_through(server_uuid: str, requests: Sequence[PciRequest], devices: Sequence[PciDevice]) -> GuestDevices:
+    """Return the devices in the order of their requests. Those of ports reach the guest as NICs."""
+    known = {request.request_id for request in requests}
+    ports = {request.request_id for request in requests if request.from_port}  # each can be detached alone
+    return GuestDevices(
+        hostdevs=tuple(
+            PciHostdev(managed=device.managed, source=read_address(device.address))
+            for request in requests
+            for device in devices
+            if device.request_id == request.request_id and not request.from_port
+        ),
+        facts={
+            device.address: DeviceFacts.of(
+                {**device.extra_info, "address": device.address, "numa_node": device.numa_node},
+                own_slot=device.parent_addr is not None or device.request_id in ports,
+            )
+            for device in devices
+        },
+        warnings=tuple(
+            f"device {device.address} of server {server_uuid} has request {device.request_id}, which the server"
+            " doesn't have: it is left out of the guest"
+            for device in devices
+            if device.request_id not in known
+        ),
+    )
 
 
 def _warn_of_unknown_node(context: RequestContext | None, claim: Claim, device: PciDevice) -> None:

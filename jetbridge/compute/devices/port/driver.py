@@ -4,30 +4,28 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import AuditFinding, DeviceDriver, GuestDevice, HostView
+from jetbridge.compute.devices.base import AuditFinding, Connects, DeviceDriver, HostView
 from jetbridge.compute.devices.port import addresses, binding, plugging
-from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import NetworkRequest
+from jetbridge.virt.guest import GuestDevices
 
 logger = logging.getLogger(__name__)
 
 
-@dataclass(frozen=True)
-class PortDriver(DeviceDriver):
-    host: AgentHost
-
+class PortDriver(DeviceDriver, Connects):
     kind = "port"
     step = "ports"
     single_binding = True
 
-    def started(self) -> None:
+    def check_connections(self) -> None:
         binding.log_changed_ports(self.host)
 
     def serves(self, claim: Claim) -> bool:
@@ -45,11 +43,12 @@ class PortDriver(DeviceDriver):
     def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         plugging.wait_until_active(self.host, claim.server.uuid, check_cancelled)
 
-    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
-        return [
+    def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
+        nics = [
             binding.guest_nic(self.host, claim.server, nic, self.host.ports.port(str(nic.port_id)), function)
             for nic, function in binding.nics_of(self.host, claim)
         ]
+        return GuestDevices(nics=tuple(nics))
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         with self.host.database.read() as conn:

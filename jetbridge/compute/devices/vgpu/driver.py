@@ -4,40 +4,42 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import partial
 
 from jetbridge.compute.devices.base import (
     AuditFinding,
     Contribution,
     DeviceDriver,
+    Discovers,
     Fit,
     FollowUp,
-    GuestDevice,
+    HasProviders,
     HostTransaction,
     HostView,
+    Plans,
+    Reservation,
     Scan,
+    Shares,
 )
+from jetbridge.compute.devices.functions import function_facts
 from jetbridge.compute.devices.vgpu import cards, lifecycle
 from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus, restore_vgpus
 from jetbridge.compute.holders import describe_use, holders_of
-from jetbridge.compute.host import AgentHost
 from jetbridge.db import vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.mdev.choice import VgpuRequest, choose
-from jetbridge.mdev.values import HostVgpus, State, Vgpu
+from jetbridge.mdev.config import TypeOptions
+from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.verdict import Selection
+from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
 
-Plan = tuple[Sequence[VgpuRequest], HostVgpus]
 
-
-@dataclass(frozen=True)
-class VgpuDriver(DeviceDriver):
-    host: AgentHost
-
+class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
     kind = VGPU_CARD
     step = "vgpus"
     noun = "vGPUs"
@@ -50,12 +52,16 @@ class VgpuDriver(DeviceDriver):
     def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
         return cards.contribute(self.host, node, observed)
 
-    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Plan:
+    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
         wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
-        return wanted, cards.read_vgpus(self.host, context, claim.server.uuid) if wanted else HostVgpus()
+        if not wanted:
+            return self.reserve
+        return partial(self._reserve, wanted, cards.read_vgpus(self.host, context, claim.server.uuid))
 
-    def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit, plan: Plan) -> None:
-        host, node_id, (wanted, discovered) = self.host, claim.compute_node_id, plan
+    def _reserve(
+        self, wanted: Sequence[VgpuRequest], discovered: HostVgpus, tx: HostTransaction, claim: Claim, fit: Fit
+    ) -> None:
+        host, node_id = self.host, claim.compute_node_id
         reserved: list[Vgpu] = []
         owned = vgpus.of_claim(tx.conn, fit.predecessor) if fit.predecessor else ()
         for full in wanted:
@@ -85,8 +91,17 @@ class VgpuDriver(DeviceDriver):
     def verify(self, context: RequestContext, claim: Claim) -> None:
         lifecycle.make(self.host, context, claim)
 
-    def guest_devices(self, context: RequestContext, claim: Claim) -> Sequence[GuestDevice]:
-        return lifecycle.guest_vgpus(self.host, self._vgpus(claim))
+    def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
+        owned, options = self._vgpus(claim), self.host.settings.mdev_types
+        # Not managed: the vendor driver that sets a VF's type also exposes it to VFIO, so it must stay bound.
+        vfs = [PciHostdev(source=read_address(each.held_as), managed=False) for each in owned if each.kind is Kind.VFIO]
+        shown = {each.uuid: options.get(each.type, TypeOptions()) for each in owned if each.kind is Kind.MDEV}
+        mdevs = [
+            MdevHostdev(uuid=uuid, display=each.display or None, ramfb=each.ramfb or None)
+            for uuid, each in shown.items()
+        ]
+        facts = function_facts(self.host, context, claim, self.functions(claim))
+        return GuestDevices(tuple(vfs), tuple(mdevs), facts=facts)
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
         return {vgpu.held_as: vgpu.address for vgpu in self._vgpus(claim) if vgpu.address}

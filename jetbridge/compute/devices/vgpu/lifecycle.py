@@ -25,7 +25,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.verdict import Selection
 from jetbridge.placement.groups import flavor_groups
-from jetbridge.virt.guest import GuestVgpu
 from jetbridge.virt.node_xml import mdev_xml
 from jetbridge.virt.vgpus import NO_TYPE, current_type, type_file, vendor_number
 
@@ -143,21 +142,6 @@ def clear_vendor_types(host: AgentHost, context: RequestContext | None, claim: C
 def free(host: AgentHost, node_id: int, server_uuid: str, claim_uuid: str | None, tx: HostTransaction) -> None:
     freed = vgpus.release(tx.conn, node_id, server_uuid, claim_uuid=claim_uuid, now=host.now())
     tx.after_commit.append(lambda: log_change(host, tx.context, "Freed", freed, server_uuid))
-
-
-def guest_vgpus(host: AgentHost, owned: Iterable[Vgpu]) -> tuple[GuestVgpu, ...]:
-    """Describe the vGPUs for the domain XML."""
-    options = host.settings.mdev_types
-    return tuple(
-        GuestVgpu(address=vgpu.address)
-        if vgpu.kind is Kind.VFIO
-        else GuestVgpu(
-            uuid=vgpu.uuid,
-            display=vgpu.type in options and options[vgpu.type].display,
-            ramfb=vgpu.type in options and options[vgpu.type].ramfb,
-        )
-        for vgpu in owned
-    )
 
 
 def log_change(host: AgentHost, context: RequestContext | None, verb: str, owned: Sequence[Vgpu], server: str) -> None:
