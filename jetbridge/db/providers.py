@@ -26,6 +26,11 @@ ROOT = "root"
 VGPU_CARD = "mdev"
 """Kind of the provider of a card that carries vGPUs."""
 
+PCI, ACCELERATOR = _DEVICES = ("pci", "accelerator")
+"""Kinds of the providers that have one resource class each."""
+
+_KINDS_OF_CLASS = sa.select(_p.kind).where(_p.device_class == sa.bindparam("name")).distinct()
+
 
 @dataclass(frozen=True)
 class ProviderRecord:
@@ -76,6 +81,16 @@ def names_of(conn: Connection, uuids: Collection[str]) -> dict[str, str]:
     return {row.uuid: row.name for row in conn.execute(query)}
 
 
+def kinds_of_class(conn: Connection, resource_class: str) -> set[str]:
+    """Return which of ``PCI`` and ``ACCELERATOR`` have inventory of this class."""
+    return set(conn.execute(_KINDS_OF_CLASS, {"name": resource_class}).scalars())
+
+
+def has_vgpus_of_class(conn: Connection, resource_class: str) -> bool:
+    offers = _p.inventories.contains(f'"{resource_class}"', autoescape=True)
+    return conn.execute(sa.select(_p.uuid).where(_p.kind == VGPU_CARD, offers).limit(1)).first() is not None
+
+
 def orphans(conn: Connection) -> list[ProviderRecord]:
     """Return the providers of removed hosts."""
     living = sa.select(compute_nodes.c.id).where(compute_nodes.c.deleted == 0)
@@ -96,6 +111,7 @@ def save(conn: Connection, records: Iterable[ProviderRecord], *, now: datetime |
             "generation": record.generation,
             "inventories": canonical({name: dict(each) for name, each in record.inventories.items()}),
             "traits": canonical(sorted(record.traits)),
+            "device_class": min(record.inventories, default=None) if record.kind in _DEVICES else None,
             "updated_at": at,
         }
         changed = conn.execute(placement_providers.update().where(_p.uuid == record.uuid).values(**values))

@@ -18,8 +18,7 @@ from jetbridge.errors import Invalid
 from jetbridge.extra_specs.table import KEYS, flavor_key
 from jetbridge.pci.flavor import POLICY_KEY, parse_alias_term
 from jetbridge.pci.parsing import nearest
-from jetbridge.placement.groups import GROUP_KINDS, check_group_key, is_group_key
-from jetbridge.placement.names import PCI_CLASS
+from jetbridge.placement.groups import GROUP_KINDS, check_group_key
 
 logger = logging.getLogger(__name__)
 
@@ -58,8 +57,8 @@ def check_extra_specs(specs: Mapping[str, str], version: Version) -> None:
 def ineffective(specs: Mapping[str, str]) -> list[str]:
     """Return a warning for each extra spec that will not have the intended effect.
 
-    Its value is unsupported, its key looks like a misspelling, or it counts devices that the guest will not get. Such
-    specs are still stored, because the API allows any key.
+    Its value is unsupported, or its key looks like a misspelling. Such specs are still stored, because the API allows
+    any key.
     """
     warnings = []
     for key, value in specs.items():
@@ -68,10 +67,6 @@ def ineffective(specs: Mapping[str, str]) -> list[str]:
             warnings.append(f"extra spec {key}={value} is not supported ({known.meaning}): new servers will be refused")
         elif near is not None:
             warnings.append(f"extra spec {key} is not known and has no effect: did you mean {near}?")
-        elif is_group_key(key) and key.partition(":")[2].startswith(PCI_CLASS):
-            warnings.append(
-                f"extra spec {key} counts devices in Placement and gives none to the guest: ask for them with {ALIAS}=NAME:COUNT"
-            )
     return warnings
 
 

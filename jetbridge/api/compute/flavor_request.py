@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.api.call import Call
+from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.server_create import host_traits
 from jetbridge.api.compute.server_profiles import profile_groups
 from jetbridge.model.flavor import Flavor
@@ -10,7 +11,7 @@ from jetbridge.model.image import Image
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
-from jetbridge.placement.groups import flavor_groups, pci_groups
+from jetbridge.placement.groups import pci_groups
 from jetbridge.placement.host_traits import with_host_traits
 
 
@@ -19,7 +20,7 @@ def request_for(call: Call, flavor: Flavor, image: Image | None = None) -> Reque
     services, properties = call.services, image.properties if image else {}
     requests = requests_from_flavor(flavor.extra_specs, properties, services.aliases, services.new_id)
     groups = with_host_traits(
-        (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor)), host_traits(flavor, properties, ())
+        (*requested_groups(call.services, flavor), *profile_groups(call, flavor)), host_traits(flavor, properties, ())
     )
     return RequestSpec(
         instance_uuid=services.new_id(),

@@ -13,6 +13,7 @@ from datetime import datetime
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
+from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.flavors import visible
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_groups import checked_hints, join_group
@@ -47,7 +48,7 @@ from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.flavor import flavor_policy, requests_from_flavor
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy, PciRequest
-from jetbridge.placement.groups import flavor_groups, pci_groups
+from jetbridge.placement.groups import pci_groups
 from jetbridge.placement.host_traits import (
     ACCELERATORS,
     REMOTE_MANAGED_PORTS,
@@ -114,7 +115,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         ),
         hints=hints,
         groups=with_host_traits(
-            (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor), *port_groups(call, nics)),
+            (*requested_groups(call.services, flavor), *profile_groups(call, flavor), *port_groups(call, nics)),
             host_traits(flavor, image.properties, nics),
         ),
         reservation_id=f"r-{call.services.new_id().replace('-', '')[:8]}",

@@ -8,6 +8,7 @@ from typing import Any
 from fastapi import Response
 
 from jetbridge.api.call import Call
+from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.overdue import refuse_overdue, refuse_overdue_resize
 from jetbridge.api.compute.server_create import host_traits, near_networks, networks_of_hosts
 from jetbridge.api.compute.server_profiles import port_groups, profile_groups
@@ -24,7 +25,7 @@ from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
-from jetbridge.placement.groups import flavor_groups, groups_of, pci_groups
+from jetbridge.placement.groups import groups_of, pci_groups
 from jetbridge.placement.host_traits import with_host_traits
 from jetbridge.steps import workflows
 
@@ -112,7 +113,7 @@ def next_spec(
         new = requests_from_flavor(flavor.extra_specs, properties, call.services.aliases, call.services.new_id)
         requests = (*new, *(request for request in requests if request.from_port))
         groups = with_host_traits(
-            (*flavor_groups(flavor.extra_specs), *profile_groups(call, flavor), *port_groups(call, nics)),
+            (*requested_groups(call.services, flavor), *profile_groups(call, flavor), *port_groups(call, nics)),
             host_traits(flavor, properties, nics),
         )
         topology = guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties)

@@ -9,6 +9,7 @@ from fastapi import APIRouter
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.compute.extra_specs import ineffective
+from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
@@ -77,6 +78,10 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             stored = verdicts.of_server(conn, server.uuid)
             fault = visible_faults(conn, context, [server]).get(server.uuid)
+            warnings = [
+                *ineffective(server.flavor.extra_specs),
+                *unattached_devices(conn, services.aliases, server.flavor),
+            ]
         return {
             "server": server.uuid,
             "name": server.display_name,
@@ -84,7 +89,7 @@ def router(services: ApiServices) -> APIRouter:
             "host": server.host if policy.allowed(context, SHOW_HOST) else None,
             "fault": fault.message if fault else None,
             "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
-            "warnings": [f"flavor {server.flavor.name}: {text}" for text in ineffective(server.flavor.extra_specs)],
+            "warnings": [f"flavor {server.flavor.name}: {text}" for text in warnings],
             "verdicts": [verdict_view(each, admin=policy.allowed(context, SHOW_HOST)) for each in stored],
         }
 

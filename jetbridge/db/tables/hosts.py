@@ -115,6 +115,7 @@ placement_providers = Table(
     Column("generation", BigInteger),  # None: may not exist in Placement yet
     Column("inventories", long_text(), nullable=False, default="{}"),
     Column("traits", long_text(), nullable=False, default="[]"),  # only those that Jetbridge wrote
+    Column("device_class", short_text(255), index=True),  # the resource class of a PCI device or accelerator
     *timestamps(),
 )
 

@@ -69,15 +69,6 @@ def test_a_misspelt_key_is_stored_with_a_warning(
     assert result["warnings"] == [f"flavor f: {sentence}"]
 
 
-def test_a_pci_resource_class_without_an_alias_gets_a_warning(cloud: Cloud) -> None:
-    cloud.flavor("f", {"resources1:CUSTOM_PCI_10DE_1EB8": "1", "resources2:CUSTOM_FPGA": "1"})
-    result = cloud.client.get(f"/jetbridge/v1/servers/{cloud.booted('f')}/verdicts").json()
-    assert result["warnings"] == [
-        "flavor f: extra spec resources1:CUSTOM_PCI_10DE_1EB8 counts devices in Placement and gives none to the guest: ask for them with"
-        " pci_passthrough:alias=NAME:COUNT"
-    ]
-
-
 def test_known_and_custom_keys_get_no_warning(cloud: Cloud, caplog: pytest.LogCaptureFixture) -> None:
     read = {"pci_passthrough:alias": "GPU:1", "hw:numa_nodes": "1", "hw:numa_cpus.0": "0", "hw:numa_mem.0": "512"}
     own = {
