@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
+import sys
+from typing import TYPE_CHECKING, Any
+
 import typer
 
 from jetbridge.cli.devices import Host
 from jetbridge.cli.failures import FAILURE
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.reasons import counted
+
+if TYPE_CHECKING:
+    from jetbridge.cli.client import Client
+
+HOSTS_PER_REQUEST = 16
+"""The API audits this many hosts at once, so a request lasts no longer than the timeout of one host."""
 
 
 def audit(
@@ -34,7 +43,7 @@ def audit(
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import print_json, print_table
 
-    report = connect(url, state_dir, user, password).get("/jetbridge/v1/audit", host=host)
+    report = _audit_in_pages(connect(url, state_dir, user, password), host)
     if as_json:
         print_json(report)
     else:
@@ -44,6 +53,28 @@ def audit(
             typer.echo(f"{name}: can't be audited: {error}")
     if any(not each.get("notice") for each in report["findings"]) or report["unseen"]:
         raise typer.Exit(FAILURE)
+
+
+def _audit_in_pages(client: Client, host: str | None) -> dict[str, Any]:
+    """Merge the pages into one report. Progress goes to stderr: a bar on a terminal, otherwise a line per page."""
+    from rich.console import Console
+    from rich.progress import MofNCompleteColumn, Progress
+
+    report: dict[str, Any] = {"hosts": 0, "findings": [], "unseen": {}}
+    columns, terminal = (*Progress.get_default_columns(), MofNCompleteColumn()), sys.stderr.isatty()
+    with Progress(*columns, console=Console(stderr=True), transient=True, disable=not terminal) as bar:
+        task, marker = bar.add_task("Auditing hosts", total=None), None
+        while True:
+            page = client.get("/jetbridge/v1/audit", host=host, marker=marker, limit=str(HOSTS_PER_REQUEST))
+            report["hosts"] += page["hosts"]
+            report["findings"] += page["findings"]
+            report["unseen"] |= page["unseen"]
+            if (marker := page.get("next_marker")) is None:
+                return report
+            total = report["hosts"] + page["remaining"]
+            bar.update(task, completed=report["hosts"], total=total)
+            if not terminal:
+                typer.echo(f"audited {report['hosts']} of {total} hosts", err=True)
 
 
 def agreement(hosts: int, unseen: int) -> str:

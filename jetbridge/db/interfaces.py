@@ -26,7 +26,7 @@ UNBOUND = ""
 _OF_SERVERS = Rows(sa.select(virtual_interfaces).order_by(_t.id), _t.instance_uuid)
 _OF_HOST = sa.select(virtual_interfaces).where(_t.host == sa.bindparam("at")).order_by(_t.id)
 _FORGET = virtual_interfaces.delete().where(_t.instance_uuid == sa.bindparam("server"), _t.host.is_(None))
-_UNSETTLED = sa.select(_t.instance_uuid).where(_t.task.is_not(None))
+_UNSETTLED = sa.select(_t.instance_uuid).where(_t.task.in_(("attach", "detach")))
 
 
 class Changes(TypedDict, total=False):

@@ -239,20 +239,6 @@ def listing(
     ]
 
 
-def counts_by_status(
-    conn: Connection, compute_node_ids: Collection[int] | None = None
-) -> dict[tuple[Status, Condition], int]:
-    """Count the devices in each status and condition, on the given hosts or on all."""
-    query = sa.select(_t.compute_node_id, _t.status, _t.condition, sa.func.count().label("devices"))
-    query = query.where(_t.deleted == 0).group_by(_t.compute_node_id, _t.status, _t.condition)
-    found: dict[tuple[Status, Condition], int] = {}
-    for row in conn.execute(query):
-        if compute_node_ids is None or row.compute_node_id in compute_node_ids:
-            kind = (Status(row.status), Condition(row.condition))
-            found[kind] = found.get(kind, 0) + row.devices
-    return found
-
-
 def existing(conn: Connection) -> list[Existing]:
     """Count the fleet's devices of each kind. The resource class is the one configured in ``device_spec``."""
     kind = _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class

@@ -93,10 +93,8 @@ def has_vgpus_of_class(conn: Connection, resource_class: str) -> bool:
 
 def orphans(conn: Connection) -> list[ProviderRecord]:
     """Return the providers of removed hosts."""
-    living = sa.select(compute_nodes.c.id).where(compute_nodes.c.deleted == 0)
-    query = (
-        sa.select(placement_providers).where(_p.compute_node_id.not_in(living)).order_by(_p.compute_node_id, _p.name)
-    )
+    removed = sa.select(compute_nodes.c.id).where(compute_nodes.c.deleted != 0)
+    query = sa.select(placement_providers).where(_p.compute_node_id.in_(removed)).order_by(_p.compute_node_id, _p.name)
     return [_record(row) for row in conn.execute(query)]
 
 

@@ -110,6 +110,30 @@ def up(conn: Connection, now: datetime, service_down_time: int) -> frozenset[str
     return frozenset(host for host, agent in computes(conn).items() if agent.is_alive(now, service_down_time))
 
 
+def alive_since(heartbeat_cutoff: datetime) -> sa.ColumnElement[bool]:
+    """Return ``Service.is_alive`` as a condition."""
+    return sa.and_(_t.deleted == 0, sa.not_(_t.forced_down), _t.last_seen_up >= heartbeat_cutoff)
+
+
+def live_owners(conn: Connection, owners: Collection[str], heartbeat_cutoff: datetime) -> frozenset[str]:
+    """Return those of the processes that run a live service."""
+    query = sa.select(_t.owner).where(alive_since(heartbeat_cutoff)).distinct()
+    return frozenset(row.owner for row in Rows(query, _t.owner).among(conn, sorted(owners)))
+
+
+def control_services(conn: Connection) -> list[Service]:
+    """Return all services except the compute agents."""
+    query = sa.select(services).where(_t.deleted == 0, _t.binary != COMPUTE).order_by(_t.id)
+    return [_service(row) for row in conn.execute(query)]
+
+
+def versions(conn: Connection, heartbeat_cutoff: datetime) -> tuple[int, list[Service]]:
+    """Return the number of live services that have this program's version, and the other live services."""
+    alive, is_ours = alive_since(heartbeat_cutoff), sa.func.coalesce(_t.version, "") == __version__
+    others = conn.execute(sa.select(services).where(alive, sa.not_(is_ours)).order_by(_t.id)).all()
+    return conn.execute(sa.select(sa.func.count()).where(alive, is_ours)).scalar_one(), list(map(_service, others))
+
+
 def unavailable(conn: Connection, binary: str, heartbeat_cutoff: datetime) -> dict[str, Service]:
     """Return, by host, the services that are disabled, forced down or lack a recent heartbeat: usually few."""
     query = (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -10,6 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import verdicts
@@ -20,7 +21,7 @@ _t = verdicts.c
 
 _INSERT = verdicts.insert()
 _NEWEST = sa.select(sa.func.max(_t.attempt)).where(_t.instance_uuid == sa.bindparam("server"))
-_OF_SERVER = sa.select(verdicts).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
+_OF_SERVERS = Rows(sa.select(verdicts).order_by(_t.id), _t.instance_uuid)
 
 
 @dataclass(frozen=True)
@@ -62,9 +63,16 @@ def store(
         conn.execute(_INSERT, rows)
 
 
+def groups_by_server(conn: Connection, instance_uuids: Sequence[str]) -> dict[str, list[VerdictGroup]]:
+    found: dict[str, list[VerdictGroup]] = {uuid: [] for uuid in instance_uuids}
+    for row in _OF_SERVERS.among(conn, instance_uuids):
+        found[row.instance_uuid].append(_stored(row).group)
+    return found
+
+
 def of_server(conn: Connection, instance_uuid: str) -> tuple[StoredVerdict, ...]:
     """Return the server's filter results, oldest first."""
-    return tuple(_stored(row) for row in conn.execute(_OF_SERVER, {"server": instance_uuid}))
+    return tuple(_stored(row) for row in _OF_SERVERS.among(conn, [instance_uuid]))
 
 
 def passes(conn: Connection, instance_uuid: str) -> int:

@@ -38,6 +38,7 @@ deletes the consumer, with any allocations that it has by then. After this wait,
 
 CHECK_SECONDS = 5.0
 """The timeout of a health check. It is short, so that a status request can report a hung Placement in time."""
+_NO_PROVIDER = "00000000-0000-0000-0000-000000000000"
 CONSUMER_CONFLICT = "consumer generation conflict"
 _EXPECTED = re.compile(rf"{CONSUMER_CONFLICT} - expected (\d+|null) but got")
 IMPOSSIBLE_GENERATION = -1
@@ -60,7 +61,8 @@ class PlacementClient:
 
     def check(self, seconds: float = CHECK_SECONDS) -> None:
         """Send one request, without retries and with this timeout. Raises ``PlacementUnavailable``."""
-        replace(self, transport=replace(self.transport, retry_seconds=0, timeout=seconds)).provider_named("")
+        hasty = replace(self, transport=replace(self.transport, retry_seconds=0, timeout=seconds))
+        hasty._providers({"uuid": _NO_PROVIDER})
 
     # --- providers ---
 

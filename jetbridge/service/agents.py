@@ -13,6 +13,7 @@ from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cached_property, partial
+from itertools import count
 from pathlib import Path
 
 from jetbridge.accelerator.client import AcceleratorClient
@@ -21,6 +22,7 @@ from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.disks import prune_image_cache
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import resume
+from jetbridge.compute.periodic_audit import record_audit
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.config.settings import Settings
@@ -49,6 +51,7 @@ logger = logging.getLogger(__name__)
 
 MAX_PASSES_PER_SECOND = 3
 """A process with many hosts stretches the interval between periodic passes to stay below this rate."""
+PASSES_PER_AUDIT = 10
 
 
 @dataclass(frozen=True)
@@ -212,9 +215,13 @@ class Agents:
             logger.error("Gave up resuming servers on host %s. Start them by hand: %s", host, ", ".join(failed))
 
     def _watch(self, agent: ComputeAgent, interval: float, *, after: float) -> None:
-        self._resources.ticker.add(f"host {agent.host.name}", interval, partial(self._periodic, agent), after=after)
+        self._resources.ticker.add(
+            f"host {agent.host.name}", interval, partial(self._periodic, agent, count(1)), after=after
+        )
 
-    def _periodic(self, agent: ComputeAgent) -> None:
+    def _periodic(self, agent: ComputeAgent, passes: Iterator[int]) -> None:
+        if next(passes) % PASSES_PER_AUDIT == 0:  # first, so that the repairs of this pass do not run concurrently
+            _safely(partial(record_audit, agent.host))
         agent.periodic(self._resources.dead_owners)
         prune_image_cache(agent.host)
 

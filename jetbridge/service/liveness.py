@@ -7,6 +7,7 @@ import os
 import socket
 import time
 from collections.abc import Callable, Collection
+from datetime import timedelta
 from pathlib import Path
 
 from jetbridge.db import operations, services
@@ -39,11 +40,7 @@ def dead_owners(database: Database, owner: str, service_down_time: int) -> froze
     """Return the other processes that own running operations but have no live service."""
     with database.read() as conn:
         others = {build.owner for build in operations.running(conn)} - {owner}
-        if not others:
-            return frozenset()
-        now = utcnow()
-        alive = {row.owner for row in services.listing(conn) if row.is_alive(now, service_down_time)}
-    return frozenset(others - alive)
+        return frozenset(others - services.live_owners(conn, others, utcnow() - timedelta(seconds=service_down_time)))
 
 
 def refuse_served(

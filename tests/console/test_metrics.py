@@ -7,6 +7,7 @@ from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
 
+from jetbridge.compute.periodic_audit import record_audit
 from tests.system.cloud import fleet, gpu, host, running
 
 RULES = Path(__file__).parents[2] / "packaging" / "prometheus" / "alerts.yml"
@@ -34,7 +35,7 @@ def test_metrics_count_devices_boots_stages_and_audit_findings(tmp_path):
             return cloud.client.get(f"{cloud.url}/metrics").raise_for_status().text
 
         cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = 'gone' WHERE status = 'available'")
-        cloud.until(lambda: value(scrape(), "audit_timestamp_seconds"), "the audit")
+        record_audit(cloud.service.agents["one"].host)
         cloud.update_resources("one")  # frees the orphan
         text = scrape()
     assert [value(text, "devices", model="Tesla T4", state=state) for state in ("used", "free")] == [2, 1]

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.all_in_one
 
 GROWING = (
     *("instances", "instance_extra", "instance_actions", "instance_actions_events", "instance_faults"),
-    *("builds", "request_specs", "verdicts", "spans", "server_arqs"),
+    *("builds", "request_specs", "verdicts", "spans", "server_arqs", "virtual_interfaces"),
 )
 """Tables that keep history, or have rows for every server."""
 

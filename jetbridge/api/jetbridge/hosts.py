@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Body
 
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge import unused_disks
+from jetbridge.api.jetbridge import audit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import device_view, host_view, pool_view
 from jetbridge.api.policy import needs
@@ -20,7 +20,6 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import (
     Invalid,
-    JetbridgeError,
     NotSupported,
     PciConfigInvalidSpec,
     PciDeviceWrongAddressFormat,
@@ -34,7 +33,6 @@ from jetbridge.rpc.bus import Payload
 
 SCAN_SECONDS = 60.0
 RELOAD_SECONDS = 180.0
-AUDIT_SECONDS = 30.0
 
 
 def router(services: ApiServices) -> APIRouter:
@@ -42,6 +40,7 @@ def router(services: ApiServices) -> APIRouter:
     _add_hosts(routes, services)
     _add_devices(routes, services)
     _add_actions(routes, services)
+    audit.add_route(routes, services)
     return routes
 
 
@@ -160,32 +159,9 @@ def _add_actions(routes: APIRouter, services: ApiServices) -> None:
         reply = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
         return {"host": host, **reply}
 
-    @routes.get("/audit", dependencies=[needs("jetbridge:audit")])
-    def audit(context: ContextOf, host: str | None = None) -> Any:
-        with services.database.read() as conn:
-            nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
-        report = audit_hosts(context, services, [node.host for node in nodes])
-        if host is None:
-            report["findings"] += unused_disks.image_findings(services, context)
-        return report
-
     @routes.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
     def reload(context: ContextOf) -> Any:
         return reload_fleet(context, services)
-
-
-def audit_hosts(context: RequestContext, services: ApiServices, hosts: Sequence[str]) -> dict[str, Any]:
-    """Collect the findings of each host. ``unseen`` has the error of each host that could not be audited."""
-    findings: list[Any] = []
-    unseen: dict[str, str] = {}
-    for host in hosts:
-        try:
-            reply = services.bus.call(context, "compute", "audit", {}, source="api", server=host, timeout=AUDIT_SECONDS)
-        except JetbridgeError as error:
-            unseen[host] = error.message
-            continue
-        findings += [{"host": host, **finding} for finding in reply["findings"]]
-    return {"hosts": len(hosts), "findings": findings, "unseen": unseen}
 
 
 def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, list[str]]:

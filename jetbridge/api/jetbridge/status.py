@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import Any
 
 from fastapi import APIRouter
@@ -14,10 +15,9 @@ from jetbridge.api.jetbridge import space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import compute_nodes, pci_devices, providers, servers
+from jetbridge.db import fleet_health, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 
@@ -33,36 +33,21 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.get("/status", dependencies=[needs("jetbridge:status")])
     def status(context: ContextOf) -> Any:
+        now, down_time = utcnow(), services.settings.service_down_time
+        cutoff = now - timedelta(seconds=down_time)
         with services.database.read() as conn:
-            nodes = compute_nodes.listing(conn)
-            registered = service_rows.listing(conn)
-            control_services = [row for row in registered if row.binary != service_rows.COMPUTE]
-            now, down_time = utcnow(), services.settings.service_down_time
-            alive = service_rows.up(conn, now, down_time)
-            up = {node.id for node in nodes if node.host in alive}
-            devices = pci_devices.counts_by_status(conn)
-            reachable = pci_devices.counts_by_status(conn, up)
-            errors = providers.errors(conn)
+            fleet = fleet_health.read(conn, cutoff)
+            control_services = service_rows.control_services(conn)
+            versions = _versions(*service_rows.versions(conn, cutoff))
             disks = space.summary(services, conn)
-            living = servers.find(conn, ServerFilter(deleted=False))
-        states = Counter(server.vm_state.value for server in living)
+            states = servers.counts_by_state(conn)
         has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
-        by_status: Counter[str] = Counter()
-        by_condition: Counter[str] = Counter()
-        for (device_status, condition), count in devices.items():
-            # Devices on a host that is down cannot be assigned, so no status counts them.
-            by_status[device_status.value] += reachable.get((device_status, condition), 0)
-            by_condition[condition.value] += count
         return {
             "version": __version__,
-            **_versions([row for row in registered if row.is_alive(now, down_time)]),
+            **versions,
             "database": services.database.shown_url,
-            "hosts": {
-                "up": len(up),
-                "down": len(nodes) - len(up),
-                "not_reported": sum(1 for node in nodes if not node.reported),
-            },
-            "placement": _placement(services, context, sum(1 for node in nodes if node.reported), len(nodes)),
+            "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
+            "placement": _placement(services, context, fleet.reported, fleet.hosts),
             "services": [
                 {
                     "binary": row.binary,
@@ -73,13 +58,13 @@ def router(services: ApiServices) -> APIRouter:
                 for row in control_services
             ],
             "space": disks,
-            "paused_on_full_disk": Counter(server.host for server in living if server.paused_on_full_disk),
-            "report_errors": {node.host: errors[node.id] for node in nodes if node.id in errors},
-            "probe_errors": {node.host: node.probe_error for node in nodes if node.probe_error},
-            "devices": dict(sorted((+by_status).items())),
-            "devices_of_down_hosts": sum(devices.values()) - sum(reachable.values()),
-            "conditions": dict(sorted(by_condition.items())),
-            "servers": dict(sorted(states.items())),
+            "paused_on_full_disk": fleet.paused_on_full_disk,
+            "report_errors": fleet.report_errors,
+            "probe_errors": fleet.probe_errors,
+            "devices": dict(sorted(fleet.devices.items())),
+            "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
+            "conditions": dict(sorted(fleet.conditions.items())),
+            "servers": {state.value: count for state, count in sorted(states.items())},
             "filters": _filters(services, context) if has_scheduler else None,
             "aliases": sorted(services.aliases),
         }
@@ -87,15 +72,13 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _versions(running: Sequence[service_rows.Service]) -> dict[str, Any]:
+def _versions(like_api: int, others: Sequence[service_rows.Service]) -> dict[str, Any]:
     """Count this API and the running services by version, and list those that differ from this API."""
-    counts = Counter([__version__, *(row.version or "unknown" for row in running)])
+    counts = Counter({__version__: like_api + 1}) + Counter(row.version or "unknown" for row in others)
     return {
         "versions": dict(counts.most_common()),
         "other_versions": [
-            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"}
-            for row in running
-            if row.version != __version__
+            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"} for row in others
         ],
     }
 

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import collections
-import threading
-import time
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
@@ -14,17 +12,14 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 from jetbridge.api.console.fleet import model_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import space
-from jetbridge.api.jetbridge.hosts import audit_hosts
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, inventory, servers, verdicts
+from jetbridge.db import activity, host_audits, inventory, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model.context import RequestContext
 from jetbridge.model.server import VmState
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.reasons import OTHER_DEVICES
 
-AUDIT_SECONDS = 600.0
 OVERLAP = timedelta(minutes=2)
 """Each scrape looks this far back for boots, because commits can be late and the hosts' clocks differ."""
 MAX_SPANS = 50_000
@@ -39,9 +34,6 @@ class Metrics:
         self._started = self._scraped = started
         self._counted_boots: set[str] = set()
         self._last_span = 0
-        self._audit: dict[str, Any] = {}
-        self._auditing = threading.Thread()
-        self._next_audit = 0.0
         self._registry = CollectorRegistry()
         ours: dict[str, Any] = {"namespace": "jetbridge", "registry": self._registry}
         self._devices = Gauge("devices", "Devices and vGPUs.", ("kind", "model", "state"), **ours)
@@ -61,13 +53,14 @@ class Metrics:
             self._boots.labels(outcome, "")
             self._boot_seconds.labels(outcome)
 
-    def scrape(self, context: RequestContext) -> bytes:
+    def scrape(self) -> bytes:
         self._services.flush_spans()
         now = utcnow()
         with self._services.database.read() as conn:
             hosts = inventory.by_host(conn, now, self._services.settings.service_down_time)
             by_state = servers.counts_by_state(conn)
             self._report_space(conn)
+            self._report_audits(conn, [host.name for host in hosts if host.state != inventory.DOWN])
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
@@ -78,7 +71,6 @@ class Metrics:
             self._hosts.labels(state).set(sum(host.state == state for host in hosts))
         for vm_state in VmState:
             self._servers.labels(vm_state.value).set(by_state.get(vm_state, 0))
-        self._report_audit(context, [host.name for host in hosts if host.state != inventory.DOWN])
         return generate_latest(self._registry)
 
     def _report_space(self, conn: Connection) -> None:
@@ -90,16 +82,15 @@ class Metrics:
 
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))
-        for boot in boots:
-            if boot.server in self._counted_boots:
-                continue
+        new = {boot.server: boot for boot in boots if boot.server not in self._counted_boots}.values()
+        groups = verdicts.groups_by_server(conn, [boot.server for boot in new if boot.outcome == activity.FAILED])
+        for boot in new:
             outcome, rule = "active", ""
             if boot.outcome == activity.FAILED:
-                rule = refusing_rule([each.group for each in verdicts.of_server(conn, boot.server)])
+                rule = refusing_rule(groups[boot.server])
                 outcome = "refused" if rule else "failed"
             self._boots.labels(outcome, rule).inc()
             self._boot_seconds.labels(outcome).observe(((boot.finished_at or now) - boot.started_at).total_seconds())
-            self._counted_boots.add(boot.server)
         self._counted_boots, self._scraped = {boot.server for boot in boots}, now
 
     def _time_stages(self, conn: Connection) -> None:
@@ -107,22 +98,16 @@ class Metrics:
             self._stages.labels(service_of(target), operation_of(what)).observe(seconds)
             self._last_span = span_id
 
-    def _report_audit(self, context: RequestContext, hosts: Sequence[str]) -> None:
-        """Publish the last audit. An audit calls every host, so the next one runs in the background."""
-
-        def run() -> None:
-            self._audit = audit_hosts(context, self._services, hosts) | {"ended": time.time()}
-
-        if time.monotonic() >= self._next_audit and not self._auditing.is_alive():
-            self._next_audit = time.monotonic() + AUDIT_SECONDS
-            self._auditing = threading.Thread(target=run, name="metrics-audit", daemon=True)
-            self._auditing.start()
-        if audit := self._audit:
-            self._findings.clear()
-            for finding in audit["findings"]:
-                self._findings.labels(finding["host"], finding["ledger"]).inc()
-            self._unaudited.set(len(audit["unseen"]))
-            self._audited.set(audit["ended"])
+    def _report_audits(self, conn: Connection, running: Sequence[str]) -> None:
+        """Publish the results that the agents stored."""
+        stored = host_audits.by_host(conn)
+        audits = {host: stored[host] for host in running if host in stored}
+        self._findings.clear()
+        for host, audit in audits.items():
+            for kind, count in audit.findings.items():
+                self._findings.labels(host, kind).set(count)
+        self._unaudited.set(sum("unknown" in audit.findings for audit in audits.values()))
+        self._audited.set(max((audit.ended_at.replace(tzinfo=UTC).timestamp() for audit in audits.values()), default=0))
 
 
 def refusing_rule(groups: Sequence[VerdictGroup]) -> str:

@@ -31,6 +31,6 @@ def router(services: ApiServices) -> APIRouter:
     @routes.get("/metrics", dependencies=[needs("jetbridge:metrics")])
     def scrape(context: ContextOf) -> Response:
         with scraping:
-            return Response(metrics().scrape(context), media_type="text/plain; version=0.0.4")
+            return Response(metrics().scrape(), media_type="text/plain; version=0.0.4")
 
     return routes

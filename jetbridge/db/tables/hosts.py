@@ -46,7 +46,7 @@ services = Table(
     Column("disabled_reason", short_text(255)),
     Column("forced_down", Boolean, nullable=False, default=False),
     Column("last_seen_up", moment()),
-    Column("owner", short_text(255)),  # the process that runs it
+    Column("owner", short_text(255), index=True),  # the process that runs it
     Column("version", short_text(255)),  # of Jetbridge in that process
     Column("deleted", Integer, nullable=False, default=0),
     *timestamps(),
@@ -69,6 +69,14 @@ host_space = Table(
     Column("total_bytes", BigInteger, nullable=False),
     Column("free_bytes", BigInteger, nullable=False),
     Column("reserve_bytes", BigInteger, nullable=False),
+)
+
+host_audits = Table(
+    "host_audits",
+    metadata,
+    Column("compute_node_id", Integer, primary_key=True, autoincrement=False),
+    Column("ended_at", moment(), nullable=False),
+    Column("findings", long_text(), nullable=False),  # JSON: their number by kind
 )
 
 lost_disks = Table(

@@ -59,7 +59,7 @@ virtual_interfaces = Table(
     Column("fixed_ips", long_text(), nullable=False, default="[]"),
     Column("host", short_text(255), index=True),  # the host that has bound the port, or is about to
     Column("automatic_ips", Boolean),
-    Column("task", short_text(16)),  # attach, detach
+    Column("task", short_text(16), index=True),  # attach, detach
     Column("security_groups", long_text()),
     Column("plug", long_text()),
     Column("claim_uuid", short_text(36)),

@@ -58,6 +58,7 @@ instances = Table(
     Index("ix_instances_project_created", "project_id", "deleted", "created_at", "id"),
     Index("ix_instances_node", "compute_node_id", "deleted"),
     Index("ix_instances_living", "deleted_at", "created_at", "id"),  # see LIVING
+    Index("ix_instances_task", "task_state", "deleted_at"),
 )
 
 LIVING = and_(instances.c.deleted == 0, instances.c.deleted_at.is_(None))

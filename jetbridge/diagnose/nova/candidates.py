@@ -15,6 +15,7 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import SIZES, groups_of, isolated
+from jetbridge.placement.pci_tree import MANAGED
 from jetbridge.placement.records import ProviderSummary
 from jetbridge.placement.snapshot import ProviderTrees
 from jetbridge.placement.transport import detail_of
@@ -56,6 +57,12 @@ class Candidates:
         if state.uuid not in self._roots:
             return _unsuffixed_refusal(spec.groups[0], self._trees.by_uuid[state.uuid], tree)
         return self._suffixed_refusal(spec, tree)
+
+    def pci_classes(self) -> set[str]:
+        """Return the resource classes that only PCI devices offer."""
+        providers = self._trees.by_uuid.values()
+        of_others = {name for each in providers if MANAGED not in each.traits for name in each.capacity}
+        return {name for each in providers for name in each.capacity} - of_others
 
     def narrowed(self, state: HostState, spec: RequestSpec) -> HostState:
         """Keep only the pools of the providers that Placement offers for the aliases, and those of ports."""

@@ -16,7 +16,7 @@ from jetbridge.diagnose.nova.cloud import Node, NovaCloud, placement_unchecked
 from jetbridge.diagnose.nova.differences import as_nova_filters_see, caveats
 from jetbridge.diagnose.nova.groups import nova_groups, requested, without_pinning
 from jetbridge.errors import PlacementUnavailable
-from jetbridge.findings import ERROR, INFO, Finding
+from jetbridge.findings import ERROR, INFO, WARNING, Finding
 from jetbridge.model.aggregate import TENANT_KEY, ZONE_KEY, Membership
 from jetbridge.model.constraints import Constraints
 from jetbridge.model.host_state import HostState
@@ -58,10 +58,12 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
     zone = {row["uuid"] for row in cloud.aggregates if (row["key"], row["value"]) == (ZONE_KEY, spec.availability_zone)}
     # Nova turns these into parts of its Placement query. It ignores a zone that no aggregate defines.
     before: list[HostFilter] = [*([AvailabilityZoneFilter()] if zone else []), *prefilters(settings)]
-    notes, candidates = [], None
+    notes: list[Finding] = []
+    candidates = None
     try:
         candidates = Candidates(cloud.placement, spec, _unsuffixed_queries(cloud, spec), zone)
         before.append(candidates)
+        notes += _unattached_devices(spec, candidates.pci_classes())
     except PlacementUnavailable as error:
         notes.append(placement_unchecked(error))
     filters = [OWN[name](settings) for name in settings.enabled_filters if name in OWN and not spec.force_host]
@@ -86,6 +88,14 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
     verdicts.sort(key=lambda verdict: -stages.index(verdict.filter))
     last = verdicts[0].filter
     return Explanation(server, last, verdicts, [*_refusals(verdicts), *notes, *caveats(cloud.conf, server, spec, last)])
+
+
+def _unattached_devices(spec: RequestSpec, pci_classes: set[str]) -> Iterator[Finding]:
+    for key, amount in spec.flavor.extra_specs.items():
+        if key.startswith("resources") and key.partition(":")[2] in pci_classes and amount != "0":
+            cause = f"extra spec {key}={amount} takes a PCI device in Placement, and Nova does not attach it"
+            fix = f"replace it with pci_passthrough:alias=NAME:{amount}, where the alias has that resource class"
+            yield Finding("flavor.unattached", WARNING, f"flavor {spec.flavor.name}", cause, fix)
 
 
 def _request(cloud: NovaCloud, stored: objects.Fields) -> RequestSpec:

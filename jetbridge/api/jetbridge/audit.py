@@ -1,0 +1,70 @@
+"""The route that has hosts compare the database, libvirt and Placement."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from datetime import timedelta
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query
+
+from jetbridge.api.call import ContextOf
+from jetbridge.api.jetbridge import unused_disks
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import compute_nodes, fleet_health
+from jetbridge.db import services as service_rows
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.context import RequestContext
+
+AUDIT_SECONDS = 30.0
+HOSTS_AT_ONCE = 16
+MAX_HOSTS_PER_PAGE = 1000
+
+
+def add_route(routes: APIRouter, services: ApiServices) -> None:
+    @routes.get("/audit", dependencies=[needs("jetbridge:audit")])
+    def audit(
+        context: ContextOf,
+        host: str | None = None,
+        marker: str = "",
+        limit: Annotated[int | None, Query(ge=1, le=MAX_HOSTS_PER_PAGE)] = None,
+    ) -> Any:
+        """Audit the hosts whose names sort after ``marker``. Only the last page lacks ``next_marker``."""
+        with services.database.read() as conn:
+            names = fleet_health.host_names(conn) if host is None else [compute_nodes.of_host(conn, host).host]
+        names = sorted(name for name in names if name > marker)
+        page = names[:limit]
+        report = _audit_hosts(context, services, page)
+        if len(page) < len(names):
+            return {**report, "next_marker": page[-1], "remaining": len(names) - len(page)}
+        if host is None:
+            report["findings"] += unused_disks.image_findings(services, context)
+        return report
+
+
+def _audit_hosts(context: RequestContext, services: ApiServices, hosts: list[str]) -> dict[str, Any]:
+    """Collect the findings of each host. ``unseen`` has the error of each host that could not be audited."""
+    cutoff = utcnow() - timedelta(seconds=services.settings.service_down_time)
+    with services.database.read() as conn:
+        agents = service_rows.computes(conn, set(hosts))
+
+    def audit(host: str) -> list[dict[str, Any]]:
+        seen = agents[host].last_seen_up if host in agents else None
+        if seen is None or seen < cutoff:  # a call would only wait for its timeout
+            raise JetbridgeError(f"The agent of host {host} sends no heartbeats. Start it.")
+        reply = services.bus.call(context, "compute", "audit", {}, source="api", server=host, timeout=AUDIT_SECONDS)
+        return [{"host": host, **finding} for finding in reply["findings"]]
+
+    with ThreadPoolExecutor(HOSTS_AT_ONCE, thread_name_prefix="audit") as threads:
+        results = {host: threads.submit(copy_context().run, audit, host) for host in hosts}
+    findings: list[dict[str, Any]] = []
+    unseen: dict[str, str] = {}
+    for host, result in results.items():
+        try:
+            findings += result.result()
+        except JetbridgeError as error:
+            unseen[host] = error.message
+    return {"hosts": len(hosts), "findings": findings, "unseen": unseen}

@@ -1,0 +1,67 @@
+"""Summarises the fleet for ``status`` and ``audit``. The database does the counting, so healthy hosts add no rows to the results."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass
+from datetime import datetime
+
+import sqlalchemy as sa
+
+from jetbridge.db.connection import Connection
+from jetbridge.db.services import COMPUTE, alive_since
+from jetbridge.db.tables import compute_nodes, instances, pci_devices, provider_reports, services
+from jetbridge.db.tables.servers import LIVING
+
+_n, _s, _d, _r = compute_nodes.c, services.c, pci_devices.c, provider_reports.c
+
+
+@dataclass(frozen=True)
+class FleetHealth:
+    """``devices`` counts the PCI devices of hosts that are up by status, and ``conditions`` those of all hosts."""
+
+    hosts: int
+    up: int
+    reported: int
+    devices: Counter[str]
+    conditions: Counter[str]
+    paused_on_full_disk: dict[str, int]
+    report_errors: dict[str, str]
+    probe_errors: dict[str, str]
+
+
+def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
+    agents = sa.select(_s.host).where(_s.binary == COMPUTE, alive_since(heartbeat_cutoff))
+    exists, is_up = _n.deleted == 0, _n.host.in_(agents)
+    hosts, up, reported = conn.execute(
+        sa.select(sa.func.count(), _count(is_up), _count(_n.reported)).where(exists)
+    ).one()
+
+    of_host_up = _d.compute_node_id.in_(sa.select(_n.id).where(exists, is_up))
+    counts = sa.select(_d.status, _d.condition, sa.func.count(), _count(of_host_up)).where(_d.deleted == 0)
+    devices, conditions = Counter[str](), Counter[str]()
+    for status, condition, total, reachable in conn.execute(counts.group_by(_d.status, _d.condition)):
+        devices[status] += reachable
+        conditions[condition] += total
+
+    paused = sa.select(instances.c.host, sa.func.count()).where(LIVING, instances.c.paused_on_full_disk)
+    report_errors = sa.select(_n.host, _r.error).where(exists, _r.compute_node_id == _n.id, _r.error.is_not(None))
+    probe_errors = sa.select(_n.host, _n.probe_error).where(exists, _n.probe_error.is_not(None))
+    return FleetHealth(
+        hosts=hosts,
+        up=up,
+        reported=reported,
+        devices=+devices,
+        conditions=conditions,
+        paused_on_full_disk=dict(conn.execute(paused.group_by(instances.c.host)).tuples().all()),
+        report_errors=dict(conn.execute(report_errors.order_by(_n.id)).tuples().all()),
+        probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).tuples().all()),
+    )
+
+
+def host_names(conn: Connection) -> list[str]:
+    return list(conn.execute(sa.select(_n.host).where(_n.deleted == 0)).scalars())
+
+
+def _count(condition: sa.ColumnElement[bool]) -> sa.ColumnElement[int]:
+    return sa.func.count(sa.case((condition, 1)))
