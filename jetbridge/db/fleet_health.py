@@ -53,9 +53,9 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         reported=reported,
         devices=+devices,
         conditions=conditions,
-        paused_on_full_disk=dict(conn.execute(paused.group_by(instances.c.host)).tuples().all()),
-        report_errors=dict(conn.execute(report_errors.order_by(_n.id)).tuples().all()),
-        probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).tuples().all()),
+        paused_on_full_disk=dict(conn.execute(paused.group_by(instances.c.host)).all()),
+        report_errors=dict(conn.execute(report_errors.order_by(_n.id)).all()),
+        probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).all()),
     )
 
 
