@@ -13,7 +13,7 @@ from sqlalchemy.sql import Select
 
 from jetbridge.db import pci_devices, used_devices
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import accelerators, attach_handles
 from jetbridge.errors import NotFound
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
@@ -239,36 +239,14 @@ def _run_queries(
 
 
 def _accelerator(row: Row[Any], handles: tuple[AttachHandle, ...]) -> Accelerator:
-    return Accelerator(
-        uuid=row.uuid,
-        device_uuid=row.device_uuid,
-        compute_node_id=row.compute_node_id,
-        hostname=row.hostname,
-        name=row.name,
-        address=row.address,
-        vendor_id=row.vendor_id,
-        product_id=row.product_id,
-        device_type=row.device_type,
-        resource_class=row.resource_class,
-        traits=frozenset(decoded(row.traits)),
-        enabled=row.enabled,
-        rp_uuid=row.rp_uuid,
-        handles=handles,
-        id=row.id,
-        created_at=row.created_at,
-        updated_at=row.updated_at,
-    )
+    return from_row(Accelerator, row, traits=frozenset(decoded(row.traits)), handles=handles)
 
 
 def _handle(row: Row[Any]) -> AttachHandle:
-    return AttachHandle(
-        uuid=row.uuid,
+    return from_row(
+        AttachHandle,
+        row,
         attach_type=AttachType(row.attach_type),
-        address=row.address,
         info=decoded(row.info),
-        position=row.position,
-        arq_uuid=row.arq_uuid,
         condition=AcceleratorCondition(row.condition),
-        id=row.id,
-        accelerator_id=row.accelerator_id,
     )

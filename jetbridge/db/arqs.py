@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import accelerators
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import accelerator_requests
 from jetbridge.errors import NotFound
 from jetbridge.model.accelerator import TRANSITIONS, Arq, ArqState, AttachHandle
@@ -88,17 +88,4 @@ def delete(conn: Connection, uuid: str) -> bool:
 
 
 def _arq(row: Row[Any], handle: AttachHandle | None) -> Arq:
-    return Arq(
-        uuid=row.uuid,
-        state=ArqState(row.state),
-        project_id=row.project_id,
-        device_profile_name=row.device_profile_name,
-        device_profile_group_id=row.device_profile_group_id,
-        group=decoded(row.profile_group),
-        hostname=row.hostname,
-        device_rp_uuid=row.device_rp_uuid,
-        instance_uuid=row.instance_uuid,
-        handle=handle,
-        created_at=row.created_at,
-        updated_at=row.updated_at,
-    )
+    return from_row(Arq, row, state=ArqState(row.state), group=decoded(row.profile_group), handle=handle)

@@ -1,16 +1,32 @@
-"""Converts values to and from JSON columns. The JSON is canonical, so SQL can compare and group it as text."""
+"""Converts rows and JSON columns to and from values. The JSON is canonical, so SQL can compare and group it as text."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
-from functools import lru_cache
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import fields
+from functools import cache, lru_cache
+from typing import Any, TypeVar
+
+from sqlalchemy.engine import Row
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.numa.serial import guest_topology_from_json, host_topology_from_json, topology_to_json
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.pci.request import PciRequest, requests_from_json, requests_to_json
+
+T = TypeVar("T")
+
+
+def from_row(kind: Callable[..., T], row: Row[*tuple[Any, ...]], /, **given: object) -> T:
+    """Build a dataclass. Each field that is not given takes the column of its name, which must exist."""
+    columns = row._mapping  # public in SQLAlchemy; the underscore avoids clashes with column names
+    return kind(*[given.pop(name) if name in given else columns[name] for name in _field_names(kind)], **given)
+
+
+@cache
+def _field_names(kind: Any) -> tuple[str, ...]:
+    return tuple(field.name for field in fields(kind))
 
 
 def canonical(value: object) -> str:
@@ -23,22 +39,10 @@ def decoded(text: str | None) -> Any:
 
 
 def flavor_to_json(flavor: Flavor) -> dict[str, Any]:
-    return {
-        "id": flavor.id,
-        "flavorid": flavor.flavorid,
-        "name": flavor.name,
-        "vcpus": flavor.vcpus,
-        "memory_mb": flavor.memory_mb,
-        "root_gb": flavor.root_gb,
-        "ephemeral_gb": flavor.ephemeral_gb,
-        "swap_mb": flavor.swap_mb,
-        "rxtx_factor": flavor.rxtx_factor,
-        "is_public": flavor.is_public,
-        "disabled": flavor.disabled,
-        "description": flavor.description,
-        "extra_specs": dict(flavor.extra_specs),
-        **({"image_gb": flavor.image_gb} if flavor.image_gb else {}),
-    }
+    stored = {**vars(flavor), "extra_specs": dict(flavor.extra_specs)}
+    if not flavor.image_gb:
+        del stored["image_gb"]
+    return stored
 
 
 def flavor_from_json(value: Mapping[str, Any]) -> Flavor:

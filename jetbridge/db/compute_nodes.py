@@ -13,7 +13,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import FilterableQuery, batches
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import guest_topology_from_text, host_topology_from_text, topology_to_text
+from jetbridge.db.codec import from_row, guest_topology_from_text, host_topology_from_text, topology_to_text
 from jetbridge.db.tables import claims, compute_nodes, pci_devices, server_arqs, vgpus
 from jetbridge.errors import HostNotFound
 from jetbridge.model.claim import LIVE_ROLES
@@ -276,27 +276,4 @@ def _columns(node: ComputeNode) -> dict[str, Any]:
 
 
 def _node(row: Row[Any], numa: HostTopology | None) -> ComputeNode:
-    return ComputeNode(
-        uuid=row.uuid,
-        host=row.host,
-        hypervisor_hostname=row.hypervisor_hostname,
-        hypervisor_type=row.hypervisor_type,
-        hypervisor_version=row.hypervisor_version,
-        vcpus=row.vcpus,
-        memory_mb=row.memory_mb,
-        local_gb=row.local_gb,
-        cpu_allocation_ratio=row.cpu_allocation_ratio,
-        ram_allocation_ratio=row.ram_allocation_ratio,
-        disk_allocation_ratio=row.disk_allocation_ratio,
-        reserved_memory_mb=row.reserved_memory_mb,
-        reserved_disk_gb=row.reserved_disk_gb,
-        numa=numa,
-        cpu_info=row.cpu_info,
-        probe_error=row.probe_error,
-        host_ip=row.host_ip,
-        reported=row.reported,
-        id=row.id,
-        generation=row.generation,
-        created_at=row.created_at,
-        updated_at=row.updated_at,
-    )
+    return from_row(ComputeNode, row, numa=numa)

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import device_profiles
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.accelerator import DeviceProfile
@@ -61,11 +61,4 @@ def delete(conn: Connection, key: str) -> None:
 
 
 def _profile(row: Row[Any]) -> DeviceProfile:
-    return DeviceProfile(
-        uuid=row.uuid,
-        name=row.name,
-        groups=tuple(decoded(row.groups)),
-        description=row.description,
-        created_at=row.created_at,
-        updated_at=row.updated_at,
-    )
+    return from_row(DeviceProfile, row, groups=tuple(decoded(row.groups)))

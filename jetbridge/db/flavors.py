@@ -12,6 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import batches
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import from_row
 from jetbridge.db.paging import EVERYTHING, Page, paged
 from jetbridge.db.tables import flavor_extra_specs, flavor_projects, flavors
 from jetbridge.errors import Conflict, NotFound
@@ -205,18 +206,4 @@ def _specs(conn: Connection, flavor_ids: Sequence[int]) -> dict[int, dict[str, s
 
 
 def _flavor(row: Row[Any], specs: Mapping[str, str]) -> Flavor:
-    return Flavor(
-        id=row.id,
-        flavorid=row.flavorid,
-        name=row.name,
-        vcpus=row.vcpus,
-        memory_mb=row.memory_mb,
-        root_gb=row.root_gb,
-        ephemeral_gb=row.ephemeral_gb,
-        swap_mb=row.swap,
-        rxtx_factor=row.rxtx_factor,
-        is_public=row.is_public,
-        disabled=row.disabled,
-        description=row.description,
-        extra_specs=specs,
-    )
+    return from_row(Flavor, row, swap_mb=row.swap, extra_specs=specs, image_gb=0)

@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import deleted_images, images
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
@@ -92,24 +92,11 @@ def _columns(image: Image) -> dict[str, Any]:
 
 
 def _image(row: Row[Any]) -> Image:
-    return Image(
-        id=row.id,
-        owner=row.owner,
+    return from_row(
+        Image,
+        row,
         status=ImageStatus(row.status),
-        created_at=row.created_at,
-        name=row.name,
         visibility=Visibility(row.visibility),
-        container_format=row.container_format,
-        disk_format=row.disk_format,
-        size=row.size,
-        virtual_size=row.virtual_size,
-        checksum=row.checksum,
-        os_hash_algo=row.os_hash_algo,
-        os_hash_value=row.os_hash_value,
-        min_disk=row.min_disk,
-        min_ram=row.min_ram,
-        protected=row.protected,
         properties=decoded(row.properties),
         tags=tuple(decoded(row.tags)),
-        updated_at=row.updated_at,
     )

@@ -10,6 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import from_row
 from jetbridge.db.paging import EVERYTHING, Page, paged
 from jetbridge.db.tables import key_pairs
 from jetbridge.errors import Conflict, NotFound
@@ -77,12 +78,4 @@ def delete(conn: Connection, user_id: str, name: str) -> None:
 
 
 def _pair(row: Row[Any]) -> KeyPair:
-    return KeyPair(
-        name=row.name,
-        user_id=row.user_id,
-        type=row.type,
-        fingerprint=row.fingerprint,
-        public_key=row.public_key,
-        id=row.id,
-        created_at=row.created_at,
-    )
+    return from_row(KeyPair, row)

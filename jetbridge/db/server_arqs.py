@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import server_arqs
 from jetbridge.model.accelerator import ServerArq
 
@@ -140,22 +140,4 @@ def forget(conn: Connection, ids: Collection[int]) -> None:
 
 
 def _arq(row: Row[Any]) -> ServerArq:
-    return ServerArq(
-        instance_uuid=row.instance_uuid,
-        build_id=row.build_id,
-        profile=row.profile,
-        project_id=row.project_id,
-        requester_id=row.requester_id,
-        port_id=row.port_id,
-        arq_uuid=row.arq_uuid,
-        hostname=row.hostname,
-        rp_uuid=row.rp_uuid,
-        event=row.event,
-        attach_type=row.attach_type,
-        attach_info=decoded(row.attach_info),
-        handle_uuid=row.handle_uuid,
-        identity=row.identity,
-        id=row.id,
-        claim_uuid=row.claim_uuid,
-        created_at=row.created_at,
-    )
+    return from_row(ServerArq, row, attach_info=decoded(row.attach_info))

@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import spans
 from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
@@ -73,18 +73,4 @@ def _truncated(text: str) -> str:
 
 
 def _span(row: Row[Any]) -> Span:
-    return Span(
-        trace_id=row.trace_id,
-        span_id=row.span_id,
-        parent_id=row.parent_id,
-        request_id=row.request_id,
-        server=row.server,
-        seam=HopKind(row.seam),
-        source=row.source,
-        target=row.target,
-        what=row.what,
-        started_at=row.started_at,
-        seconds=row.duration,
-        essentials=decoded(row.essentials),
-        error=row.error,
-    )
+    return from_row(Span, row, seam=HopKind(row.seam), seconds=row.duration, essentials=decoded(row.essentials))

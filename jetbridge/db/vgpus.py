@@ -12,6 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import from_row
 from jetbridge.db.tables import compute_nodes, instances, vgpus
 from jetbridge.mdev.values import Kind, State, Vgpu
 from jetbridge.model.claim import Claim
@@ -138,14 +139,4 @@ def _columns(vgpu: Vgpu) -> dict[str, Any]:
 
 
 def _vgpu(row: Row[Any]) -> Vgpu:
-    return Vgpu(
-        uuid=row.uuid,
-        kind=Kind(row.kind),
-        card=row.card,
-        parent=row.parent,
-        type=row.type,
-        resource_class=row.resource_class,
-        server=row.instance_uuid,
-        state=State(row.state),
-        claim_uuid=row.claim_uuid,
-    )
+    return from_row(Vgpu, row, kind=Kind(row.kind), server=row.instance_uuid, state=State(row.state))

@@ -5,7 +5,9 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
+
+from jetbridge.jsonform import SortedSet, StoredAs
 
 
 class CpuPolicy(enum.StrEnum):
@@ -42,16 +44,16 @@ class HostCell:
     """
 
     id: int
-    cpus: frozenset[int]  # CPUs for shared guests
-    pinnable: frozenset[int]  # CPUs for dedicated guests
+    cpus: SortedSet[int]  # CPUs for shared guests
+    pinnable: SortedSet[int]  # CPUs for dedicated guests
     memory_mb: int
-    siblings: tuple[frozenset[int], ...] = ()
+    siblings: tuple[SortedSet[int], ...] = ()
     socket: int | None = None
-    pages: tuple[PagePool, ...] = ()
-    pinned: frozenset[int] = frozenset()
+    pages: tuple[Annotated[PagePool, StoredAs(PagePool._asdict)], ...] = ()
+    pinned: SortedSet[int] = frozenset()
     cpu_usage: int = 0
     memory_usage_mb: int = 0
-    physnets: frozenset[str] = frozenset()
+    physnets: SortedSet[str] = frozenset()
     tunnels: bool = False
 
 
@@ -67,14 +69,14 @@ class GuestCell:
     dedicated ones. ``page_request`` is small, large, any, or a size in KiB as text."""
 
     id: int
-    cpus: frozenset[int]
-    pinned_cpus: frozenset[int]
+    cpus: SortedSet[int]
+    pinned_cpus: SortedSet[int]
     memory_mb: int
     page_request: str | None = None
     host_cell: int | None = None
     page_size_kb: int | None = None
-    pinning: Mapping[int, int] = field(default_factory=dict)
-    reserved_cpus: frozenset[int] = frozenset()  # host CPUs taken for emulator threads
+    pinning: Annotated[Mapping[int, int], StoredAs(dict)] = field(default_factory=dict)
+    reserved_cpus: SortedSet[int] = frozenset()  # host CPUs taken for emulator threads
 
 
 @dataclass(frozen=True)
@@ -86,7 +88,7 @@ class GuestTopology:
     thread_policy: ThreadPolicy | None = None
     emulator_isolate: bool = False  # one host CPU of its own for the emulator threads
     emulator_share: bool = False  # emulator threads float over the host's shared CPUs
-    physnets: frozenset[str] = frozenset()
+    physnets: SortedSet[str] = frozenset()
     tunnels: bool = False
 
 

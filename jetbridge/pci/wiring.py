@@ -6,6 +6,8 @@ import json
 from functools import lru_cache
 from typing import NamedTuple
 
+from jetbridge.jsonform import from_json
+
 
 class Partition(NamedTuple):
     """GPUs that an NVSwitch host assigns together. ``switches`` are passed to the guest with them."""
@@ -35,8 +37,4 @@ class Wiring(NamedTuple):
 
 @lru_cache(maxsize=4096)
 def wiring_from_text(text: str | None) -> Wiring | None:
-    if text is None:
-        return None
-    stored = json.loads(text)
-    partitions = tuple(Partition(name, tuple(gpus), tuple(switches)) for name, gpus, switches in stored["partitions"])
-    return Wiring(stored["unit"], stored["primary"], tuple(stored["companions"]), tuple(stored["needs"]), partitions)
+    return None if text is None else from_json(Wiring, json.loads(text))
