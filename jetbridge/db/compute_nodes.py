@@ -199,11 +199,6 @@ def upsert(conn: Connection, node: ComputeNode, *, now: datetime | None = None) 
     return get(conn, row.id)
 
 
-def set_probe_error(conn: Connection, compute_node_id: int, error: str | None) -> None:
-    """Record why discovery failed, or clear the error with None. Lock the host first."""
-    conn.execute(compute_nodes.update().where(_t.id == compute_node_id).values(probe_error=error))
-
-
 def set_reported(conn: Connection, compute_node_id: int, reported: bool = True) -> None:
     """Record whether the host's providers are in Placement. Raises ``HostNotFound``."""
     lock(conn, compute_node_id)  # the new generation makes schedulers reload the host

@@ -10,7 +10,6 @@ from fastapi import Request
 from jetbridge.api import policy
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
-from jetbridge.pci.port import VnicType
 
 _PAGING = frozenset({"limit", "marker", "page_reverse", "sort_key", "sort_dir", "fields"})
 _OF_HOSTS = {"network": "libvirt network", "bridge": "host bridge"}
@@ -98,6 +97,3 @@ def filtered(views: Sequence[dict[str, Any]], request: Request) -> list[dict[str
 def _text(value: Any) -> str:
     text = str(value)
     return text.lower() if text.lower() in ("true", "false") else text
-
-
-VNIC_WORDS = ", ".join(kind.value for kind in VnicType)

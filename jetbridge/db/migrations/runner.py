@@ -6,11 +6,10 @@ import logging
 import sqlite3
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any
 
 import sqlalchemy as sa
+from alembic import command
 from alembic.config import Config
-from alembic.runtime.environment import EnvironmentContext
 from alembic.runtime.migration import MigrationContext
 from alembic.script import ScriptDirectory
 from alembic.util import CommandError
@@ -50,7 +49,7 @@ def upgrade(database: MigrationTarget) -> bool:
         if database.kind == "mariadb" and before is None:
             # Every table gets the collation of its database: the server's own takes "gpu" and "GPU" for the same name.
             connection.exec_driver_sql(f"ALTER DATABASE CHARACTER SET utf8mb4 COLLATE {MARIADB_COLLATION}")
-        _run(connection, scripts, transactional=database.kind != "mariadb")
+        command.upgrade(alembic_config(connection), "head")
         logger.info("Database %s upgraded from revision %s to %s", database.shown_url, before or "none", head)
         return True
 
@@ -73,11 +72,16 @@ def check(database: MigrationTarget) -> None:
         raise DatabaseUnusable(url=database.shown_url, reason=f"it {state}; run: jetbridge db upgrade")
 
 
-def _scripts() -> ScriptDirectory:
-    config = Config()
+def alembic_config(connection: Connection | None = None) -> Config:
+    """Return the configuration with which Alembic's commands run ``env.py`` on this connection."""
+    config = Config(attributes={"connection": connection})
     config.set_main_option("script_location", str(Path(__file__).parent))
     config.set_main_option("path_separator", "os")
-    return ScriptDirectory.from_config(config)
+    return config
+
+
+def _scripts() -> ScriptDirectory:
+    return ScriptDirectory.from_config(alembic_config())
 
 
 def _stored_revision(database: MigrationTarget, scripts: ScriptDirectory) -> str | None:
@@ -150,13 +154,3 @@ def _has_rows(connection: Connection, table: str) -> bool:
 
 def _some(tables: set[str]) -> str:
     return some(tables - {VERSION_TABLE})
-
-
-def _run(connection: Connection, scripts: ScriptDirectory, *, transactional: bool) -> None:
-    def to_head(revision: Any, context: MigrationContext) -> Any:
-        return scripts._upgrade_revs("head", revision)
-
-    with EnvironmentContext(Config(), scripts, fn=to_head) as environment:
-        # SQLite can roll back changes of the schema, though Alembic does not count on it.
-        environment.configure(connection=connection, target_metadata=metadata, transactional_ddl=transactional)
-        environment.run_migrations()

@@ -143,7 +143,7 @@ def test_guest_topologies_are_those_of_placed_servers(database: Database) -> Non
 def test_a_failed_probe_is_recorded_and_forgotten(database: Database) -> None:
     host = upserted(database, node()).id
     for error in ("half an answer", None):
-        database.write(lambda conn, error=error: compute_nodes.set_probe_error(conn, host, error))
+        upserted(database, replace(node(), probe_error=error))
         assert reading(database, compute_nodes.get, host).probe_error == error
 
 

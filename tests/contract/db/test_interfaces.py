@@ -7,13 +7,11 @@ from typing import Any
 
 import pytest
 import sqlalchemy as sa
-from alembic.config import Config
-from alembic.runtime.environment import EnvironmentContext
+from alembic import command
 
 from jetbridge.db import interfaces, ports, servers
 from jetbridge.db.engine import Database
-from jetbridge.db.migrations.runner import _scripts
-from jetbridge.db.tables import metadata
+from jetbridge.db.migrations.runner import alembic_config
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.network import Port
 from jetbridge.model.server import NetworkRequest
@@ -107,15 +105,8 @@ def test_nics_that_were_json_become_rows_with_ports(empty_url: str) -> None:
 
 
 def _upgrade_to(database: Database, revision: str) -> None:
-    scripts = _scripts()
-    with (
-        database.engine.begin() as connection,
-        EnvironmentContext(
-            Config(), scripts, fn=lambda now, context: scripts._upgrade_revs(revision, now)
-        ) as environment,
-    ):
-        environment.configure(connection=connection, target_metadata=metadata)
-        environment.run_migrations()
+    with database.engine.begin() as connection:
+        command.upgrade(alembic_config(connection), revision)
 
 
 def _insert_old(conn: Any, uuid: str, host: str | None, deleted: int, networks: str) -> None:
