@@ -81,12 +81,13 @@ def all_in_one(
     placement: bool,
     database: str | None = None,
     kept: Path | None = None,
+    fleet_file: str | None = None,
 ) -> Iterator[Service]:
-    """Run `jetbridge up` with its state in ``kept``, or in a temporary folder."""
+    """Run `jetbridge up` with its state in ``kept``, or in a temporary folder. ``fleet_file`` replaces the default hosts."""
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) if kept is None else kept
         folder.mkdir(parents=True, exist_ok=True)
-        (folder / "fleet.yaml").write_text(fleet(hosts, placement))
+        (folder / "fleet.yaml").write_text(fleet_file or fleet(hosts, placement))
         command = [sys.executable, "-m", "jetbridge.cli.main", "up"]
         command += ["--fleet", str(folder / "fleet.yaml"), "--state-dir", str(folder / "state"), "--port", "0"]
         command += ["--placement-port", "0"]
@@ -142,14 +143,22 @@ class Client:
 
     def flavor(self, count: int) -> str:
         """Return the id of a flavor with ``count`` GPUs, creating it if needed."""
+        return self.flavor_with(f"gpu{count}", {"pci_passthrough:alias": f"gpu:{count}"})
+
+    def flavor_with(self, name: str, extra_specs: dict[str, str]) -> str:
         known = {each["name"]: str(each["id"]) for each in self._json("GET", "/flavors")["flavors"]}
-        if f"gpu{count}" in known:
-            return known[f"gpu{count}"]
-        body = {"name": f"gpu{count}", "vcpus": 2, "ram": 2048, "disk": 1}
+        if name in known:
+            return known[name]
+        body = {"name": name, "vcpus": 2, "ram": 2048, "disk": 1}
         flavor = self._json("POST", "/flavors", {"flavor": body})["flavor"]["id"]
-        specs = {"extra_specs": {"pci_passthrough:alias": f"gpu:{count}"}}
-        self._json("POST", f"/flavors/{flavor}/os-extra_specs", specs)
+        self._json("POST", f"/flavors/{flavor}/os-extra_specs", {"extra_specs": extra_specs})
         return str(flavor)
+
+    def device_profile(self, name: str, group: dict[str, str]) -> None:
+        """Create a device profile of one group, unless it exists."""
+        status, response = self._request("POST", "/accelerator/v2/device_profiles", [{"name": name, "groups": [group]}])
+        if status >= 400 and status != 409:
+            raise SystemExit(f"Could not create device profile {name}: {status} {response}")
 
     def await_reports(self) -> float:
         """Wait until every host is in Placement, and return the seconds waited."""
