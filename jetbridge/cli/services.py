@@ -12,7 +12,7 @@ from jetbridge.cli import memory
 from jetbridge.cli.lint import warn_at_start
 from jetbridge.cli.options import StateDir, state_dir_or_default
 from jetbridge.cli.stop_signal import StopSignal, leave
-from jetbridge.cli.up import DEFAULT_PORT, PLACEMENT_PORT, parse_port, stopping
+from jetbridge.cli.up import DEFAULT_PORT, PLACEMENT_PORT, ApiAddress, ApiPort, parse_port, stopping
 
 if TYPE_CHECKING:
     from jetbridge.config.fleet import Fleet
@@ -34,15 +34,8 @@ def api(
     config_file: ConfigFile = None,
     fleet: FleetFile = None,
     state_dir: StateDir = None,
-    listen: Annotated[
-        str,
-        typer.Option(
-            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
-        ),
-    ] = "127.0.0.1",
-    port: Annotated[
-        int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")
-    ] = DEFAULT_PORT,
+    listen: ApiAddress = "127.0.0.1",
+    port: ApiPort = DEFAULT_PORT,
 ) -> None:
     """Serve the HTTP APIs alone; the other services are reached over RabbitMQ.
 

@@ -30,6 +30,17 @@ def parse_port(text: str | int) -> int:
     return int(text)
 
 
+ApiAddress = Annotated[
+    str,
+    typer.Option(
+        "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+    ),
+]
+ApiPort = Annotated[
+    int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")
+]
+
+
 def free_or(port: int, placement_port: int | None) -> int:
     """Choose Placement's port. A second instance, which has another API port, takes a free one."""
     if placement_port is not None:
@@ -49,15 +60,8 @@ def up(
         Path | None, typer.Option("--fleet", help="Simulate the hosts of this fleet file.", show_default="this machine")
     ] = None,
     state_dir: StateDir = None,
-    listen: Annotated[
-        str,
-        typer.Option(
-            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
-        ),
-    ] = "127.0.0.1",
-    port: Annotated[
-        int, typer.Option("--port", parser=parse_port, metavar="PORT", help="Port to serve on; 0 takes a free one.")
-    ] = DEFAULT_PORT,
+    listen: ApiAddress = "127.0.0.1",
+    port: ApiPort = DEFAULT_PORT,
     placement_port: Annotated[
         int | None,
         typer.Option(

@@ -8,6 +8,7 @@ from dataclasses import fields
 from functools import cache, lru_cache
 from typing import Any, TypeVar
 
+from sqlalchemy import Table
 from sqlalchemy.engine import Row
 
 from jetbridge.model.flavor import Flavor
@@ -22,6 +23,11 @@ def from_row(kind: Callable[..., T], row: Row[*tuple[Any, ...]], /, **given: obj
     """Build a dataclass. Each field that is not given takes the column of its name, which must exist."""
     columns = row._mapping  # public in SQLAlchemy; the underscore avoids clashes with column names
     return kind(*[given.pop(name) if name in given else columns[name] for name in _field_names(kind)], **given)
+
+
+def to_row(table: Table, value: object, /, **given: object) -> dict[str, Any]:
+    """Return the columns of a dataclass: those given, and each field that has a column of its name."""
+    return {name: getattr(value, name) for name in _field_names(value.__class__) if name in table.c} | given
 
 
 @cache

@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded, from_row
+from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.tables import deleted_images, images
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
@@ -68,27 +68,14 @@ def delete(conn: Connection, image_id: str) -> None:
 
 
 def _columns(image: Image) -> dict[str, Any]:
-    return {
-        "id": image.id,
-        "name": image.name,
-        "owner": image.owner,
-        "status": image.status.value,
-        "visibility": image.visibility.value,
-        "container_format": image.container_format,
-        "disk_format": image.disk_format,
-        "size": image.size,
-        "virtual_size": image.virtual_size,
-        "checksum": image.checksum,
-        "os_hash_algo": image.os_hash_algo,
-        "os_hash_value": image.os_hash_value,
-        "min_disk": image.min_disk,
-        "min_ram": image.min_ram,
-        "protected": image.protected,
-        "properties": canonical(dict(image.properties)),
-        "tags": canonical(list(image.tags)),
-        "created_at": image.created_at,
-        "updated_at": image.updated_at,
-    }
+    return to_row(
+        images,
+        image,
+        status=image.status.value,
+        visibility=image.visibility.value,
+        properties=canonical(dict(image.properties)),
+        tags=canonical(list(image.tags)),
+    )
 
 
 def _image(row: Row[Any]) -> Image:

@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import virtual_interfaces
 from jetbridge.model.network import Plug
 from jetbridge.model.server import NetworkRequest
@@ -136,21 +136,14 @@ def forget(conn: Connection, server_uuid: str) -> None:
 
 
 def _nic(row: Row[Any]) -> NetworkRequest:
-    return NetworkRequest(
-        network=row.network,
+    return from_row(
+        NetworkRequest,
+        row,
         mac=row.address,
-        tag=row.tag,
-        network_id=row.network_id,
         port_id=row.uuid,
         vnic_type=VnicType(row.vnic_type),
-        request_id=row.request_id,
-        made=row.made,
         fixed_ips=tuple(decoded(row.fixed_ips)),
-        host=row.host,
-        task=row.task,
         automatic_ips=bool(row.automatic_ips),
-        id=row.id,
         security_groups=tuple(decoded(row.security_groups) or ()),
         plug=Plug(**decoded(row.plug)) if row.plug else None,
-        claim_uuid=row.claim_uuid,
     )

@@ -14,7 +14,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import compute_nodes, instances, pci_devices
 from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
@@ -269,16 +269,6 @@ def existing(conn: Connection) -> list[Existing]:
     ]
 
 
-def owners_of_host(conn: Connection, compute_node_id: int) -> dict[str, int]:
-    """Count the host's devices by owning server UUID."""
-    query = (
-        sa.select(_t.instance_uuid, sa.func.count().label("devices"))
-        .where(_t.compute_node_id == compute_node_id, _t.deleted == 0, _t.instance_uuid.is_not(None))
-        .group_by(_t.instance_uuid)
-    )
-    return {row.instance_uuid: row.devices for row in conn.execute(query)}
-
-
 def _changes(device: PciDevice, before: PciDevice | None) -> dict[str, Any]:
     columns = _columns(device)
     if before is None:
@@ -321,29 +311,13 @@ def _columns(device: PciDevice) -> dict[str, Any]:
 
 def _device(row: Row[Any]) -> PciDevice:
     problem = problem_from_text(row.problem)
-    return PciDevice(
-        compute_node_id=row.compute_node_id,
-        address=row.address,
-        vendor_id=row.vendor_id,
-        product_id=row.product_id,
+    return from_row(
+        PciDevice,
+        row,
         dev_type=DeviceType(row.dev_type),
         status=Status(row.status),
-        id=row.id,
-        uuid=row.uuid,
-        dev_id=row.dev_id,
-        label=row.label,
-        numa_node=row.numa_node,
-        parent_addr=row.parent_addr,
-        instance_uuid=row.instance_uuid,
-        request_id=row.request_id,
-        claim_uuid=row.claim_uuid,
         extra_info=decoded(row.extra_info),
         pool_tags=decoded(row.pool_tags),
-        resource_class=row.resource_class,
-        traits=row.traits,
-        one_time_use=row.one_time_use,
-        managed=row.managed,
-        serial=row.serial,
         condition=Condition.OK if problem and problem.condition == row.condition else Condition(row.condition),
         problem=problem,
         wiring=wiring_from_text(row.wiring),

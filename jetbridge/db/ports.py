@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.connection import is_writer
 from jetbridge.db.tables import ports
 from jetbridge.errors import Conflict, NotFound
@@ -84,25 +84,16 @@ def _check_mac(conn: Connection, port: Port) -> None:
 
 
 def _columns(port: Port) -> dict[str, Any]:
-    return {
-        "id": port.id,
-        "name": port.name,
-        "network_id": port.network_id,
-        "project_id": port.project_id,
-        "mac_address": port.mac,
-        "description": port.description,
-        "admin_state_up": port.admin_state_up,
-        "device_id": port.device_id,
-        "device_owner": port.device_owner,
-        "fixed_ips": canonical(list(port.fixed_ips)),
-        "vnic_type": port.vnic_type.value,
-        "profile": canonical(dict(port.profile)),
-        "host": port.host,
-        "vif_type": port.vif_type,
-        "vif_details": canonical(dict(port.vif_details)),
-        "numa_affinity_policy": port.numa_policy.value if port.numa_policy else None,
-        "device_profile": port.device_profile,
-    }
+    return to_row(
+        ports,
+        port,
+        mac_address=port.mac,
+        fixed_ips=canonical(list(port.fixed_ips)),
+        vnic_type=port.vnic_type.value,
+        profile=canonical(dict(port.profile)),
+        vif_details=canonical(dict(port.vif_details)),
+        numa_affinity_policy=port.numa_policy.value if port.numa_policy else None,
+    )
 
 
 def _port(row: Row[Any]) -> Port:

@@ -9,6 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import to_row
 from jetbridge.db.tables import networks
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.network import Network
@@ -27,19 +28,7 @@ def create(conn: Connection, network: Network, *, now: datetime | None = None) -
     """Raises ``Conflict`` when the name is taken."""
     if conn.execute(sa.select(_t.id).where(_t.name == network.name)).first() is not None:
         raise Conflict(f"There is a network of the name {network.name!r} already: choose another name.")
-    conn.execute(
-        networks.insert().values(
-            id=network.id,
-            name=network.name,
-            project_id=network.project_id,
-            shared=network.shared,
-            network_type=network.network_type,
-            physical_network=network.physical_network,
-            segmentation_id=network.segmentation_id,
-            description=network.description,
-            created_at=now or utcnow(),
-        )
-    )
+    conn.execute(networks.insert().values(to_row(networks, network, created_at=now or utcnow())))
 
 
 def listing(conn: Connection) -> tuple[Network, ...]:

@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import compute_nodes, placement_providers, provider_reports
 
 _p = placement_providers.c
@@ -150,12 +150,4 @@ def forget_report(conn: Connection, compute_node_id: int) -> None:
 
 
 def _record(row: Row[Any]) -> ProviderRecord:
-    return ProviderRecord(
-        uuid=row.uuid,
-        compute_node_id=row.compute_node_id,
-        kind=row.kind,
-        name=row.name,
-        generation=row.generation,
-        inventories=decoded(row.inventories),
-        traits=frozenset(decoded(row.traits)),
-    )
+    return from_row(ProviderRecord, row, inventories=decoded(row.inventories), traits=frozenset(decoded(row.traits)))

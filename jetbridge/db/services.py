@@ -13,6 +13,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge import __version__
 from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import from_row
 from jetbridge.db.tables import services
 from jetbridge.errors import NotFound
 
@@ -229,18 +230,4 @@ def delete(conn: Connection, key: str | int, *, now: datetime | None = None) -> 
 
 
 def _service(row: Row[Any]) -> Service:
-    return Service(
-        id=row.id,
-        uuid=row.uuid,
-        host=row.host,
-        binary=row.binary,
-        topic=row.topic,
-        disabled=row.disabled,
-        disabled_reason=row.disabled_reason,
-        forced_down=row.forced_down,
-        last_seen_up=row.last_seen_up,
-        owner=row.owner,
-        created_at=row.created_at,
-        updated_at=row.updated_at,
-        version=row.version,
-    )
+    return from_row(Service, row)

@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import from_row
+from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import compute_nodes, instances, vgpus
 from jetbridge.mdev.values import Kind, State, Vgpu
 from jetbridge.model.claim import Claim
@@ -125,17 +125,7 @@ def forget_node(conn: Connection, compute_node_id: int) -> None:
 
 
 def _columns(vgpu: Vgpu) -> dict[str, Any]:
-    return {
-        "uuid": vgpu.uuid,
-        "kind": vgpu.kind.value,
-        "card": vgpu.card,
-        "parent": vgpu.parent,
-        "type": vgpu.type,
-        "resource_class": vgpu.resource_class,
-        "instance_uuid": vgpu.server,
-        "claim_uuid": vgpu.claim_uuid,
-        "state": vgpu.state.value,
-    }
+    return to_row(vgpus, vgpu, kind=vgpu.kind.value, instance_uuid=vgpu.server, state=vgpu.state.value)
 
 
 def _vgpu(row: Row[Any]) -> Vgpu:

@@ -153,7 +153,6 @@ def test_the_listing_names_host_and_server(database: Database, host: int) -> Non
         assert shown == [("gpu001", "0000:3b:00.0", "train"), ("gpu001", "0000:5e:00.0", None)]
         assert [row.device.address for row in pci_devices.listing(conn, status=Status.AVAILABLE)] == ["0000:5e:00.0"]
         assert pci_devices.listing(conn, host="gpu002") == []
-        assert pci_devices.owners_of_host(conn, host) == {guest.uuid: 1}
         assert pci_devices.of_instances(conn, [guest.uuid, "other"]).keys() == {guest.uuid}
 
 
