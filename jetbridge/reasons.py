@@ -21,6 +21,7 @@ class Reason:
     before: int | None = None
     after: int | None = None
     hint: str | None = None
+    weigher: str | None = None  # of a chosen host: the weigher that ranked it above the next best host
 
 
 OTHER_DEVICES = "pci.properties"

@@ -5,15 +5,16 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import flag, integer, listed, number, settings_of
+from jetbridge.config.setting import Unset, flag, integer, listed, number, settings_of
 
 
 def _multiplier(kind: str, resource: str) -> float:
     meaning = (
         f"Weight of a host's free {resource}. Positive values spread servers, and negative values pack them. "
-        "An aggregate property of the same name overrides it."
+        "An aggregate property of the same name overrides it. Unless one of these three multipliers is set, "
+        "servers with devices are packed instead."
     )
-    return number(f"[filter_scheduler]{kind}_weight_multiplier", 1.0, meaning, "a number, such as 1.0 or -1.0")
+    return number(f"[filter_scheduler]{kind}_weight_multiplier", Unset(1.0), meaning, "a number, such as 1.0 or -1.0")
 
 
 _PLACEMENT = service_options(

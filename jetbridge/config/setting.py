@@ -56,6 +56,10 @@ class Setting:
         return f"[{self.group}]{self.name}"
 
 
+class Unset(float):
+    """A default that can be told apart from the same number in a configuration file."""
+
+
 class CpuSet(types.String):
     """A validated list of CPU numbers, kept as text."""
 

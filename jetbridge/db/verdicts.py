@@ -88,7 +88,7 @@ def purge(conn: Connection, older_than: datetime) -> int:
 def _details(reason: Reason | None) -> dict[str, Any]:
     if reason is None:
         return {}
-    return {"request": reason.request, "before": reason.before, "after": reason.after, "hint": reason.hint}
+    return {name: getattr(reason, name) for name in ("request", "before", "after", "hint", "weigher")}
 
 
 def _stored(row: Row[Any]) -> StoredVerdict:

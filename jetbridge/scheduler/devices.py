@@ -9,6 +9,7 @@ from typing import NamedTuple
 from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool
 from jetbridge.placement.groups import OWNERS, SIZES, groups_of, without_accelerators
@@ -20,6 +21,7 @@ class Card(NamedTuple):
 
     free: int
     total: int
+    auxiliary: bool = False  # see is_auxiliary
 
 
 class DeviceCount(NamedTuple):
@@ -44,6 +46,11 @@ class DeviceCount(NamedTuple):
     def parts(self) -> float:
         """The free share of the divided cards, in cards: all VFs of one NIC add up to 1."""
         return sum(card.free / card.total for card in self.cards if card.total > 1)
+
+
+def is_auxiliary(pool: Pool) -> bool:
+    """Return whether the devices are VFs or NICs, which usually accompany a server rather than define it."""
+    return pool.dev_type in VIRTUAL or "physical_network" in pool.tags
 
 
 def all_devices(state: HostState) -> DeviceCount:
@@ -109,12 +116,12 @@ def candidates(group: RequestGroup, inventories: Iterable[DeviceInventory]) -> S
 def _count(free: Iterable[Pool], installed: Iterable[Pool], inventories: Iterable[DeviceInventory]) -> DeviceCount:
     # A PF and its VFs have one address, but count apart. So do the resource classes of a vGPU card.
     available, totals = _by_card(free), _by_card(installed)
-    pci = [Card(available[card], total) for card, total in (totals | available).items()]
+    pci = [Card(available[card], total, auxiliary=card[2]) for card, total in (totals | available).items()]
     return DeviceCount((*pci, *(Card(each.free, each.total) for each in inventories if each.total)))
 
 
-def _by_card(pools: Iterable[Pool]) -> Counter[tuple[str, str]]:
-    counts: Counter[tuple[str, str]] = Counter()
+def _by_card(pools: Iterable[Pool]) -> Counter[tuple[str, str, bool]]:
+    counts: Counter[tuple[str, str, bool]] = Counter()
     for pool in pools:
-        counts[pool.address, pool.dev_type] += pool.count
+        counts[pool.address, pool.dev_type, is_auxiliary(pool)] += pool.count
     return counts

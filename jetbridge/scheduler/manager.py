@@ -81,7 +81,7 @@ from jetbridge.scheduler.select import (
     with_true_hints,
 )
 from jetbridge.scheduler.snapshot import SnapshotCache
-from jetbridge.scheduler.weighers import Multipliers
+from jetbridge.scheduler.weighers import WeigherOptions
 
 logger = logging.getLogger(__name__)
 
@@ -134,13 +134,10 @@ class SchedulerManager:
             filters=filters if placement is None else (PlacementFilter(), *filters),
             random=rng or random.Random(),
             alternates=max(settings.max_attempts - 1, 0),
-            pci_weight_multiplier=settings.pci_weight_multiplier,
+            weighing=WeigherOptions.from_settings(settings),
             host_subset_size=settings.host_subset_size,
             shuffle_best=settings.shuffle_best_same_weighed_hosts,
             packing=settings.packing_host_numa_cells_allocation_strategy,
-            multipliers=Multipliers(
-                settings.ram_weight_multiplier, settings.cpu_weight_multiplier, settings.disk_weight_multiplier
-            ),
         )
 
         self._placement = placement

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, Protocol
 
@@ -25,11 +25,11 @@ from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Answer, Memo, Question
 from jetbridge.scheduler.places import Places, mask_of, union
-from jetbridge.scheduler.weighers import EQUAL, Multipliers, Score, Weight, advantage, group_preference, scores
+from jetbridge.scheduler.weighers import Score, WeigherOptions, Weight, advantage, group_preference, scores
 
 logger = logging.getLogger(__name__)
 
-_NOWHERE: tuple[Score, int] = ((), -1)
+_NOWHERE: tuple[Score, int] = (Score(), -1)
 
 TRIED = "RetryFilter"
 """The filter name shown for hosts on which this server has already failed."""
@@ -66,11 +66,10 @@ class Choosing:
     filters: tuple[HostFilter, ...]
     random: Random
     alternates: int = 2
-    pci_weight_multiplier: float = 1.0
+    weighing: WeigherOptions = field(default_factory=WeigherOptions)
     host_subset_size: int = 1
     shuffle_best: bool = False
     packing: bool = False
-    multipliers: Multipliers = EQUAL
 
 
 @dataclass(frozen=True)
@@ -136,14 +135,14 @@ def select_destinations(
         verdicts[spec.instance_uuid] = with_refusals(grouped(judged), refused)
         if chosen is None:
             return Outcome(None, _in_vain(verdicts, number))
-        others = list(islice(ordered, choosing.alternates))
+        others = list(islice(ordered, max(choosing.alternates, 1)))
         verdicts[spec.instance_uuid] = _with_choice(
             verdicts[spec.instance_uuid],
             seen,
-            f"{_choice(seen, chosen, spec, choosing.packing)}{_why(score, others, spec)}",
+            _why(_choice(seen, chosen, spec, choosing.packing), score, others),
             NOT_CHECKED_IN_PLACEMENT if spec.groups else None,
         )
-        selections.append((chosen, *(_selection(fleet[other]) for _, other in others)))
+        selections.append((chosen, *(_selection(fleet[other]) for _, other in others[: choosing.alternates])))
         if number < len(specs):
             fleet = fleet.changed({best: consumed(fleet[best], spec, choosing.packing, chosen.providers)})
     return Outcome(tuple(selections), verdicts)
@@ -270,26 +269,22 @@ def _choice(chosen: HostState, selection: Selection, spec: RequestSpec, packing:
     return f": {explained(spec.pci_requests, fitted.choice)}" if fitted is not None and fitted.choice.takes else ""
 
 
-def _why(score: Score, others: Sequence[tuple[Score, int]], spec: RequestSpec) -> str:
-    """Explain why the next best host lost.
-
-    That host is not named, because the server's owner can read the text. Return nothing if only Placement knows the
-    devices, because it was queried only about the chosen host.
-    """
-    if not others or (spec.groups and not spec.pci_requests):
-        return ""
-    its, _ = others[0]
-    return f"; the next best host {advantage(score, its, with_devices=bool(spec.pci_requests))}"
+def _why(devices: str, score: Score, others: Sequence[tuple[Score, int]]) -> Reason:
+    """Explain why the next best host lost. That host is not named, because the server's owner can read the text."""
+    if not others:
+        return Reason("chosen", f"chosen{devices}")
+    weigher, phrase = advantage(score, others[0][0])
+    return Reason("chosen", f"chosen{devices}; the next best host {phrase}", weigher=weigher)
 
 
 def _with_choice(
-    groups: Sequence[VerdictGroup], chosen: HostState, why: str, rest: Reason | None
+    groups: Sequence[VerdictGroup], chosen: HostState, why: Reason, rest: Reason | None
 ) -> tuple[VerdictGroup, ...]:
     """Split the chosen host into its own group. ``rest`` is the reason shown for the other hosts that passed."""
     told: list[VerdictGroup] = []
     for group in groups:
         if group.passed:
-            told.append(VerdictGroup(None, Reason("chosen", f"chosen{why}"), 1, (chosen.host,)))
+            told.append(VerdictGroup(None, why, 1, (chosen.host,)))
             if group.host_count == 1:
                 continue
             others = tuple(host for host in group.hosts if host != chosen.host)
@@ -321,12 +316,7 @@ def with_refusals(groups: Sequence[VerdictGroup], refused: Mapping[str, Reason])
 def in_order(judged: Judged, spec: RequestSpec, choosing: Choosing) -> Iterator[tuple[Score, int]]:
     """Yield the score and place of each host that passed, best first. Equal hosts keep their order unless shuffled."""
     weighed = _weighed(judged, spec)
-    values = scores(
-        [weight for weight, _ in weighed],
-        with_devices=bool(spec.pci_requests),
-        pci_weight_multiplier=choosing.pci_weight_multiplier,
-        multipliers=choosing.multipliers,
-    )
+    values = scores([weight for weight, _ in weighed], choosing.weighing)
     masks: dict[Score, int] = {}
     for score, (_, mask) in zip(values, weighed, strict=True):
         masks[score] = masks[score] | mask if score in masks else mask
@@ -353,10 +343,9 @@ def _weighed(judged: Judged, spec: RequestSpec) -> list[tuple[Weight, int]]:
         count: mask_of(judged.fleet.named(host for host in members if members[host] == count))
         for count in set(members.values())
     }
-    reserve = bool(spec.pci_requests) and not members
     by_count[0] = judged.fleet.all ^ union(by_count.values())
     return [
-        (replace(weight, preference=group_preference(group.policy, count, weight, reserve=reserve)), mask & hosts)
+        (weight._replace(preference=group_preference(group.policy, count, weight, first=not members)), mask & hosts)
         for weight, mask in weighed
         for count, hosts in by_count.items()
         if mask & hosts

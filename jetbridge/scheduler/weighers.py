@@ -1,233 +1,274 @@
-"""Ranks the hosts that passed the filters."""
+"""Ranks the hosts that passed the filters: packs servers with devices, and spreads the others. Pure.
+
+A ``Weight`` depends only on one host and the request, so it is cached with the filter results. ``scores`` runs for
+every request, once for each distinct weight.
+"""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass
 from typing import NamedTuple
 
+from jetbridge.config.setting import Unset
+from jetbridge.config.settings import Settings
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.pci.fit import effect
-from jetbridge.pci.matcher import PoolMatcher
-from jetbridge.pci.pool import Pool, free_cards
 from jetbridge.pci.request import ProviderChoice
-from jetbridge.placement.groups import groups_of
-from jetbridge.placement.names import resource_class_name
+from jetbridge.scheduler.devices import DeviceCount, DeviceMatcher, all_devices, device_groups, is_auxiliary
 from jetbridge.scheduler.filters.numa import numa_limits
 
-MOST_COUNTED = 99
+MAX_COUNTED = 99
 """Free device counts are capped at this value, so hosts with more rank equally."""
 
-Score = tuple[float, ...]
+USABLE_SHARE = 1 / 3
+"""A free device is stranded if the host cannot give it this much of an even share of its memory and of its vCPUs."""
+
+MULTIPLIERS = ("ram_weight_multiplier", "cpu_weight_multiplier", "disk_weight_multiplier")
+"""The names of the options, and of the aggregate properties that override them."""
+
+Multipliers = tuple[tuple[str, float], ...]
+"""The ``MULTIPLIERS`` that an operator has set, as (name, value) pairs."""
 
 
-class Multipliers(NamedTuple):
-    """The fields have the names of the options and of the aggregate properties that override them."""
+class WeigherOptions(NamedTuple):
+    pci_multiplier: float = 1.0
+    multipliers: Multipliers = ()
 
-    ram_weight_multiplier: float = 1.0
-    cpu_weight_multiplier: float = 1.0
-    disk_weight_multiplier: float = 1.0
-
-    def overridden(self, overrides: Sequence[tuple[str, float]]) -> Multipliers:
-        return self._replace(**{name: value for name, value in overrides if name in self._fields})
-
-
-EQUAL = Multipliers()
+    @classmethod
+    def from_settings(cls, settings: Settings) -> WeigherOptions:
+        values = ((name, getattr(settings, name)) for name in MULTIPLIERS)
+        return cls(settings.pci_weight_multiplier, tuple(pair for pair in values if not isinstance(pair[1], Unset)))
 
 
-@dataclass(frozen=True, slots=True)
-class Weight:
-    """The facts that rank a host for one request.
+class DeviceWeight(NamedTuple):
+    """The effect of the server on a host's devices. Main devices are all but the auxiliary ones (VFs and NICs)."""
 
-    - ``far`` counts the devices that would not be on the guest's NUMA nodes.
-    - ``distance`` is the distance between a request's devices, summed over the requests.
-    - ``broken`` and ``broken_parts`` count the free groups that the server would split, of whole devices and of
-      functions.
-    - ``devices`` counts the free devices of the requested kinds, or of all kinds if the server requests none.
-    - ``parts`` is the free functions of those kinds, measured in whole cards.
-    - ``memory_mb``, ``vcpus`` and ``disk_gb`` are the free amounts.
-    """
+    matches: bool  # the host has devices of a kind that the server requests
+    whole: int  # free undivided cards of those kinds, or of all kinds if there is no match
+    parts: float  # likewise the free VFs and vGPUs, in cards
+    taken: int  # main devices that the server takes
+    free: int  # free main devices of the kinds that it takes, or of all kinds if it takes none
+    total: int  # likewise, free or not
+    far: int  # devices that would not be on the guest's NUMA nodes
+    distance: int  # the distance between a request's devices, summed over the requests
+    broken_groups: int  # free groups of devices that the server would split
+    broken_cards: int  # unused NICs and vGPU cards that it would start on
 
-    far: int
-    distance: int
-    broken: int
-    broken_parts: int
-    devices: int
-    parts: float
+
+class Weight(NamedTuple):
+    """The facts that rank a host for one request. ``memory_mb``, ``vcpus`` and ``disk_gb`` are the free amounts."""
+
+    devices: DeviceWeight
+    stranded: int  # devices that the server would strand
     memory_mb: int
-    vcpus: float = 0.0
-    disk_gb: float = 0.0
-    overrides: tuple[tuple[str, float], ...] = ()  # multipliers from the host's aggregates
+    vcpus: float
+    disk_gb: float
+    multipliers: Multipliers  # from the host's aggregates
     preference: float = 0.0  # how well the host suits the server group
 
 
+class Score(NamedTuple):
+    """A host's rank. Fields are compared in order, and higher is better. ``explain`` shows the field names."""
+
+    server_group: float = 0
+    numa_locality: int = 0
+    device_locality: int = 0
+    plain_host: int = 0
+    whole_host: int = 0  # includes stranding
+    stranding: int = 0
+    whole_groups: int = 0
+    whole_cards: int = 0
+    fewest_devices: int = 0
+    fewest_shares: float = 0
+    free_capacity: float = 0  # includes device_avoidance
+    device_avoidance: float = 0
+    least_memory: int = 0
+    least_vcpus: float = 0
+
+
 class Weigher:
-    """Weighs hosts for one request, evaluating equal device pools once. ``packing`` is the claim's NUMA node order."""
+    """Weighs hosts for one request, evaluating equal devices once. ``packing`` is the claim's NUMA node order."""
 
     def __init__(self, spec: RequestSpec, *, packing: bool = False) -> None:
         self._packing = packing
         self._spec = spec
-        self._requests = spec.pci_requests
-        self._guest = spec.numa_topology
-        self._wanted = PoolMatcher(spec.pci_requests)
-        # A request that Placement serves matches only devices of its resource class, whatever their vendor and product
-        # IDs.
-        groups = [groups_of(request, spec.groups) for request in spec.pci_requests]
-        self._classes = [group[0].resources.keys() if group else None for group in groups]
-        self._by_class = any(classes is not None for classes in self._classes)
-        self._known: dict[Hashable, tuple[int, int, int, int, int, float]] = {}
+        self._matcher = DeviceMatcher(spec)
+        self._amounts = sum((Counter(group.resources) for group in device_groups(spec)), Counter[str]())
+        self._cache: dict[Hashable, DeviceWeight] = {}
 
     def weight(self, state: HostState) -> Weight:
-        seen = (state.fingerprint.devices, state.fingerprint.cells if self._guest is not None else None)
-        if seen not in self._known:
-            self._known[seen] = self._judged(state, state.pools or ())
-        free_mb = int((state.memory_mb - state.reserved_memory_mb) * state.ram_allocation_ratio) - state.memory_mb_used
-        vcpus = state.vcpus * state.cpu_allocation_ratio - state.vcpus_used
+        key = (state.fingerprint.devices, state.fingerprint.cells if self._spec.numa_topology is not None else None)
+        devices = self._cache.get(key)
+        if devices is None:
+            devices = self._cache[key] = self._device_weight(state)
+        all_mb = int((state.memory_mb - state.reserved_memory_mb) * state.ram_allocation_ratio)
+        all_vcpus = state.vcpus * state.cpu_allocation_ratio
+        memory_mb, vcpus = all_mb - state.memory_mb_used, all_vcpus - state.vcpus_used
         disk_gb = (state.disk_gb - state.reserved_disk_gb) * state.disk_allocation_ratio - state.disk_gb_used
-        return Weight(*self._known[seen], free_mb, max(vcpus, 0), max(disk_gb, 0), state.aggregates.overrides)
+        stranded = 0
+        if devices.free > devices.taken and all_mb > 0 and all_vcpus > 0:
+            flavor = self._spec.flavor
+            before = min(memory_mb / all_mb, vcpus / all_vcpus)
+            after = min((memory_mb - flavor.memory_mb) / all_mb, (vcpus - flavor.vcpus) / all_vcpus)
+            already = _stranded(devices.free, devices.total, before)
+            stranded = max(_stranded(devices.free - devices.taken, devices.total, after) - already, 0)
+        multipliers = tuple(pair for pair in state.aggregates.overrides if pair[0] in MULTIPLIERS)
+        return Weight(devices, stranded, memory_mb, max(vcpus, 0), max(disk_gb, 0), multipliers)
 
-    def _judged(self, state: HostState, pools: Sequence[Pool]) -> tuple[int, int, int, int, int, float]:
-        """Return the device fields of a ``Weight``."""
-        users = [self._users(pool) for pool in pools]
-        counted = [pool for pool, mine in zip(pools, users, strict=True) if mine] if self._requests else pools
-        devices, parts = free_cards(counted)
-        free = min(devices, MOST_COUNTED), min(parts, MOST_COUNTED)
-        if not self._requests:
-            return 0, 0, 0, 0, *free
-        allowed = {
-            request.request_id: frozenset(
-                str(pool.rp_uuid) for pool, mine in zip(pools, users, strict=True) if at in mine
+    def _device_weight(self, state: HostState) -> DeviceWeight:
+        matching = self._matcher.matching(state)
+        counted = matching if matching.cards else all_devices(state)
+        far = distance = broken_groups = broken_cards = taken = 0
+        if fit := self._fit(state):
+            cells = None if fit.guest is None else [cell.host_cell for cell in fit.guest.cells]
+            requests = self._spec.pci_requests
+            far, distance, broken_groups, broken_cards = effect(state.pools or (), requests, fit.choice, cells)
+            taken = sum(
+                take.count for takes in fit.choice.takes.values() for take in takes if not is_auxiliary(take.pool)
             )
-            for at, request in enumerate(self._requests)
-            if self._classes[at] is not None
-        }
-        answer = fit_server(
-            state.numa,
-            self._guest,
-            pools,
-            self._requests,
-            ProviderChoice(allowed=allowed),
-            numa_limits(state, self._spec),
-            self._packing,
+        main = _main(matching)
+        amount = sum(self._amounts[name] for name in {each.resource_class for each in state.inventories})
+        if divided := [card for card in main.cards if card.total > 1]:
+            broken_cards += amount > sum(card.free for card in divided if card.free < card.total)
+        taken = min(taken + amount, main.free)
+        if not taken:
+            main = _main(all_devices(state))
+        return DeviceWeight(
+            matches=bool(matching.cards),
+            whole=min(counted.whole, MAX_COUNTED),
+            parts=min(counted.parts, MAX_COUNTED),
+            taken=taken,
+            free=main.free,
+            total=main.total,
+            far=far,
+            distance=distance,
+            broken_groups=broken_groups,
+            broken_cards=broken_cards,
         )
-        if not isinstance(answer, ServerFit):
-            return 0, 0, 0, 0, *free
-        cells = None if answer.guest is None else [cell.host_cell for cell in answer.guest.cells]
-        return (*effect(pools, self._requests, answer.choice, cells), *free)
 
-    def _users(self, pool: Pool) -> frozenset[int]:
-        """Positions of the requests that a device of the pool could serve, Placement's classes included."""
-        users = self._wanted.users(pool)
-        if not users or not self._by_class:
-            return users
-        name = resource_class_name(pool.resource_class, pool.vendor_id, pool.product_id)
-        return frozenset(at for at in users if (classes := self._classes[at]) is None or name in classes)
+    def _fit(self, state: HostState) -> ServerFit | None:
+        """Predict the server's PCI devices and NUMA nodes. Return None if it requests no PCI device, or does not fit."""
+        spec, pools = self._spec, state.pools or ()
+        if not spec.pci_requests:
+            return None
+        allowed = {
+            request.request_id: frozenset(str(pool.rp_uuid) for pool in pools if at in self._matcher.users(pool))
+            for at, request in enumerate(spec.pci_requests)
+            if self._matcher.pci_classes[at] is not None
+        }
+        providers, limits = ProviderChoice(allowed=allowed), numa_limits(state, spec)
+        fit = fit_server(state.numa, spec.numa_topology, pools, spec.pci_requests, providers, limits, self._packing)
+        return fit if isinstance(fit, ServerFit) else None
 
 
-def group_preference(policy: GroupPolicy, members: int, weight: Weight, *, reserve: bool) -> float:
-    """Return how well a host with this many ``members`` suits a group.
+def _main(devices: DeviceCount) -> DeviceCount:
+    """Leave out VFs and NICs. Hosts have more of them than servers use, so no capacity is kept for them."""
+    return DeviceCount(tuple(card for card in devices.cards if not card.auxiliary))
 
-    ``reserve``: the server needs devices, and no member has a host yet.
-    """
+
+def _stranded(free: int, total: int, capacity: float) -> int:
+    """Count the free devices that cannot be used when the fraction ``capacity`` of the host is free."""
+    return max(free - int(max(capacity, 0) * total / USABLE_SHARE), 0)
+
+
+def group_preference(policy: GroupPolicy, members: int, weight: Weight, *, first: bool) -> float:
+    """Return how well a host with this many ``members`` suits a group. ``first``: no member has a host yet."""
     if policy is GroupPolicy.SOFT_ANTI_AFFINITY:
         return -members
     if policy is GroupPolicy.ANTI_AFFINITY:
         return 0
     # Packing would put the first member on the host with the fewest devices left for the others.
-    return weight.devices + weight.parts if reserve else members
+    return weight.devices.whole + weight.devices.parts if first and weight.devices.matches else members
 
 
-def _free_capacity(weights: Sequence[Weight], multipliers: Multipliers) -> list[float]:
+def scores(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
+    """Return a score for each weight of one request."""
+    if not any(one.devices.matches for one in weights):
+        return _spread(weights, options)
+    if not options.pci_multiplier:
+        return [
+            Score(one.preference, -one.devices.far, -one.devices.distance, free_capacity=free)
+            for one, free in zip(weights, _free_capacity(weights, options), strict=True)
+        ]
+    packed = [_packed(one) for one in weights]
+    if not options.multipliers and not any(one.multipliers for one in weights):
+        return packed
+    # An operator's multipliers replace best fit, but only among the hosts that tie with a host they apply to.
+    ties = [score._replace(least_memory=0, least_vcpus=0) for score in packed]
+    weighted = {tie for tie, one in zip(ties, weights, strict=True) if options.multipliers or one.multipliers}
+    return [
+        tie._replace(free_capacity=free) if tie in weighted else score
+        for score, tie, free in zip(packed, ties, _free_capacity(weights, options), strict=True)
+    ]
+
+
+def _packed(weight: Weight) -> Score:
+    """Score a host for a server with devices."""
+    devices = weight.devices
+    # The rest of an unused host is lost to large requests, as stranded devices are lost to all. Adding the two opens a
+    # small host to save many devices, but never opens a host of the same size as one that is in use.
+    opened = devices.free - devices.taken if devices.taken and devices.free == devices.total else 0
+    return Score(
+        server_group=weight.preference,
+        numa_locality=-devices.far,
+        device_locality=-devices.distance,
+        plain_host=-(devices.total > 0 and not devices.taken),
+        whole_host=-opened - weight.stranded,
+        stranding=-weight.stranded,
+        whole_groups=-devices.broken_groups,
+        whole_cards=-devices.broken_cards,
+        fewest_devices=-devices.whole,
+        fewest_shares=-devices.parts,
+        least_memory=-weight.memory_mb,
+        least_vcpus=-weight.vcpus,
+    )
+
+
+def _spread(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
+    """Score the hosts for a server without devices, by Nova's sum of free capacity and few free devices.
+
+    Plain hosts come first and stranding counts next, unless an operator has changed the balance of that sum.
+    """
+    protect = (
+        options.pci_multiplier >= 1
+        and not options.multipliers
+        and not any(one.multipliers and one.devices.total for one in weights)
+    )
+    few = normalised([-(one.devices.whole + one.devices.parts) for one in weights])
+    return [
+        Score(
+            server_group=one.preference,
+            plain_host=-(protect and one.devices.total > 0),
+            stranding=-one.stranded if protect else 0,
+            free_capacity=free + options.pci_multiplier * avoidance,
+            device_avoidance=options.pci_multiplier * avoidance,
+        )
+        for one, avoidance, free in zip(weights, few, _free_capacity(weights, options), strict=True)
+    ]
+
+
+def _free_capacity(weights: Sequence[Weight], options: WeigherOptions) -> list[float]:
     """Sum free memory, vCPUs and disk as Nova does: each as a share of the largest value, times its multiplier.
 
     The sum is scaled to the largest multiplier, so that by default it cannot outweigh the device weight.
     """
     if not weights:
         return []
-    factors = {overrides: multipliers.overridden(overrides) for overrides in {one.overrides for one in weights}}
+    configured = dict.fromkeys(MULTIPLIERS, 1.0) | dict(options.multipliers)
+    factors = {own: tuple((configured | dict(own)).values()) for own in {one.multipliers for one in weights}}
     memory = max([one.memory_mb for one in weights]) or 1
     vcpus = max([one.vcpus for one in weights]) or 1
     disk = max([one.disk_gb for one in weights]) or 1
     sums = []
     for one in weights:
-        of_ram, of_cpu, of_disk = factors[one.overrides]
+        of_ram, of_cpu, of_disk = factors[one.multipliers]
         sums.append(of_ram * one.memory_mb / memory + of_cpu * one.vcpus / vcpus + of_disk * one.disk_gb / disk)
     scale = max(abs(factor) for three in factors.values() for factor in three)
     return [scale * value for value in normalised(sums)]
-
-
-def scores(
-    weights: Sequence[Weight], *, with_devices: bool, pci_weight_multiplier: float, multipliers: Multipliers = EQUAL
-) -> list[Score]:
-    """Return a score for each weight; higher is better. The server group's preference outranks everything else.
-
-    A server without devices prefers free capacity and avoids hosts with free devices. The two terms are added, and the
-    device term breaks ties.
-
-    A server with devices prefers, in this order:
-
-    - the most devices on the guest's NUMA nodes;
-    - the devices nearest to each other;
-    - the fewest free groups split;
-    - the fewest free devices of the kind, which keeps pairs, nodes and hosts whole for large requests;
-    - the most free capacity, which comes last because it would otherwise undo that packing.
-
-    Functions rank after whole devices, and all functions of a card count as one device. Otherwise a NIC's many VFs
-    would decide where GPUs go.
-    """
-    capacity = _free_capacity(weights, multipliers)
-    if not with_devices:
-        few = normalised([-(one.devices + one.parts) for one in weights])
-        away = [pci_weight_multiplier * device for device in few]
-        return [
-            (one.preference, device + free, device) for one, device, free in zip(weights, away, capacity, strict=True)
-        ]
-    devices = normalised([float(-one.devices) for one in weights])
-    parts = normalised([-one.parts for one in weights])
-    return [
-        (
-            one.preference,
-            -one.far,
-            -one.distance,
-            pci_weight_multiplier * -one.broken,
-            pci_weight_multiplier * -one.broken_parts,
-            pci_weight_multiplier * device,
-            pci_weight_multiplier * part,
-            free,
-        )
-        for one, device, part, free in zip(weights, devices, parts, capacity, strict=True)
-    ]
-
-
-_WORSE_FOR_GROUP = "suits the server group less"
-_WORSE_WITH_DEVICES = (
-    _WORSE_FOR_GROUP,
-    "would give it fewer devices on its own NUMA nodes",
-    "would give it devices that are further apart",
-    "would have to break a whole group of devices",
-    "would have to break a whole card",
-    "has more free devices of the kind, which stay together",
-    "has more free functions, counted in whole cards",
-    "ranks lower by free memory, CPUs and disk",
-)
-_WORSE = (
-    _WORSE_FOR_GROUP,
-    "ranks lower by free memory, CPUs and disk, or has more free devices",
-    "has more free devices",
-)
-
-
-def advantage(chosen: Score, other: Score, *, with_devices: bool) -> str:
-    """Describe why the other host ranks lower, as a phrase that follows "the next best host".
-
-    With ``host_subset_size`` above 1, the other host may rank higher.
-    """
-    words = _WORSE_WITH_DEVICES if with_devices else _WORSE
-    told = next((word for word, mine, its in zip(words, chosen, other, strict=True) if mine != its), "is as good")
-    return told if chosen >= other else "is better, but several of the best take turns"
 
 
 def normalised(values: Sequence[float]) -> list[float]:
@@ -236,3 +277,34 @@ def normalised(values: Sequence[float]) -> list[float]:
     if low == high:
         return [0.0] * len(values)
     return [(value - low) / (high - low) for value in values]
+
+
+_DISADVANTAGES = {
+    "server_group": "suits the server group less",
+    "numa_locality": "would give it fewer devices on its own NUMA nodes",
+    "device_locality": "would give it devices that are further apart",
+    "plain_host": "is kept for servers that need its devices",
+    "whole_host": "has all its devices free, and is kept for a larger request",
+    "stranding": "would be left with too little memory or too few vCPUs for its free devices",
+    "whole_groups": "would have to break a whole group of devices",
+    "whole_cards": "would have to break a whole card",
+    "fewest_devices": "has more free devices of the kind, which stay together",
+    "fewest_shares": "has more free VFs or vGPUs, which stay together",
+    "free_capacity": "ranks lower by free memory, CPUs and disk",
+    "device_avoidance": "has more free devices",
+    "least_memory": "has more free memory, which is kept for a larger server",
+    "least_vcpus": "has more free vCPUs, which are kept for a larger server",
+}
+_INCLUDES = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
+
+
+def advantage(chosen: Score, other: Score) -> tuple[str, str]:
+    """Return the name of the deciding weigher, and a phrase that follows "the next best host"."""
+    if chosen == other:
+        return "tie", "is as good"
+    if chosen < other:
+        return "host_subset", "is better, but several of the best take turns"
+    name = next(name for name, mine, its in zip(Score._fields, chosen, other, strict=True) if mine != its)
+    if (part := _INCLUDES.get(name)) and getattr(chosen, part) > getattr(other, part):
+        name = part
+    return name, _DISADVANTAGES[name]

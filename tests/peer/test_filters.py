@@ -13,7 +13,7 @@ from jetbridge.scheduler.filters.load import NEED_POOLS, OWN, prefilters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Question
 from jetbridge.scheduler.select import Choosing, filter_hosts, in_order
-from jetbridge.scheduler.weighers import Multipliers
+from jetbridge.scheduler.weighers import WeigherOptions
 from tests.peer.process import peer
 from tests.peer.scheduling import NOVA_FILTERS, host_for_nova, request_for_nova
 from tests.unit.scheduler.generated import MULTIPLIERS, random_fleet, random_request
@@ -72,5 +72,7 @@ def test_the_multipliers_rank_hosts_in_the_same_order(nova):
         spec = replace(spec, constraints=UNCONSTRAINED)
         weights = nova.ask("ask_weights", options=dict(zip(MULTIPLIERS, values, strict=True)), **case)
         judged = filter_hosts(None, fleet, spec, Question([], spec))
-        ranked = in_order(judged, spec, Choosing((), rng, multipliers=Multipliers(*values)))
+        ranked = in_order(
+            judged, spec, Choosing((), rng, weighing=WeigherOptions(1.0, tuple(zip(MULTIPLIERS, values, strict=True))))
+        )
         assert [weights[fleet[place].host] for _, place in ranked] == pytest.approx(sorted(weights.values())[::-1])

@@ -193,6 +193,7 @@ def verdict_view(stored: StoredVerdict, *, admin: bool) -> dict[str, Any]:
         "before": reason.before if reason else None,
         "after": reason.after if reason else None,
         "hint": reason.hint if reason else None,
+        "weigher": reason.weigher if reason else None,
         "host_count": group.host_count,
         "hosts": list(group.hosts) if admin else None,
     }

@@ -19,7 +19,7 @@ from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Memo
 from jetbridge.scheduler.select import TRIED, Choosing, filter_hosts, grouped, in_order
-from jetbridge.scheduler.weighers import Weigher, scores
+from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores
 from tests.unit.scheduler.build import CONTEXT, gpus, request, spec, state
 
 FILTERS = load_filters(Settings(), {})
@@ -93,7 +93,7 @@ def test_cached_filtering_matches_checking_each_host(
         ]
         passed = plain.get((None, None), [])
         weights = [Weigher(one).weight(each) for each in passed]
-        values = scores(weights, with_devices=bool(wanted), pci_weight_multiplier=1.0)
+        values = scores(weights, WeigherOptions())
         ranked = sorted(zip(values, passed, strict=True), key=lambda pair: pair[0], reverse=True)
         assert [fleet[place] for _, place in in_order(judged, one, choosing)] == [each for _, each in ranked]
 

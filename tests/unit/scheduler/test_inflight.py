@@ -90,7 +90,7 @@ def test_a_server_that_claimed_is_counted_once(cloud: Cloud) -> None:
 
 def test_a_failed_server_is_no_longer_counted_as_pending(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
-    cloud.host("h2", gpus=2)
+    cloud.host("h2", gpus=3)
     scheduler = manager(cloud)
     uuid = cloud.server(spec(request()))
     assert first_host(scheduler, uuid) == "h1"

@@ -27,7 +27,7 @@ from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.memo import Question
 from jetbridge.scheduler.select import Choosing, Outcome, Place, failure, filter_hosts, in_order, select_destinations
-from jetbridge.scheduler.weighers import Weigher, scores
+from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import CONTEXT, FLAVOR, gpus, pool, request, spec, state
 
@@ -205,7 +205,9 @@ def test_fleet_device_totals_are_read_only_for_alias_requests() -> None:
 
 def test_results_are_grouped_by_reason_and_name_the_first_hundred_hosts() -> None:
     """Different hosts with the same reason form one group, whatever their position. Those that pass form another."""
-    states = [state(f"h{at:03}", at, memory_mb_used=at, pools=gpus(2) if at % 5 == 0 else ()) for at in range(300)]
+    states = [
+        state(f"h{at:03}", at, memory_mb_used=300 - at, pools=gpus(2) if at % 5 == 0 else ()) for at in range(300)
+    ]
     asked = spec(request())
     chosen, passed, refused = choose(states, [asked]).verdicts[asked.instance_uuid]
     assert (passed.filter, passed.reason, passed.host_count) == (None, None, 59)
@@ -230,9 +232,9 @@ def test_the_chosen_host_result_names_its_devices() -> None:
 @pytest.mark.parametrize(
     ("other", "wanted", "words"),
     [
-        ({"pools": (*PAIR, *gpus(1, 8))}, 2, "has more free devices of the kind, which stay together"),
-        ({"pools": PAIR, "memory_mb": 32768}, 1, "ranks lower by free memory, CPUs and disk"),
-        ({"pools": PAIR, "memory_mb": 32768}, 0, "ranks lower by free memory, CPUs and disk, or has more free devices"),
+        ({"pools": (*PAIR, *gpus(1, 8))}, 2, "has all its devices free, and is kept for a larger request"),
+        ({"pools": PAIR, "memory_mb": 131072}, 1, "has more free memory, which is kept for a larger server"),
+        ({"pools": PAIR, "memory_mb": 32768}, 0, "ranks lower by free memory, CPUs and disk"),
         ({"pools": gpus(2)}, 2, "would give it devices that are further apart"),
         ({"pools": PAIR}, 2, "is as good"),
     ],
@@ -285,14 +287,10 @@ def test_host_order_matches_sorting_all_hosts_by_score(
     ]
     asked = spec(request()) if devices else spec()
     question = Question(FILTERS, asked)
-    options = Choosing(FILTERS, random.Random(1), enough - 1, float(multiplier))
+    options = Choosing(FILTERS, random.Random(1), enough - 1, WeigherOptions(multiplier))
     judged = filter_hosts(CONTEXT, Fleet(states), asked, question)
     passed = [one for one in states if all(each.check(one, asked) is None for each in FILTERS)]
-    values = scores(
-        [Weigher(asked).weight(one) for one in passed],
-        with_devices=devices,
-        pci_weight_multiplier=float(multiplier),
-    )
+    values = scores([Weigher(asked).weight(one) for one in passed], options.weighing)
     ranked = sorted(zip(values, passed, strict=True), key=lambda pair: pair[0], reverse=True)
     assert [states[place] for _, place in in_order(judged, asked, options)] == [one for _, one in ranked]
 
@@ -321,7 +319,7 @@ def test_host_subset_size_picks_randomly_among_the_best() -> None:
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
         reasons_by_host.setdefault(hosts(outcome)[0][0], set()).add(why.text)
-    less = "chosen; the next best host ranks lower by free memory, CPUs and disk, or has more free devices"
+    less = "chosen; the next best host ranks lower by free memory, CPUs and disk"
     turns = "chosen; the next best host is better, but several of the best take turns"
     assert reasons_by_host == {"h0": {less}, "h1": {turns}, "h2": {turns}}
     (order,) = hosts(choose(states, [spec()], host_subset_size=99, alternates=9))

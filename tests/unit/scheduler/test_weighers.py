@@ -12,7 +12,7 @@ from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Group, Level, Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.placement.groups import pci_groups
-from jetbridge.scheduler.weighers import Score, Weigher, normalised, scores
+from jetbridge.scheduler.weighers import Score, Weigher, WeigherOptions, normalised, scores
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import gpus, pool, request, spec, state
 
@@ -20,7 +20,7 @@ from tests.unit.scheduler.build import gpus, pool, request, spec, state
 def scored(states: list[HostState], asked: RequestSpec, multiplier: float) -> list[Score]:
     weigher = Weigher(asked)
     weights = [weigher.weight(one) for one in states]
-    return scores(weights, with_devices=bool(asked.pci_requests), pci_weight_multiplier=multiplier)
+    return scores(weights, WeigherOptions(multiplier))
 
 
 def best(states: list[HostState], asked: RequestSpec, multiplier: float = 1.0) -> str:
@@ -28,24 +28,9 @@ def best(states: list[HostState], asked: RequestSpec, multiplier: float = 1.0) -
     return max(zip(values, states, strict=True), key=lambda pair: pair[0])[1].host
 
 
-@pytest.mark.parametrize(
-    ("free", "weights"),
-    [
-        ((0, 4, 40), (1.0, 0.9, 0.0)),
-        ((99, 250), (0.0, 0.0)),
-        ((7, 7), (0.0, 0.0)),
-        ((5,), (0.0,)),
-        ((1, 250), (1.0, 0.0)),
-    ],
-)
-def test_the_fewer_free_devices_the_better(free: tuple[int, ...], weights: tuple[float, ...]) -> None:
-    hosts = [
-        state(f"h{at}", at, pools=(pool(count, dev_type=DeviceType.VF),) if count else ())
-        for at, count in enumerate(free)
-    ]
-    asked = spec(request())
-    assert [device for *_, device, _ in scored(hosts, asked, 1.0)] == pytest.approx(weights)
-    assert [device for *_, device, _ in scored(hosts, asked, 2.0)] == pytest.approx([2 * weight for weight in weights])
+def test_the_fewer_free_devices_the_better_up_to_the_cap() -> None:
+    hosts = [state(f"h{count}", count, pools=gpus(count)) for count in (4, 40, 99, 120)]
+    assert [score.fewest_devices for score in scored(hosts, spec(request()), 1.0)] == [-4, -40, -99, -99]
 
 
 def test_only_devices_of_the_requested_kind_count() -> None:
@@ -91,7 +76,8 @@ def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> 
             replace(one, resource_class="gpu", rp_uuid=f"{host}{at}", groups=(Group(Level.FABRIC, pairs[at], 2),))
             for at, one in enumerate(cards)
         ]
-        return state(host, number, pools=(replace(other, resource_class="other", rp_uuid=f"{host}-other"), *matching))
+        pools = (replace(other, resource_class="other", rp_uuid=f"{host}-other"), *matching)
+        return state(host, number, pools=pools, installed=(*pools, replace(pool(), resource_class="gpu")))
 
     wanted = PciRequest("r1", 1, ({"resource_class": "gpu"},), alias_name="G")
     hosts = [on("whole", 1, "a", "a"), on("odd", 2, "a", "b", "b")]
@@ -181,9 +167,8 @@ def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one()
 
     def on(host: str, number: int, *places: str) -> HostState:
         cards = gpus(len(places))
-        return state(
-            host, number, pools=tuple(replace(one, groups=pair(at)) for one, at in zip(cards, places, strict=True))
-        )
+        pools = tuple(replace(one, groups=pair(at)) for one, at in zip(cards, places, strict=True))
+        return state(host, number, pools=pools, installed=gpus(6))
 
     whole, lone = on("whole", 1, "a", "a"), on("lone", 2, "a", "b", "c")
     assert best([whole, lone], spec(request())) == "lone"
@@ -191,7 +176,7 @@ def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one()
     both = on("both", 3, "a", "a", "b", "b")
     assert best([both, whole], spec(request())) == "whole", "a pair breaks on either"
     weights = [Weigher(spec(request())).weight(one) for one in (whole, lone)]
-    equal = scores(weights, with_devices=True, pci_weight_multiplier=0.0)
+    equal = scores(weights, WeigherOptions(0.0))
     assert equal[0] == equal[1]
 
 
@@ -207,7 +192,9 @@ def test_the_weigher_uses_the_numa_nodes_that_the_claim_will_take() -> None:
     cells = [host_cell(at, shared=4, cpu_usage=0 if at < 2 else 3) for at in range(4)]
     candidate = state("h1", 1, pools=pools, numa=host(*cells))
     asked = spec(request(policy=NumaPolicy.REQUIRED), numa_topology=guest(2, shared=1))
-    broken = {packing: Weigher(asked, packing=packing).weight(candidate).broken for packing in (False, True)}
+    broken = {
+        packing: Weigher(asked, packing=packing).weight(candidate).devices.broken_groups for packing in (False, True)
+    }
     assert broken == {False: 1, True: 0}
 
 
@@ -231,11 +218,6 @@ def test_memory_does_not_undo_the_packing_of_devices() -> None:
     hosts = [state("broken", 1, pools=gpus(2), memory_mb_used=32768), state("whole", 2, pools=gpus(8))]
     assert best(hosts, spec(request())) == "broken"
     assert best(hosts, spec(request()), multiplier=0.0) == "whole"
-
-
-def test_memory_decides_between_hosts_with_equally_many_devices() -> None:
-    hosts = [state("full", 1, pools=gpus(2), memory_mb_used=32768), state("free", 2, pools=gpus(2))]
-    assert best(hosts, spec(request())) == "free"
 
 
 def test_without_pools_only_memory_counts() -> None:

@@ -1,0 +1,60 @@
+"""Packing in a running service with default options, and its explanation."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from jetbridge.cli.main import run
+from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.conftest import Launch
+from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_vgpu import card, offering, types
+
+pytestmark = pytest.mark.slow
+
+GIB = 1024
+EIGHT = [gpu(bus) for bus in range(1, 9)]
+
+
+def host_of(cloud: Cloud, server: str) -> str:
+    return str(cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:host"])
+
+
+def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
+    launch: Launch, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    cloud = launch(fleet(host("large", EIGHT, memory_mb=768 * GIB), host("small", EIGHT, memory_mb=384 * GIB)))
+    cloud.reported()
+    one = cloud.boot(cloud.flavor("one", {"pci_passthrough:alias": "GPU:1"}, ram=16 * GIB))
+    assert host_of(cloud, one) == "small"
+    assert host_of(cloud, cloud.boot(cloud.flavor("all", {"pci_passthrough:alias": "GPU:8"}, ram=625 * GIB))) == "large"
+
+    monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(cloud.state))
+    monkeypatch.delenv("JETBRIDGE_URL", raising=False)
+    assert run(["explain", one]) == 0
+    assert "the next best host has more free memory, which is kept" in " ".join(capsys.readouterr().out.split())
+    assert run(["explain", one, "--json"]) == 0
+    verdicts = json.loads(capsys.readouterr().out)["verdicts"]
+    assert [(each["hosts"], each["weigher"]) for each in verdicts] == [(["small"], "least_memory"), (["large"], None)]
+
+
+def test_servers_with_one_accelerator_leave_a_host_for_eight(launch: Launch) -> None:
+    cloud = launch(fleet(*(accelerated(f"h{at}", *EIGHT) for at in range(10))))
+    accelerators = Accelerators(cloud)
+    accelerators.prepare()
+    accelerators.api("POST", "/device_profiles", [{"name": "eight", "groups": [{"resources:PGPU": "1"}] * 8}])
+    cloud.reported()
+    used = {host_of(cloud, accelerators.boot("one")) for _ in range(10)}
+    assert len(used) == 2
+    assert host_of(cloud, accelerators.boot("eight")) not in used
+
+
+def test_servers_without_devices_go_to_the_plain_host(launch: Launch) -> None:
+    vgpus = host("vgpu", [card(0x3B, mdev_types=types(nvidia_222=8))], config=offering("nvidia-222"))
+    cloud = launch(fleet(host("alias", [gpu(1)]), vgpus, accelerated("cyborg", gpu(1)), host("plain", [])))
+    Accelerators(cloud).prepare()
+    cloud.reported()
+    flavor = cloud.flavor("plain", {})
+    assert {host_of(cloud, server) for server in [cloud.boot(flavor) for _ in range(12)]} == {"plain"}
