@@ -16,7 +16,8 @@ from typing import Any
 
 from benchmarks.measure import report, rss_mb
 from jetbridge.virt.libvirt.connection import LibvirtConnection
-from jetbridge.virt.transfer import Remote
+from jetbridge.virt.storage import Remote
+from jetbridge.virt.transfer import location
 from tests.servers.ssh import ssh_command
 
 MIB = 1024**2
@@ -44,9 +45,9 @@ def measure(folder: Path, data_mb: int, repeat: int) -> dict[str, Any]:
         make_disk(source.disks.root_disk("guest"), data_mb)
         (disk,) = source.disks.export("guest")
         copy = target.disks.root_disk("guest")
-        rsync = ["rsync", "--sparse", f"--rsh={remote.ssh_command}", remote.location(disk.path), str(copy)]
+        rsync = ["rsync", "--sparse", f"--rsh={remote.ssh_command}", location(remote, disk.path), str(copy)]
         methods = {
-            "jetbridge": lambda: target.disks.fetch(disk, remote, copy, None, lambda percent: None),
+            "jetbridge": lambda: target.disks.fetch(disk, remote, "guest", None, lambda percent: None),
             "rsync": lambda: subprocess.run(rsync, check=True),
             "rsync_fsync": lambda: subprocess.run([*rsync, "--fsync"], check=True),
         }

@@ -8,7 +8,7 @@ import socket
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from pathlib import Path
+from pathlib import Path, PosixPath
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -61,10 +61,12 @@ def doctor(
     """
     if host is None:
         from jetbridge.diagnose.doctor import examine
+        from jetbridge.virt.folders import GuestFolders
 
         folder = _state_folder(state_dir)
         machine, probe = _this_machine(config_file, folder)
-        result = examine(machine, probe, folder / "instances" if state_dir or folder.is_dir() else None)
+        guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
+        result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
     else:
         from jetbridge.cli.client import connect, segment
 

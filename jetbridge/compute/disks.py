@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from dataclasses import asdict
 from functools import partial
-from pathlib import Path
 
 from jetbridge.compute import space
 from jetbridge.compute.host import AgentHost, log_fields
@@ -14,8 +13,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Payload
-from jetbridge.virt.disks import DiskExport
-from jetbridge.virt.transfer import Progress, Remote
+from jetbridge.virt.storage import DiskExport, HostPath, Progress, Remote
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
@@ -82,47 +80,44 @@ def copy(
     else:
         exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
     remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
-    files = [DiskExport(**file) for file in exported["files"] if only in (None, Path(file["path"]).name)]
-    folders, disks = host.connection.folders, host.connection.disks
-    folders.create(target, server.uuid)
+    files = [file for each in exported["files"] if only in (None, (file := DiskExport(**each)).name)]
+    disks, links = host.connection.disks, taken_from is not None and source_host == host.name
+    host.connection.folders.create(target, server.uuid)
     _require_owner(host, server.uuid, target)
     total, done = max(sum(file.size for file in files), 1), 0
 
     def report(size: int, percent: int) -> None:
         progress((100 * done + percent * size) // total)
 
+    copied = disks.measure(target)  # a file gets its name only after it is verified
     for file in files:
-        path = folders.path(target) / Path(file.path).name
-        links = taken_from is not None and source_host == host.name
-        if not path.exists() and not (
-            links and disks.link(file, path)
-        ):  # a file gets its name only after it is verified
-            base = _same_image(host, context, Path(file.base)) if file.base else None
+        if file.name not in copied and not (links and disks.link(file, target)):
+            base = _same_image(host, context, HostPath(file.base)) if file.base else None
             merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
-            disks.clear_staging(path)
+            disks.clear_staging(target)
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
             with (
                 space.copying(host, "copying the disks", needed),
-                host.hypervisor_span(context, "fetch_disk", server.uuid, file=path.name, bytes=str(file.size)),
+                host.hypervisor_span(context, "fetch_disk", server.uuid, file=file.name, bytes=str(file.size)),
             ):
-                disks.fetch(file, remote, path, base, partial(report, file.size))
+                disks.fetch(file, remote, target, base, partial(report, file.size))
         done += file.size
     host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
-    if disks.root_disk(target).exists():
+    if disks.paths(target).root_disk is not None:
         with host.hypervisor_span(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
-            disks.grow(disks.root_disk(target), root_gb)
+            disks.grow(target, root_gb)
 
 
 def flatten(host: AgentHost, context: RequestContext, server: Server, storage: str) -> None:
     """Make a stopped guest's root disk independent of its image, so that the image can be deleted."""
     _require_owner(host, server.uuid, storage)
     disks = host.connection.disks
-    disks.clear_staging(disks.root_disk(storage))
+    disks.clear_staging(storage)
     with (
-        space.copying(host, "copying the disk from its image", disks.standalone_size(disks.root_disk(storage))),
+        space.copying(host, "copying the disk from its image", disks.standalone_size(storage)),
         host.hypervisor_span(context, "flatten_disk", server.uuid),
     ):
-        disks.flatten(disks.root_disk(storage))
+        disks.flatten(storage)
 
 
 def snapshot(
@@ -138,32 +133,30 @@ def snapshot(
     """Upload the content of ``claim``'s root disk into an image that has no data yet. The guest may be running."""
     _require_owner(host, server.uuid, storage)
     disks = host.connection.disks
-    disk, domain = disks.root_disk(storage), host.connection.domain_by_uuid(server.uuid)
+    domain = host.connection.domain_by_uuid(server.uuid)
     running = domain.name if domain and domain.state != "shutoff" else None
-    disks.clear_staging(disk)
-    with (
-        space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running is not None)),
-        disks.staging(disk, f"snapshot of server {server.uuid}") as folder,
-    ):
-        with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
-            disk_format = disks.snapshot(running, disk, folder / "snapshot")
-        progress(50)
-        host.image_files.upload(context, image_id, folder / "snapshot", disk_format, claim)
+    disks.clear_staging(storage)
+    with space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running is not None)):
+        try:
+            with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
+                file = disks.snapshot(storage, running)
+            progress(50)
+            host.image_files.upload(context, image_id, file, claim)
+        finally:
+            disks.clear_staging(storage)
     progress(100)
 
 
 def prune_image_cache(host: AgentHost) -> None:
     """Remove cached images that no disk or domain uses. If any of them cannot be read, nothing is removed."""
-
-    def in_use() -> set[Path]:
-        files = host.connection.disks.bases_in_use()
+    try:
+        if not (cached := host.image_files.cached()):
+            return
+        in_use = host.connection.disks.bases_in_use()
         for domain in host.connection.domains():
             root = parse_xml(host.connection.domain_xml(domain.name))
-            files.update(Path(path) for tag in ("os/kernel", "os/initrd") if (path := root.findtext(tag)))
-        return files
-
-    try:
-        host.image_files.prune(in_use)
+            in_use.update(HostPath(path) for tag in ("os/kernel", "os/initrd") if (path := root.findtext(tag)))
+        host.image_files.prune(cached, [file.name for file in in_use])
     except (JetbridgeError, OSError) as error:
         logger.warning("Could not clean the image cache of host %s; will retry: %s", host.name, error)
 
@@ -178,7 +171,7 @@ def _require_owner(host: AgentHost, server_uuid: str, storage: str) -> None:
         )
 
 
-def _same_image(host: AgentHost, context: RequestContext, base: Path) -> Path | None:
+def _same_image(host: AgentHost, context: RequestContext, base: HostPath) -> HostPath | None:
     """Return this host's copy of another host's image file, or None if the image was deleted or replaced."""
     try:
         local = host.image_files.fetch(context, base.name.partition(".")[0]).path

@@ -9,7 +9,6 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from itertools import count
-from pathlib import Path
 
 from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, space, store
 from jetbridge.compute.devices.base import Connects, DeviceDriver, FollowsPower, having
@@ -21,17 +20,16 @@ from jetbridge.db.compute_nodes import ComputeNode, traits_of
 from jetbridge.errors import BuildAborted, Forbidden, HypervisorError, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
-from jetbridge.image.files import ImageFile
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
-from jetbridge.virt.files import reset_console_log
-from jetbridge.virt.guest import GuestDevices, GuestFiles, GuestOptions, build_domain, guest_spec
+from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.storage import HostPath, ImageFile
 from jetbridge.virt.vfio import still_held
 from jetbridge.virt.xml import passthrough_elements
 
@@ -45,20 +43,22 @@ def wants_root_disk(server: Server) -> bool:
     return bool(server.image_ref or server.flavor.root_gb)
 
 
-def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
+def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> None:
     """Create an overlay on the image, of the flavor's size. Raises ``BuildAborted`` if the image has no data."""
-    base, base_format = None, "raw"
     if not wants_root_disk(server):
-        return None
-    if server.image_ref:
-        base, base_format = _image_file(host, context, server, server.image_ref)
-    request = DiskRequest(server.folder, base, "qcow2" if base_format == "qcow2" else "raw", server.flavor.root_gb)
-    if base is not None and base_format == "iso":
-        with space.copying(host, "copying the ISO image", base.stat().st_size):
-            host.connection.disks.insert_iso(server.folder, base)
+        return
+    image = _image_file(host, context, server, server.image_ref) if server.image_ref else None
+    if image is None:
+        request = DiskRequest(server.folder, None, "raw", server.flavor.root_gb)
+    elif image.disk_format == "iso":
+        with space.copying(host, "copying the ISO image", image.size):
+            host.connection.disks.insert_iso(server.folder, image.path)
         request = DiskRequest(server.folder, None, "raw", server.flavor.root_disk_gb or 1)
+    else:
+        base_format = "qcow2" if image.disk_format == "qcow2" else "raw"
+        request = DiskRequest(server.folder, image.path, base_format, server.flavor.root_gb)
     with host.hypervisor_span(context, "create_root_disk", server.uuid):
-        return host.connection.create_root_disk(request)
+        host.connection.create_root_disk(request)
 
 
 def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
@@ -72,13 +72,13 @@ def wants_config_drive(server: Server) -> bool:
     return bool(server.config_drive or server.user_data or server.key_name or server.admin_password)
 
 
-def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> Path | None:
+def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> None:
     """Create the config drive if the server requests one or has a key, a password or user data.
 
     There is no metadata service, so the drive is the only way to deliver these.
     """
     if not wants_config_drive(server):
-        return None
+        return
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
         server = replace(server, availability_zone=aggregates.zones(conn, [host.name]).get(host.name))
@@ -89,7 +89,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         server, public_key=key["public_key"] if key else None, random_seed=host.random(512), networks=networks
     )
     with host.hypervisor_span(context, "create_config_drive", server.uuid):
-        return host.connection.create_config_drive(server.folder, files)
+        host.connection.create_config_drive(server.folder, files)
 
 
 def verify_devices(context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
@@ -128,23 +128,15 @@ def define_domain(
 
 
 def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices) -> str:
-    server, node = claim.server, store.node(host)
-    root_disk, config_drive = host.connection.disk_paths(server.folder)
-    properties, disks = claim.spec.image_properties, host.connection.disks
+    server, node, properties = claim.server, store.node(host), claim.spec.image_properties
     translation = guest_spec(
         server,
         image_properties=properties,
         devices=devices,
         topology=claim.topology,
         host=node.numa,
-        files=GuestFiles(
-            console_log=host.connection.console_log_path(server.folder),
-            root_disk=root_disk,
-            config_drive=config_drive,
-            ephemeral_disk=_if_present(disks.scratch_disk(server.folder, "ephemeral")),
-            swap_disk=_if_present(disks.scratch_disk(server.folder, "swap")),
-            iso=_if_present(disks.iso(server.folder)),
-            nvram=host.connection.folders.path(server.folder) / "nvram.fd",
+        files=replace(
+            host.connection.disks.paths(server.folder),
             kernel=_boot_file(host, context, server, properties, "kernel_id"),
             ramdisk=_boot_file(host, context, server, properties, "ramdisk_id"),
         ),
@@ -209,7 +201,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
     """
     server = claim.server
     if ownership.owns_folder(host, server):
-        reset_console_log(host.connection.console_log_path(server.folder))
+        host.connection.folders.reset_console_log(server.folder)
     for attempt in count(1):
         try:
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
@@ -237,10 +229,6 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
             return
 
 
-def _if_present(path: Path) -> Path | None:
-    return path if path.exists() else None
-
-
 def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
     facts = json.loads(node.cpu_info) if node.cpu_info else {}
     return GuestOptions(
@@ -258,7 +246,7 @@ def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
 
 def _boot_file(
     host: AgentHost, context: RequestContext, server: Server, properties: Mapping[str, str], name: str
-) -> Path | None:
+) -> HostPath | None:
     image = properties.get(name)
     return _image_file(host, context, server, image).path if image else None
 

@@ -10,8 +10,8 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
-from jetbridge.virt.firmware import BLANK, TPM_SAVED
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of
+from jetbridge.virt.storage import BLANK, TPM_SAVED
 
 logger = logging.getLogger(__name__)
 

@@ -11,7 +11,6 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import power
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.space import MIB, size_text
-from jetbridge.space import measure
 from jetbridge.virt.connection import DomainInfo
 
 logger = logging.getLogger(__name__)
@@ -28,8 +27,8 @@ def follow_paused_guests(host: AgentHost, *, resume: bool) -> bool:
     """
     try:
         paused = [info.uuid for info in host.connection.domains() if info.io_error]
-        resume = resume and bool(paused) and measure(host.connection.folders.root, None).free >= RESUME_BYTES
-    except (JetbridgeError, OSError) as error:
+        resume = resume and bool(paused) and host.connection.folders.space(None).free >= RESUME_BYTES
+    except JetbridgeError as error:
         logger.warning("Could not check host %s for guests that a full disk paused: %s", host.name, error)
         return False  # the periodic pass checks again
     waiting = [uuid for uuid in paused if _follow(host, uuid, resume=resume)]

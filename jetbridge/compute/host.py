@@ -17,11 +17,6 @@ from jetbridge.compute.events import ExternalEvents
 from jetbridge.compute.specs import SpecReader
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
-from jetbridge.image.cache import ImageCache
-from jetbridge.image.client import GROUP as GLANCE
-from jetbridge.image.client import ImageClient
-from jetbridge.image.files import FolderImages, ImageFiles
-from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -30,16 +25,13 @@ from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus
-from jetbridge.sessions import is_configured
-from jetbridge.space import RunningCopies
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer, nobody
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
-from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.hostfacts import SysfsFacts
-from jetbridge.virt.image_conversion import convert_to_qcow2
+from jetbridge.virt.storage import ImageFiles
 from jetbridge.virt.switch import Switch
 
 
@@ -62,7 +54,7 @@ class AgentHost:
     settings: Settings
     database: Database
     bus: Bus
-    images: ImageDirectory
+    image_files: ImageFiles
     owner: str
     now: Callable[[], datetime]
     new_id: Callable[[], str]
@@ -76,7 +68,8 @@ class AgentHost:
     events: ExternalEvents = field(default_factory=ExternalEvents)
     placement: PlacementClient | None = None  # None: do not report to Placement (only in tests)
     locks: ServerLocks = field(default_factory=ServerLocks)
-    copies: RunningCopies = field(default_factory=RunningCopies)
+    copies: list[int] = field(default_factory=list)  # the bytes that each running copy needs
+    copy_ended: threading.Condition = field(default_factory=threading.Condition)
     neutron: Ports | None = None
     unwritten_cleanings: set[int] = field(default_factory=set)
     stopping: threading.Event = field(default_factory=threading.Event)
@@ -100,19 +93,6 @@ class AgentHost:
     @cached_property
     def ports(self) -> Ports:
         return self.neutron or EmbeddedPorts(self.database)
-
-    @cached_property
-    def image_files(self) -> ImageFiles:
-        if not is_configured(self.settings, GLANCE):
-            return FolderImages(self.images)
-        folder = self.connection.folders.root / IMAGE_CACHE
-        return ImageCache(
-            ImageClient(self.settings),
-            folder,
-            self.settings.image_cache_keep_seconds,
-            convert_to_qcow2,
-            self.settings.min_free_disk_mb,
-        )
 
     @cached_property
     def bindings(self) -> ServerBindings:

@@ -8,12 +8,11 @@ from jetbridge.compute.holders import uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.image_use import images_of
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.folder_facts import read_folder, write_note
 
 logger = logging.getLogger(__name__)
 
@@ -22,8 +21,8 @@ def leave_note(host: AgentHost, claim: Claim) -> None:
     """Describe the server in its folder, so that it can be recovered without the database."""
     text = server_notes.to_text(server_notes.describe(claim.server, claim.spec))
     try:
-        write_note(host.connection.folders.path(claim.server.folder), text)
-    except OSError as error:  # the guest can run without it
+        host.connection.folders.store_note(claim.server.folder, text)
+    except HypervisorError as error:  # the guest can run without it
         logger.warning(
             "Could not describe server %s in its folder: %s",
             claim.server.uuid,
@@ -50,7 +49,7 @@ def find(host: AgentHost) -> list[UnusedDisk]:
 
 
 def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
-    facts = read_folder(host.connection.disks, name)
+    facts = host.connection.disks.facts(name)
     note = server_notes.from_text(facts.note)
     spec = request_specs.from_json(note.spec) if note else None
     base = facts.base.name.partition(".")[0] if facts.base else None

@@ -75,7 +75,7 @@ def _names_other_domain(host: AgentHost, name: str, server_uuid: str) -> bool:
 
 def _names_other_folder(host: AgentHost, name: str, server: Server) -> bool:
     folders = host.connection.folders
-    return name != server.folder and folders.path(name).exists() and folders.owner(name) != server.uuid
+    return name != server.folder and folders.exists(name) and folders.owner(name) != server.uuid
 
 
 def own_domain(host: AgentHost, server: Server) -> str:

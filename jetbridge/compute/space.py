@@ -5,13 +5,12 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, host_space
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.space import Space
-from jetbridge.space import measure, same_file_system
+from jetbridge.virt.storage import HostPath
 
 logger = logging.getLogger(__name__)
 
@@ -21,7 +20,7 @@ _REPORTED_CHANGE = 0.02
 """Free space is stored again only after it changes by this fraction, so that an idle host writes nothing."""
 
 
-def require(host: AgentHost, operation: str, needed: int, folder: Path | None = None) -> None:
+def require(host: AgentHost, operation: str, needed: int, folder: HostPath | None = None) -> None:
     """Raise ``HypervisorError`` unless ``needed`` bytes fit above the reserve.
 
     ``folder`` defaults to the guest folders' root.
@@ -32,10 +31,21 @@ def require(host: AgentHost, operation: str, needed: int, folder: Path | None = 
 
 @contextmanager
 def copying(host: AgentHost, operation: str, needed: int) -> Iterator[None]:
-    """Wrap a copy into a guest folder. Wait for copies that may need the same space, then raise as ``require`` does."""
-    with host.copies.turn(needed, lambda: _measure(host, None)):
+    """Wrap a copy into a guest folder. Wait for copies that may need the same space, then raise as ``require`` does.
+
+    Bytes that a running copy has written count twice, so a copy that does not fit waits instead of failing. Copies
+    must not be nested.
+    """
+    with host.copy_ended:
+        host.copy_ended.wait_for(lambda: not host.copies or not _measure(host).refusal(sum(host.copies) + needed))
+        host.copies.append(needed)
+    try:
         require(host, operation, needed)
         yield
+    finally:
+        with host.copy_ended:
+            host.copies.remove(needed)
+            host.copy_ended.notify_all()
 
 
 def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
@@ -43,9 +53,8 @@ def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
 
     A snapshot is staged next to the disk and then uploaded. A live one is converted from a temporary backup.
     """
-    disks, uploads = host.connection.disks, host.image_files.upload_folder()
-    size = disks.standalone_size(disks.root_disk(folder))
-    uploads_here = uploads is not None and same_file_system(uploads, disks.root)
+    size, uploads = host.connection.disks.standalone_size(folder), host.image_files.upload_folder()
+    uploads_here = uploads is not None and host.connection.folders.shares_file_system(uploads)
     if uploads is not None and not uploads_here:
         require(host, SNAPSHOT, size, uploads)
     return 2 * size if live or uploads_here else size
@@ -54,12 +63,12 @@ def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
 def report(host: AgentHost) -> None:
     """Store the free space. A failure is only logged, so that the periodic pass can still resume paused guests."""
     try:
-        current = _measure(host, None)
+        current = _measure(host)
         with host.database.read() as conn:
             stored = host_space.by_host(conn, host.name).get(host.name)
         if stored is None or _differs(stored, current):
             host.database.write(lambda conn: host_space.save(conn, compute_nodes.of_host(conn, host.name).id, current))
-    except (JetbridgeError, OSError) as error:
+    except JetbridgeError as error:
         logger.warning("Could not report the free space of host %s; will retry: %s", host.name, error)
 
 
@@ -68,5 +77,5 @@ def _differs(stored: Space, current: Space) -> bool:
     return settings[0] != settings[1] or abs(current.free - stored.free) > stored.free * _REPORTED_CHANGE
 
 
-def _measure(host: AgentHost, folder: Path | None) -> Space:
-    return measure(folder or host.connection.folders.root, host.settings.min_free_disk_mb)
+def _measure(host: AgentHost, folder: HostPath | None = None) -> Space:
+    return host.connection.folders.space(host.settings.min_free_disk_mb, folder)

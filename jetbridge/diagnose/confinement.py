@@ -5,8 +5,6 @@ from __future__ import annotations
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe
 from jetbridge.findings import INFO, WARNING
-from jetbridge.virt.apparmor import read_denials
-from jetbridge.virt.helper import Helper
 from jetbridge.virt.xml import parse_xml
 
 
@@ -21,7 +19,7 @@ def check_confinement(machine: Machine, probe: Probe) -> str:
         return "none"
     if capabilities and parse_xml(capabilities).find("host/secmodel[model='apparmor']") is None:
         return "none: libvirt does not use AppArmor"
-    denials = read_denials(Helper.from_environment())
+    denials = files.denials()
     if denials is None:
         cause = "not checked: AppArmor denials (the kernel log is not readable)"
         machine.report("host.unchecked", INFO, machine.name, cause, "run `sudo jetbridge doctor` on the host")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
-from pathlib import Path
 
 from jetbridge.diagnose.lint import lint
 from jetbridge.diagnose.machine import Machine
@@ -18,18 +17,19 @@ from jetbridge.reasons import counted, some
 from jetbridge.rpc import replies
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.storage import Folders
 from jetbridge.virt.vgpus import MDEV_BUS, host_vgpus
 
 _NOT_ABOUT_THE_HOST = ("config.not-read", "config.unsupported", "filter.", "alias.unsatisfiable")
 
 
-def examine(configured: Machine, probe: Probe, guest_folder: Path | None = None) -> replies.Examination:
+def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -> replies.Examination:
     """Return ``host``, ``checks``, ``devices`` and ``findings``, ready for JSON."""
     hardware, files = probe.hardware, probe.hardware.files
     machine = replace(configured, hardware=hardware if hardware.documents else None)
     reports = {report["address"]: report for report in hardware.reports} if hardware.documents else {}
     _assume_gpus(machine, reports)
-    checks = check_platform(machine, probe, guest_folder)
+    checks = check_platform(machine, probe, folders)
     concerns = machine.assessment.concerns
     if any(each.unchecked for each in machine.assessment.facts.usage.values()) or not files.list_dir("/proc"):
         unchecked(machine, "whether other users' processes hold a device", "run `sudo jetbridge doctor` on the host")

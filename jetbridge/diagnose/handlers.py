@@ -23,9 +23,9 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
             records = device_health.of_node(conn, compute_nodes.of_host(conn, host.name).id)
         holds = {address: each.hold for address, each in records.items() if each.hold}
         is_real = bool(host.files.list_dir("/proc"))
-        machine, folder = Machine(host.name, host.settings, holds=holds), host.connection.folders.root
+        machine, folders = Machine(host.name, host.settings, holds=holds), host.connection.folders
         if not is_real:  # the only check of the folder that applies to a simulated host
-            check_space(machine, folder)
-        return examine(machine, probe(), folder if is_real else None)
+            check_space(machine, folders)
+        return examine(machine, probe(), folders if is_real else None)
 
     return {"doctor": doctor, "record_host": lambda context, payload: {"files": record(probe(), host.settings)}}

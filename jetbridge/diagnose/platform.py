@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 from oslo_utils.versionutils import convert_version_to_str as dotted
 
@@ -12,14 +11,14 @@ from jetbridge.compute.inventory import check_live_migratable
 from jetbridge.diagnose.confinement import check_confinement
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe
+from jetbridge.errors import HypervisorError
 from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.mdev.values import Kind
 from jetbridge.model.space import size_text
 from jetbridge.reasons import counted, some
-from jetbridge.space import measure
 from jetbridge.virt.connection import HostFiles
-from jetbridge.virt.files import closed_folder
 from jetbridge.virt.programs import describe_missing, install_command, missing_programs
+from jetbridge.virt.storage import Folders, HostPath
 from jetbridge.virt.vgpus import host_vgpus
 from jetbridge.virt.xml import parse_xml
 
@@ -28,7 +27,7 @@ _VGPU_LIBVIRT = {Kind.MDEV: 7_003_000, Kind.VFIO: 10_000_000}
 _ON_THE_HOST = "run doctor on a real host, outside a container"
 
 
-def check_platform(machine: Machine, probe: Probe, guest_folder: Path | None) -> dict[str, str]:
+def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> dict[str, str]:
     files = probe.hardware.files
     results = {
         "IOMMU": _iommu(machine, files),
@@ -40,9 +39,9 @@ def check_platform(machine: Machine, probe: Probe, guest_folder: Path | None) ->
     if files.list_dir("/usr/bin"):  # a simulated host has only sysfs
         results["Programs"] = _programs(machine, files)
         results["Confinement"] = check_confinement(machine, probe)
-    if guest_folder:
-        results["Guest folder"] = _guest_folder(machine, guest_folder)
-        results["Free space"] = check_space(machine, guest_folder)
+    if folders:
+        results["Guest folder"] = _guest_folder(machine, folders)
+        results["Free space"] = check_space(machine, folders)
     if probe.paused:
         cause = f"the disk is full and has paused these guests: {some(probe.paused)}"
         fix = (
@@ -139,13 +138,13 @@ def _programs(machine: Machine, files: HostFiles) -> str:
     return f"{len(missing)} missing"
 
 
-def check_space(machine: Machine, guest_folder: Path) -> str:
+def check_space(machine: Machine, folders: Folders) -> str:
     settings, texts = machine.settings, []
-    for folder in filter(None, (guest_folder, settings.image_dir)):
+    for folder in filter(None, (folders.root, settings.image_dir)):
         try:
-            space = measure(folder, settings.min_free_disk_mb)
-        except OSError as error:
-            return unchecked(machine, f"free space ({error})", "run `sudo jetbridge doctor`")
+            space = folders.space(settings.min_free_disk_mb, HostPath(folder))
+        except HypervisorError as error:
+            return unchecked(machine, f"free space ({error.facts['reason']})", "run `sudo jetbridge doctor`")
         if space.is_low:
             fix = "delete unused images or servers; uploads and copies are refused, and guests pause on a full disk"
             machine.report("host.space", WARNING, machine.name, str(space), fix)
@@ -153,9 +152,9 @@ def check_space(machine: Machine, guest_folder: Path) -> str:
     return "; ".join(texts)
 
 
-def _guest_folder(machine: Machine, folder: Path) -> str:
-    if "/system" in machine.settings.connection_uri and (closed := closed_folder(folder)):
-        cause = f"unless QEMU runs as root, it cannot enter {closed} to reach the disks in {folder}"
+def _guest_folder(machine: Machine, folders: Folders) -> str:
+    if "/system" in machine.settings.connection_uri and (closed := folders.closed_parent()):
+        cause = f"unless QEMU runs as root, it cannot enter {closed} to reach the disks in {folders.root}"
         fix = f"use --state-dir /var/lib/jetbridge, or run `chmod o+x {closed}`"
         machine.report("host.permission", WARNING, machine.name, cause, fix)
-    return str(folder)
+    return str(folders.root)

@@ -10,6 +10,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.diagnose.machine import Hardware
 from jetbridge.errors import JetbridgeError
 from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorVersion
+from jetbridge.virt.helper import Helper
 from jetbridge.virt.nodedev import check_complete
 from jetbridge.virt.sysfs_documents import host_documents
 
@@ -46,7 +47,7 @@ def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:
     from jetbridge.virt.libvirt.connection import LibvirtConnection
     from jetbridge.virt.libvirt.files import LocalHostFiles
 
-    files = LocalHostFiles()
+    files = LocalHostFiles(helper=Helper.from_environment())
     try:
         connection = LibvirtConnection(settings.connection_uri or Settings.connection_uri, name, state_dir)
     except JetbridgeError as error:

@@ -12,19 +12,20 @@ import logging
 import os
 import re
 import time
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from pathlib import Path
+from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
 from jetbridge.image.client import ImageClient
-from jetbridge.image.files import ImageFile
 from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect
 from jetbridge.image.permissions import restrict
 from jetbridge.model.context import RequestContext
 from jetbridge.space import measure
+from jetbridge.virt.image_conversion import convert_to_qcow2
+from jetbridge.virt.storage import HostPath, ImageFile
 
 logger = logging.getLogger(__name__)
 
@@ -33,12 +34,11 @@ _ENTRY = re.compile(r"[0-9a-fA-F-]{32,36}\.[0-9a-f]{16}\.\w+")
 
 @dataclass(frozen=True)
 class ImageCache:
-    """Implements ``ImageFiles``. ``convert`` writes a file of the given format as qcow2."""
+    """Implements ``ImageFiles``."""
 
     client: ImageClient
     folder: Path
     keep_seconds: int
-    convert: Callable[[Path, str, Path, Callable[[int], None]], None]
     min_free_mb: int | None = None
 
     def fetch(self, context: RequestContext | None, image_id: str) -> ImageFile:
@@ -53,26 +53,24 @@ class ImageCache:
         name = f"{image_id}.{_fingerprint(image)[:16]}.{disk_format}"
         if not _ENTRY.fullmatch(name):
             raise Invalid(reason=f"the Image service returned a malformed ID or checksum for image {image_id}")
-        entry = self.folder / name
+        entry = PosixPath(self.folder, name)
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
             with _locked(entry) as lock:
                 if not entry.exists():
                     self._download(context, image, entry)
                 lock.touch()
+                return ImageFile(entry, disk_format, entry.stat().st_size)
         except OSError as error:
             raise ServiceUnavailable(reason=f"Could not cache image {image_id} in {self.folder}: {error}") from error
-        return ImageFile(entry, disk_format)
 
     def must_download(self, name: str) -> bool:
         return not (self.folder / name).exists()
 
-    def upload(
-        self, context: RequestContext | None, image_id: str, file: Path, disk_format: str, claim: str | None = None
-    ) -> None:
-        self.client.upload(context, image_id, file, disk_format, claim)
+    def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
+        self.client.upload(context, image_id, Path(file.path), file.disk_format, claim)
         stored = _checksum(self.client.get(context, image_id))
-        with file.open("rb") as data:
+        with open(file.path, "rb") as data:
             if stored is None or hashlib.file_digest(data, stored[0]).hexdigest() != stored[1]:
                 raise ServiceUnavailable(reason=f"The Image service stored image {image_id} with a wrong checksum")
 
@@ -82,20 +80,21 @@ class ImageCache:
     def delete(self, context: RequestContext | None, image_id: str) -> None:
         self.client.delete(context, image_id)
 
-    def prune(self, in_use: Callable[[], Collection[Path]]) -> None:
-        entries = [lock.with_suffix("") for lock in self.folder.glob("*.lock") if _ENTRY.fullmatch(lock.stem)]
-        used = {path.name for path in in_use()} if entries else set()
-        for entry in entries:
+    def cached(self) -> list[str]:
+        return [lock.stem for lock in self.folder.glob("*.lock") if _ENTRY.fullmatch(lock.stem)]
+
+    def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None:
+        for entry in (self.folder / name for name in cached if _ENTRY.fullmatch(name)):
             with suppress(BlockingIOError), _locked(entry, fcntl.LOCK_NB) as lock:
                 _discard_partials(entry)
-                if entry.name in used:
+                if entry.name in in_use:
                     lock.touch()
                 elif time.time() - lock.stat().st_mtime > self.keep_seconds:
                     logger.info("Removing the unused cached image %s", entry)
                     entry.unlink(missing_ok=True)
                     lock.unlink()
 
-    def upload_folder(self) -> Path | None:
+    def upload_folder(self) -> HostPath | None:
         return None
 
     def _require_space(self, size: int) -> None:
@@ -126,7 +125,7 @@ class ImageCache:
                 )
             inspect(partial, image["disk_format"])
             if image["disk_format"] in CONVERTED_FORMATS:
-                self.convert(partial, image["disk_format"], _converted(entry), self._require_space)
+                convert_to_qcow2(partial, image["disk_format"], _converted(entry), self._require_space)
                 _converted(entry).replace(partial)
             restrict(partial)
             partial.replace(entry)

@@ -23,7 +23,7 @@ from jetbridge.install.plan import ACCOUNT, UNITS, PlannedFile
 from jetbridge.install.shipped import program
 from jetbridge.model.flavor import Flavor
 from jetbridge.service.statedir import StateDir, make_state_dir
-from jetbridge.virt.files import closed_folder
+from jetbridge.virt.folders import closed_folder
 
 _GIB = 1024**3
 _HIDDEN_FROM_UNITS = ("/home", "/root", "/tmp", "/var/tmp")

@@ -31,6 +31,10 @@ from jetbridge.db.engine import Database
 from jetbridge.db.services import COMPUTE
 from jetbridge.diagnose.handlers import diagnosis_handlers
 from jetbridge.errors import JetbridgeError
+from jetbridge.image.cache import ImageCache
+from jetbridge.image.client import GROUP as GLANCE
+from jetbridge.image.client import ImageClient
+from jetbridge.image.files import FolderImages
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.spans import HopTracer
 from jetbridge.network.ports import Ports
@@ -38,13 +42,15 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.service.host_identity import host_name, hosts_of_guests, store_host_name
 from jetbridge.service.ticker import Ticker
+from jetbridge.sessions import is_configured
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.runtime import Observer
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
-from jetbridge.virt.files import closed_folder
+from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.helper import Helper
+from jetbridge.virt.storage import ImageFiles
 from jetbridge.virt.switch import Switch
 
 logger = logging.getLogger(__name__)
@@ -107,7 +113,7 @@ class AgentResources:
             settings=settings,
             database=self.database,
             bus=self.bus,
-            images=self.images,
+            image_files=image_files(settings, self.images, connection),
             placement=self.placement,
             accelerator_client=self.accelerator_client,
             owner=self.owner,
@@ -149,6 +155,13 @@ class AgentResources:
 
     def _background(self, work: Callable[[], None]) -> None:
         _submit(self.executor, work)
+
+
+def image_files(settings: Settings, images: ImageDirectory, connection: HypervisorConnection) -> ImageFiles:
+    if not is_configured(settings, GLANCE):
+        return FolderImages(images)
+    folder = Path(connection.folders.root, IMAGE_CACHE)
+    return ImageCache(ImageClient(settings), folder, settings.image_cache_keep_seconds, settings.min_free_disk_mb)
 
 
 def _submit(executor: Executor, work: Callable[[], None]) -> None:
@@ -300,7 +313,7 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
         settings = replace(settings, migration_inbound_addr=settings.migration_inbound_addr.replace("%s", machine))
     helper = Helper.from_environment()
     connection = LibvirtConnection(settings.connection_uri, name, state_dir, helper=helper)
-    if "/system" in settings.connection_uri and (closed := closed_folder(state_dir / "instances")):
+    if "/system" in settings.connection_uri and (closed := connection.folders.closed_parent()):
         logger.warning(
             "Guests will not start unless QEMU runs as root: its user cannot enter %s. Use --state-dir /var/lib/jetbridge,"
             " or run `chmod o+x %s`",

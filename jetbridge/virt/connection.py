@@ -2,21 +2,22 @@
 
 Code outside ``virt/`` must not depend on the implementation. Methods raise ``HypervisorError`` with the hypervisor's
 message, or ``HypervisorUnavailable`` if it is unreachable.
+
+Arguments and results are plain data: they can pass through JSON by their annotations.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Literal, Protocol
 
+from jetbridge.virt.apparmor import Denial
 from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
-from jetbridge.virt.disks import Disks
 from jetbridge.virt.firmware import Firmware
-from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.open_devices import DeviceUsers
+from jetbridge.virt.storage import Folders, GuestDisks, HostPath
 
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
 
@@ -57,7 +58,7 @@ class DiskRequest:
     """
 
     domain: str
-    base: Path | None
+    base: HostPath | None
     base_format: str
     size_gb: int
 
@@ -170,17 +171,17 @@ class HypervisorConnection(Protocol):
 
     # --- files that belong to a guest ---
     @property
-    def folders(self) -> GuestFolders: ...
+    def folders(self) -> Folders: ...
 
     @property
-    def disks(self) -> Disks: ...
+    def disks(self) -> GuestDisks: ...
 
     @property
     def firmware(self) -> Firmware: ...
 
-    def create_root_disk(self, disk: DiskRequest) -> Path: ...
+    def create_root_disk(self, disk: DiskRequest) -> HostPath: ...
 
-    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:
+    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> HostPath:
         """Create a drive labelled config-2. ``files`` maps paths on the drive to their content."""
         ...
 
@@ -190,12 +191,6 @@ class HypervisorConnection(Protocol):
 
     def console_log(self, domain: str) -> bytes:
         """Return the guest's serial console output so far, which may be empty."""
-        ...
-
-    def console_log_path(self, domain: str) -> Path: ...
-
-    def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
-        """Return the paths of the root disk and the config drive, with None for a missing one."""
         ...
 
     # --- events ---
@@ -223,6 +218,10 @@ class HostFiles(Protocol):
 
     def device_users(self, paths: Sequence[str]) -> DeviceUsers:
         """Return the users of these files in /dev. Raises ``HypervisorError`` if the helper fails."""
+        ...
+
+    def denials(self) -> Sequence[Denial] | None:
+        """Return the files that AppArmor denied to guests, or None if the logs cannot be read."""
         ...
 
     def write_text(self, path: str, text: str) -> None:

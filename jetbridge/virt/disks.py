@@ -9,37 +9,35 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
-from pathlib import Path
-from typing import Literal
+from datetime import UTC, datetime
+from pathlib import Path, PosixPath
 
 from jetbridge.errors import HypervisorError
-from jetbridge.virt.folders import OWNER_FILE
-from jetbridge.virt.storage import NVRAM, GuestFiles
-from jetbridge.virt.transfer import Progress, Remote
-
-ScratchKind = Literal["ephemeral", "swap"]
+from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
+from jetbridge.virt.storage import (
+    EPHEMERAL_DISK,
+    NVRAM,
+    DiskExport,
+    FolderFacts,
+    GuestFiles,
+    HostPath,
+    ImageFile,
+    Progress,
+    Remote,
+    ScratchKind,
+)
 
 GIB = 1024**3
 _STORAGE_ID = ".storage-id"
 _BASE_LINK = ".base"
+_ISO = "cdrom.iso"
+_SCRATCH_DISKS = {"ephemeral": EPHEMERAL_DISK, "swap": "swap.qcow2"}
 _STAGING = ".staging-"
 _NOT_MOVED = (".", OWNER_FILE, "console", "config-drive", "disk.config")
 
 
-@dataclass(frozen=True)
-class DiskExport:
-    """Describes a disk to the host that copies it. ``base`` is the image file under it. Sizes are bytes; ``size`` leaves out holes."""
-
-    storage_id: str
-    path: str
-    size: int
-    base: str | None
-    base_size: int | None
-
-
 class Disks(ABC):
-    """The disks of one host, in the guest folders under ``root``.
+    """The disks of one host, in its guest folders.
 
     Every method raises ``HypervisorError``. A failed method leaves existing disks unchanged and no partial file.
     """
@@ -47,47 +45,53 @@ class Disks(ABC):
     disk_name: str
     config_drive_name: str
 
-    def __init__(self, host: str, root: Path) -> None:
-        self.host = host
-        self.root = root
+    def __init__(self, folders: GuestFolders) -> None:
+        self.folders, self.root = folders, folders.root
+
+    def root_disk(self, folder: str) -> PosixPath:
+        """Return the path of a guest folder's root disk, whether or not it exists."""
+        return self.folders.path(folder) / self.disk_name
 
     def paths(self, folder: str) -> GuestFiles:
-        def existing(name: str) -> Path | None:
-            return path / name if (path / name).exists() else None
-
-        path = self.root / folder
+        path = self.folders.path(folder)
+        with self._file_errors(f"reading {path}"):
+            drives = {name: path / name for name in (os.listdir(path) if path.exists() else ())}
         return GuestFiles(
-            console_log=path / "console.log",
+            console_log=path / CONSOLE_LOG,
             nvram=path / NVRAM,
-            root_disk=existing(self.disk_name),
-            config_drive=existing(self.config_drive_name),
-            ephemeral_disk=existing("ephemeral.qcow2"),
-            swap_disk=existing("swap.qcow2"),
-            iso=existing("cdrom.iso"),
+            root_disk=drives.get(self.disk_name),
+            config_drive=drives.get(self.config_drive_name),
+            ephemeral_disk=drives.get(EPHEMERAL_DISK),
+            swap_disk=drives.get(_SCRATCH_DISKS["swap"]),
+            iso=drives.get(_ISO),
         )
 
-    def root_disk(self, folder: str) -> Path:
-        """Return the path of a guest folder's root disk, whether or not it exists."""
-        return self.root / folder / self.disk_name
+    def facts(self, folder: str) -> FolderFacts:
+        """Return the facts that can be read. A damaged folder must not hide the others."""
+        disk = self.root_disk(folder)
+        size, modified, note, base, base_known = 0, None, "", None, False
+        with suppress(OSError):
+            size = sum(file.lstat().st_size for file in disk.parent.iterdir())
+            modified = f"{datetime.fromtimestamp(disk.stat().st_mtime, UTC):%Y-%m-%dT%H:%M:%SZ}"
+        with suppress(OSError):
+            note = disk.with_name(NOTE_FILE).read_text(encoding="utf-8-sig", errors="replace")
+        with suppress(OSError, ValueError, LookupError, HypervisorError):
+            base, base_known = self.recorded_base(disk), True
+        return FolderFacts(size, modified, note, base, base_known)
 
-    def iso(self, folder: str) -> Path:
-        return self.root / folder / "cdrom.iso"
-
-    def insert_iso(self, folder: str, image: Path) -> None:
+    def insert_iso(self, folder: str, image: HostPath) -> None:
         """Copy an ISO image into the guest's folder, so that it moves with the guest."""
-        with self.staging(self.iso(folder), "copying the ISO image") as staging:
-            publish(shutil.copyfile(image, staging / "iso"), self.iso(folder), replace=True)
-
-    def scratch_disk(self, folder: str, kind: ScratchKind) -> Path:
-        return self.root / folder / f"{kind}.qcow2"
+        iso = self.folders.path(folder) / _ISO
+        with self.staging(iso, "copying the ISO image") as staging:
+            publish(shutil.copyfile(image, staging / "iso"), iso, replace=True)
 
     def provide_scratch_disk(self, folder: str, kind: ScratchKind, size_mb: int, *, formatted: bool = True) -> None:
         """Create a stopped guest's ephemeral or swap disk, or adapt it to a new size. Ephemeral data is always kept."""
-        disk = self.scratch_disk(folder, kind)
+        disk = self.folders.path(folder) / _SCRATCH_DISKS[kind]
         operation = f"creating {disk}"
         with self._file_errors(operation):
             if disk.exists() and kind == "ephemeral":
-                self.grow(disk, size_mb // 1024)
+                self._grow(disk, size_mb // 1024)
             elif not size_mb:
                 disk.unlink(missing_ok=True)
             elif not disk.exists() or self.virtual_size(disk) != size_mb * 1024**2:
@@ -109,17 +113,12 @@ class Disks(ABC):
     def export(self, folder: str) -> list[DiskExport]:
         """Describe the files that move with a stopped guest: its disks and firmware variables."""
         with self._file_errors(f"reading {self.root / folder}"):
-            files = sorted((self.root / folder).iterdir())
-            return [self._export(file) for file in files if file.is_file() and not file.name.startswith(_NOT_MOVED)]
+            return [self._export(file) for file in sorted(self.folders.path(folder).iterdir()) if _moves(file)]
 
     def measure(self, folder: str) -> dict[str, int]:
         """Return the bytes that a copy of the folder takes, by file name. The guest may be running."""
         with self._file_errors(f"reading {self.root / folder}"):
-            return {
-                file.name: _allocated(file)
-                for file in (self.root / folder).glob("*")
-                if file.is_file() and not file.name.startswith(_NOT_MOVED)
-            }
+            return {file.name: _allocated(file) for file in self.folders.path(folder).glob("*") if _moves(file)}
 
     def measure_base(self, folder: str) -> dict[str, int]:
         """Return the name and size of the image file under the root disk, if any. The guest may be running."""
@@ -128,9 +127,9 @@ class Disks(ABC):
                 return {base.name: base.stat().st_size}
         return {}
 
-    def link(self, source: DiskExport, target: Path) -> bool:
+    def link(self, source: DiskExport, folder: str) -> bool:
         """Give a stopped guest's local file a second name instead of copying it. Return whether that was possible."""
-        path = Path(source.path)
+        path, target = Path(source.path), self.folders.path(folder) / source.name
         try:
             if path.stat().st_nlink > 1:  # another guest may be using it
                 return False
@@ -153,22 +152,34 @@ class Disks(ABC):
             base_size=base.stat().st_size if base else None,
         )
 
-    def fetch(self, source: DiskExport, remote: Remote, target: Path, base: Path | None, progress: Progress) -> None:
-        """Copy a stopped guest's disk to ``target``, which must not exist. On return the copy is verified and durable.
+    def fetch(self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress) -> None:
+        """Copy a stopped guest's disk into a folder that lacks it. On return the copy is verified and durable.
 
         ``base`` is this host's copy of the disk's image. Without it, the source's image is merged into the copy.
         """
-        operation = f"copying the disk from {remote.address}"
+        target, operation = self.folders.path(folder) / source.name, f"copying the disk from {remote.address}"
         if target.exists():
             raise self._error(operation, f"{target} already exists and is never overwritten")
-        with self.staging(target, operation) as folder:
-            if base is not None and base.stat().st_size != source.base_size:
-                base = None
-            publish(self._copy(source, remote, folder, base, progress), target)
+        with self.staging(target, operation) as staging:
+            image = Path(base) if base is not None and os.stat(base).st_size == source.base_size else None
+            publish(self._copy(source, remote, staging, image, progress), target)
             self.record_base(target)
 
-    def grow(self, disk: Path, size_gb: int) -> None:
-        """Enlarge a stopped guest's disk. Size 0 keeps the current size."""
+    def snapshot(self, folder: str, domain: str | None) -> ImageFile:
+        """Write a standalone image of the root disk beside it. Call ``clear_staging`` afterwards, also after a failure.
+
+        ``domain`` is the running guest that has the disk open, if there is one.
+        """
+        disk = self.root_disk(folder)
+        with self._file_errors(f"snapshot of {disk}"):
+            target = PosixPath(tempfile.mkdtemp(prefix=_STAGING, dir=disk.parent), "snapshot")
+            return ImageFile(target, self._snapshot(domain, disk, target), target.stat().st_size)
+
+    def grow(self, folder: str, size_gb: int) -> None:
+        """Enlarge a stopped guest's root disk. Size 0 keeps the current size."""
+        self._grow(self.root_disk(folder), size_gb)
+
+    def _grow(self, disk: Path, size_gb: int) -> None:
         operation = f"resizing {disk}"
         with self._file_errors(operation):
             current = self.virtual_size(disk)
@@ -178,15 +189,15 @@ class Disks(ABC):
             if size_gb * GIB > current:
                 self._resize(disk, size_gb)
 
-    def bases_in_use(self) -> set[Path]:
+    def bases_in_use(self) -> set[HostPath]:
         """Return the image files under all disks on this storage, including other hosts' disks."""
         with self._file_errors("listing the images in use"):
             return set(filter(None, map(self.recorded_base, self.root.glob(f"*/{self.disk_name}"))))
 
-    def recorded_base(self, disk: Path) -> Path | None:
+    def recorded_base(self, disk: Path) -> PosixPath | None:
         """Return the image file under a root disk. The guest may be running."""
         link = disk.with_name(_BASE_LINK)
-        base = link.readlink() if link.is_symlink() else self.base_of(disk)
+        base = PosixPath(link.readlink()) if link.is_symlink() else self.base_of(disk)
         return None if base == Path(disk.name) else base
 
     def record_base(self, disk: Path) -> None:
@@ -196,9 +207,9 @@ class Disks(ABC):
                 disk.with_name(_BASE_LINK).unlink(missing_ok=True)
                 disk.with_name(_BASE_LINK).symlink_to(self.base_of(disk) or disk.name)
 
-    def clear_staging(self, disk: Path) -> None:
-        """Remove the partial copies that a crash left beside ``disk``, so that their space counts as free."""
-        for orphan in disk.parent.glob(f"{_STAGING}*"):
+    def clear_staging(self, folder: str) -> None:
+        """Remove the partial copies that a crash left in the folder, so that their space counts as free."""
+        for orphan in self.folders.path(folder).glob(f"{_STAGING}*"):
             shutil.rmtree(orphan, ignore_errors=True)
 
     @contextmanager
@@ -206,12 +217,12 @@ class Disks(ABC):
         """Provide a temporary folder beside ``disk``, after removing any that a crash left there."""
         with self._file_errors(operation):
             disk.parent.mkdir(parents=True, exist_ok=True)
-            self.clear_staging(disk)
+            self.clear_staging(disk.parent.name)
             with tempfile.TemporaryDirectory(prefix=_STAGING, dir=disk.parent) as folder:
                 yield Path(folder)
 
     @abstractmethod
-    def base_of(self, disk: Path) -> Path | None:
+    def base_of(self, disk: Path) -> PosixPath | None:
         """Return the image file that the disk is an overlay on."""
 
     @abstractmethod
@@ -219,19 +230,16 @@ class Disks(ABC):
         """Return the size that the guest sees, in bytes."""
 
     @abstractmethod
-    def standalone_size(self, disk: Path) -> int:
-        """Return the bytes that the disk takes when merged with its image. The guest may be running."""
+    def standalone_size(self, folder: str) -> int:
+        """Return the bytes that the root disk takes when merged with its image. The guest may be running."""
 
     @abstractmethod
-    def flatten(self, disk: Path) -> None:
-        """Make a stopped guest's disk independent of its image."""
+    def flatten(self, folder: str) -> None:
+        """Make a stopped guest's root disk independent of its image."""
 
     @abstractmethod
-    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
-        """Write a standalone image of the disk into a staging folder and return its format.
-
-        ``domain`` is the running guest that has the disk open, if there is one.
-        """
+    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+        """Write the image to ``target`` and return its format."""
 
     @abstractmethod
     def _create_blank(self, folder: Path, size_mb: int, content: ScratchKind | None) -> Path:
@@ -245,7 +253,7 @@ class Disks(ABC):
         """Write a verified copy into ``folder`` and return its path."""
 
     def _error(self, operation: str, reason: str) -> HypervisorError:
-        return HypervisorError(operation=operation, host=self.host, reason=reason)
+        return HypervisorError(operation=operation, host=self.folders.host, reason=reason)
 
     @contextmanager
     def _file_errors(self, operation: str) -> Iterator[None]:
@@ -265,6 +273,10 @@ def publish(staged: Path, target: Path, *, replace: bool = False) -> None:
         target.hardlink_to(staged)
     _sync(target.parent)
     _sync(target.parent.parent)
+
+
+def _moves(file: Path) -> bool:
+    return file.is_file() and not file.name.startswith(_NOT_MOVED)
 
 
 def _allocated(file: Path) -> int:

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import io
 import json
-import os
 import stat
 import subprocess
 from collections.abc import Mapping
-from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
 import pycdlib
@@ -21,18 +19,13 @@ _QEMU_IMG_SECONDS = 120.0
 CONFIG_DRIVE_LABEL = "config-2"  # cloud-init finds the drive by this label
 
 
-def existing(folder: Path, root_disk: str, config_drive: str) -> tuple[Path | None, Path | None]:
-    """Return the paths of the root disk and the config drive, with None for a missing one."""
-    root, drive = folder / root_disk, folder / config_drive
-    return root if root.exists() else None, drive if drive.exists() else None
-
-
 def create_root_disk(disk: DiskRequest, path: Path, *, host: str) -> None:
     """Create the disk at ``path``, replacing any earlier one. Raises ``HypervisorError``."""
     operation = f"creating the root disk of {disk.domain}"
     command = ["qemu-img", "create", "-q", "-f", "qcow2"]
     if disk.base is not None:
-        needed = _virtual_size(disk.base, disk.base_format, operation, host)
+        base = Path(disk.base).absolute()
+        needed = _virtual_size(base, disk.base_format, operation, host)
         if disk.size_gb and disk.size_gb * _GIB < needed:
             raise HypervisorError(
                 operation=operation,
@@ -40,7 +33,7 @@ def create_root_disk(disk: DiskRequest, path: Path, *, host: str) -> None:
                 reason=f"the flavor's disk of {disk.size_gb} GiB is smaller than the image"
                 f" ({needed / _GIB:.1f} GiB): use a flavor with a larger disk, or with disk 0 for the image's size",
             )
-        command += ["-b", str(disk.base.absolute()), "-F", disk.base_format]
+        command += ["-b", str(base), "-F", disk.base_format]
     elif not disk.size_gb:
         raise HypervisorError(operation=operation, host=host, reason="without an image the flavor's disk must not be 0")
     command += [str(path), *([f"{disk.size_gb}G"] if disk.size_gb else [])]
@@ -58,7 +51,7 @@ def create_root_disk(disk: DiskRequest, path: Path, *, host: str) -> None:
 
 def _virtual_size(base: Path, base_format: str, operation: str, host: str) -> int:
     # -U: the image may be open as the base of running guests.
-    output = _run(["qemu-img", "info", "-U", "-f", base_format, "--output=json", str(base.absolute())], operation, host)
+    output = _run(["qemu-img", "info", "-U", "-f", base_format, "--output=json", str(base)], operation, host)
     return int(json.loads(output)["virtual-size"])
 
 
@@ -108,26 +101,3 @@ def create_config_drive(files: Mapping[str, bytes], path: Path) -> None:
     finally:
         iso.close()
         unfinished.unlink(missing_ok=True)
-
-
-def reset_console_log(path: Path) -> None:
-    """Start an empty log that this user can read. A log that virtlogd creates is readable only by root."""
-    with suppress(OSError):  # the guest can start without it
-        for old in path.parent.glob(f"{path.name}*"):
-            old.unlink()
-        path.touch(mode=0o600)
-
-
-def closed_folder(path: Path) -> Path | None:
-    """Return the topmost folder above ``path`` that other users cannot traverse, or None.
-
-    QEMU runs as its own user. libvirt changes the owner of the guest's files (``dynamic_ownership``), but not of the
-    folders above them.
-    """
-    for folder in reversed(path.absolute().parents):
-        try:
-            if not os.stat(folder).st_mode & stat.S_IXOTH:
-                return folder
-        except OSError:
-            return None
-    return None

@@ -23,10 +23,9 @@ from jetbridge.errors import HypervisorError
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
+from jetbridge.virt.storage import BLANK, NVRAM, TPM_SAVED, HostPath
 
-NVRAM, TPM_SAVED, TPM_COPY = "nvram.fd", "tpm.saved", "tpm.copy"
-BLANK = b"{}"
-"""The state of a TPM that has never run."""
+TPM_COPY = "tpm.copy"
 LIBVIRT_FOLDER = Path("/var/lib/libvirt")
 MAX_FILE_BYTES = 64 * 1024**2  # the size of aarch64's variable store
 
@@ -127,7 +126,7 @@ class Firmware:
             if (self.folders.path(folder) / TPM_SAVED).exists():
                 self._write_tpm(folder, None)
 
-    def collect_nvram(self, folder: str, nvram: Path) -> None:
+    def collect_nvram(self, folder: str, nvram: HostPath) -> None:
         """Copy the variables into the folder if libvirt keeps them, as it does for guests of the first release."""
         if not _OLD_NVRAM.fullmatch(nvram.name):
             return

@@ -4,14 +4,20 @@ from __future__ import annotations
 
 import errno
 import shutil
+import stat
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from pathlib import Path
+from pathlib import Path, PosixPath
 
 from jetbridge.errors import HypervisorError
+from jetbridge.model.space import Space
+from jetbridge.space import measure, same_file_system
+from jetbridge.virt.storage import HostPath
 
 OWNER_FILE = "owner"
+NOTE_FILE = ".server.json"
+CONSOLE_LOG = "console.log"
 IMAGE_CACHE = "_base"
 _IN_SERVICE = ".in-service"
 _DEFINITION = ".definition.xml"
@@ -24,15 +30,19 @@ class GuestFolders:
     A folder is built and deleted under the name ``.UUID``, so a crash never leaves one whose owner is unknown.
     """
 
-    root: Path
+    root: PosixPath
     host: str
 
-    def path(self, name: str) -> Path:
+    def path(self, name: str) -> PosixPath:
         if Path(name).name != name or name in ("", ".."):
             raise HypervisorError(
                 operation=f"finding the files of {name!r}", host=self.host, reason="not a domain name"
             )
         return self.root / name
+
+    def exists(self, name: str) -> bool:
+        with self._errors("reading", self.path(name)):
+            return self.path(name).exists()
 
     def owner(self, name: str) -> str | None:
         """Return the owner's UUID, or None if the folder is missing or names no owner."""
@@ -99,11 +109,39 @@ class GuestFolders:
         return None
 
     def store_definition(self, name: str, xml: str) -> None:
-        path = self.path(name) / _DEFINITION
+        self._store(self.path(name) / _DEFINITION, xml)
+
+    def store_note(self, name: str, text: str) -> None:
+        """Store the description of the folder's server, for a recovery without the database."""
+        self._store(self.path(name) / NOTE_FILE, text)
+
+    def _store(self, path: Path, text: str) -> None:
+        new = path.with_suffix(".new")
         with self._errors("writing", path):
-            path.with_suffix(".new").touch(0o600)
-            path.with_suffix(".new").write_text(xml, encoding="utf-8")
-            path.with_suffix(".new").replace(path)
+            new.touch(0o600)
+            new.write_text(text, encoding="utf-8")
+            new.replace(path)
+
+    def reset_console_log(self, name: str) -> None:
+        """Start an empty log that this user can read. A log that virtlogd creates is readable only by root."""
+        with suppress(OSError):  # the guest can start without it
+            for old in self.path(name).glob(f"{CONSOLE_LOG}*"):
+                old.unlink()
+            (self.path(name) / CONSOLE_LOG).touch(mode=0o600)
+
+    def space(self, min_free_mb: int | None, path: HostPath | None = None) -> Space:
+        """Measure the file system of the guest folders, or that of ``path``."""
+        folder = Path(path or self.root)
+        with self._errors("measuring", folder):
+            return measure(folder, min_free_mb)
+
+    def shares_file_system(self, path: HostPath) -> bool:
+        with self._errors("reading", Path(path)):
+            return same_file_system(Path(path), self.root)
+
+    def closed_parent(self) -> HostPath | None:
+        """Return the folder above the guest folders that QEMU's user cannot enter, if there is one."""
+        return HostPath(closed) if (closed := closed_folder(self.root)) else None
 
     def remove(self, name: str) -> None:
         """Delete the folder, if it exists."""
@@ -122,3 +160,18 @@ class GuestFolders:
             yield
         except OSError as error:
             raise HypervisorError(operation=f"{action} {path}", host=self.host, reason=str(error)) from error
+
+
+def closed_folder(path: Path) -> Path | None:
+    """Return the topmost folder above ``path`` that other users cannot traverse, or None.
+
+    QEMU runs as its own user. libvirt changes the owner of the guest's files (``dynamic_ownership``), but not of the
+    folders above them.
+    """
+    for folder in reversed(path.absolute().parents):
+        try:
+            if not folder.stat().st_mode & stat.S_IXOTH:
+                return folder
+        except OSError:
+            return None
+    return None

@@ -1,23 +1,153 @@
-"""The interfaces to a host's guest folders and disks."""
+"""The interfaces to a host's guest folders, disks and image files."""
 
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from pathlib import Path
+from pathlib import PurePosixPath
+from typing import Literal, Protocol
+
+from jetbridge.model.context import RequestContext
+from jetbridge.model.space import Space
+
+HostPath = PurePosixPath
+"""A path on the compute host. Only that host can open it."""
+ScratchKind = Literal["ephemeral", "swap"]
+Progress = Callable[[int], None]
+"""Receives the percentage copied. An exception from it cancels the copy."""
 
 EPHEMERAL_DISK = "ephemeral.qcow2"
 NVRAM, TPM_SAVED = "nvram.fd", "tpm.saved"
+BLANK = b"{}"
+"""The state of a TPM that has never run."""
 
 
 @dataclass(frozen=True)
 class GuestFiles:
-    """Host paths of the guest's files. ``iso`` is an installation or live image."""
+    """Host paths of the guest's files, with None for a missing drive. ``iso`` is an installation or live image."""
 
-    console_log: Path | None = None
-    root_disk: Path | None = None
+    console_log: HostPath | None = None
+    root_disk: HostPath | None = None
     root_format: str = "qcow2"
-    config_drive: Path | None = None
-    kernel: Path | None = None
-    ramdisk: Path | None = None
-    ephemeral_disk: Path | None = None
-    swap_disk: Path | None = None
-    iso: Path | None = None
-    nvram: Path | None = None
+    config_drive: HostPath | None = None
+    kernel: HostPath | None = None
+    ramdisk: HostPath | None = None
+    ephemeral_disk: HostPath | None = None
+    swap_disk: HostPath | None = None
+    iso: HostPath | None = None
+    nvram: HostPath | None = None
+
+
+@dataclass(frozen=True)
+class FolderFacts:
+    """``size`` is in bytes. ``base`` is the image file under the root disk, unless ``base_known`` is False."""
+
+    size: int
+    modified: str | None
+    note: str
+    base: HostPath | None
+    base_known: bool
+
+
+@dataclass(frozen=True)
+class DiskExport:
+    """Describes a disk to the host that copies it. ``base`` is the image file under it. Sizes are bytes; ``size`` leaves out holes."""
+
+    storage_id: str
+    path: str
+    size: int
+    base: str | None
+    base_size: int | None
+
+    @property
+    def name(self) -> str:
+        return HostPath(self.path).name
+
+
+@dataclass(frozen=True)
+class Remote:
+    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to."""
+
+    address: str
+    ssh_command: str = "ssh"
+    root: str = "/"
+
+
+@dataclass(frozen=True)
+class ImageFile:
+    """An image file of ``size`` bytes. A fetched one is inspected, and its name up to the first dot is the image's ID."""
+
+    path: HostPath
+    disk_format: str
+    size: int
+
+
+class Folders(Protocol):
+    """The host's guest folders, by name. ``GuestFolders`` implements and documents the methods."""
+
+    @property
+    def root(self) -> HostPath: ...
+    def path(self, name: str) -> HostPath: ...
+    def exists(self, name: str) -> bool: ...
+    def owner(self, name: str) -> str | None: ...
+    def owners(self) -> dict[str, str | None]: ...
+    def create(self, name: str, server_uuid: str) -> bool: ...
+    def adopt(self, name: str, server_uuid: str) -> None: ...
+    def mark_in_service(self, name: str) -> None: ...
+    def was_in_service(self, name: str) -> bool: ...
+    def definition(self, name: str) -> str | None: ...
+    def store_definition(self, name: str, xml: str) -> None: ...
+    def store_note(self, name: str, text: str) -> None: ...
+    def reset_console_log(self, name: str) -> None: ...
+    def space(self, min_free_mb: int | None, path: HostPath | None = None) -> Space: ...
+    def shares_file_system(self, path: HostPath) -> bool: ...
+    def closed_parent(self) -> HostPath | None: ...
+
+
+class GuestDisks(Protocol):
+    """The disks in the host's guest folders. ``Disks`` implements and documents the methods."""
+
+    def paths(self, folder: str) -> GuestFiles: ...
+    def facts(self, folder: str) -> FolderFacts: ...
+    def storage_id(self) -> str: ...
+    def insert_iso(self, folder: str, image: HostPath) -> None: ...
+    def provide_scratch_disk(self, folder: str, kind: ScratchKind, size_mb: int, *, formatted: bool = True) -> None: ...
+    def measure(self, folder: str) -> dict[str, int]: ...
+    def measure_base(self, folder: str) -> dict[str, int]: ...
+    def standalone_size(self, folder: str) -> int: ...
+    def export(self, folder: str) -> list[DiskExport]: ...
+    def link(self, source: DiskExport, folder: str) -> bool: ...
+    def fetch(
+        self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress
+    ) -> None: ...
+    def grow(self, folder: str, size_gb: int) -> None: ...
+    def flatten(self, folder: str) -> None: ...
+    def snapshot(self, folder: str, domain: str | None) -> ImageFile: ...
+    def clear_staging(self, folder: str) -> None: ...
+    def bases_in_use(self) -> set[HostPath]: ...
+
+
+class ImageFiles(Protocol):
+    """The host's access to image data: the API's own image folder, or a cache of downloads."""
+
+    def fetch(self, context: RequestContext | None, image_id: str) -> ImageFile:
+        """Raises ``NotFound`` if the image does not exist or has no data."""
+
+    def must_download(self, name: str) -> bool:
+        """Return whether ``fetch`` needs space on this host for the ``ImageFile`` of this name."""
+
+    def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
+        """Store ``file``, a copy of ``claim``'s disk, as the data of a queued image. On return the image is active."""
+
+    def upload_folder(self) -> HostPath | None:
+        """Return the folder that uploads are written to, or None if they go to an Image service."""
+
+    def has_data(self, context: RequestContext | None, image_id: str) -> bool: ...
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None: ...
+
+    def cached(self) -> list[str]:
+        """Return the file names of the cached and the partly downloaded images."""
+
+    def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None:
+        """Remove those of the ``cached`` files that have been unused for long enough."""

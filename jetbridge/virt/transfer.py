@@ -6,13 +6,11 @@ import os
 import re
 import subprocess
 import tempfile
-from collections.abc import Callable, Generator
+from collections.abc import Generator
 from contextlib import closing
-from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
-Progress = Callable[[int], None]
-"""Receives the percentage copied. An exception from it cancels the copy."""
+from jetbridge.virt.storage import Progress, Remote
 
 # Never prompt, and notice a dead peer within a minute. ssh keeps the first value of an option, so the operator's wins.
 _SSH_OPTIONS = "-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o ServerAliveCountMax=4"
@@ -24,25 +22,17 @@ class TransferFailed(OSError):
     pass
 
 
-@dataclass(frozen=True)
-class Remote:
-    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to."""
-
-    address: str
-    ssh_command: str = "ssh"
-    root: str = "/"
-
-    def location(self, path: str) -> str:
-        if not PurePosixPath(path).is_relative_to(self.root):
-            raise TransferFailed(f"{path} is outside [libvirt]migration_rsync_root = {self.root} of {self.address}")
-        host = f"[{self.address}]" if ":" in self.address else self.address
-        return f"{host}:/{PurePosixPath(path).relative_to(self.root)}"
+def location(remote: Remote, path: str) -> str:
+    if not PurePosixPath(path).is_relative_to(remote.root):
+        raise TransferFailed(f"{path} is outside [libvirt]migration_rsync_root = {remote.root} of {remote.address}")
+    host = f"[{remote.address}]" if ":" in remote.address else remote.address
+    return f"{host}:/{PurePosixPath(path).relative_to(remote.root)}"
 
 
 def copy_verified(path: str, remote: Remote | None, target: Path, progress: Progress) -> None:
     """Copy ``path`` to ``target``, keeping holes, then read both files again and compare their checksums."""
     shell = [f"--rsh={remote.ssh_command} {_SSH_OPTIONS}"] if remote else []
-    files = [*shell, "--", remote.location(path) if remote else path, str(target.absolute())]
+    files = [*shell, "--", location(remote, path) if remote else path, str(target.absolute())]
     reported = None
     with closing(_rsync("--sparse", "--whole-file", "--info=progress2", "--outbuf=N", *files)) as lines:
         for line in lines:

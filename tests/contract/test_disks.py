@@ -12,8 +12,10 @@ import pytest
 from jetbridge.compute import disks, space
 from jetbridge.db import operations
 from jetbridge.errors import HypervisorError
-from jetbridge.image.store import TINY_ID
+from jetbridge.image.files import FolderImages
+from jetbridge.image.store import TINY_ID, ImageDirectory
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.service.agents import image_files
 from jetbridge.space import measure
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.disks import GIB
@@ -39,7 +41,8 @@ class Hosts:
 
     def __init__(self, source, target, server):
         self.source, self.target, self.server = source, target, server
-        source.images.install_builtin()
+        self.images = source.image_files.directory
+        self.images.install_builtin()
         source.bus.serve("compute", {"export_disks": partial(disks.handle_export, source)}, server=source.name)
         self.disk = self.create("old", TINY_ID)
         self.copied = target.connection.disks.root_disk("new")
@@ -51,9 +54,8 @@ class Hosts:
 
     def create(self, storage, image_id, size_gb=2):
         self.source.connection.folders.create(storage, self.server.uuid)
-        return self.source.connection.create_root_disk(
-            DiskRequest(storage, *self.source.image_files.fetch(CONTEXT, image_id), size_gb)
-        )
+        image = self.source.image_files.fetch(CONTEXT, image_id)
+        return self.source.connection.create_root_disk(DiskRequest(storage, image.path, image.disk_format, size_gb))
 
     def copy(self, size_gb=2, **more):
         disks.copy(self.target, CONTEXT, self.server, self.source.name, "old", "new", size_gb, **more)
@@ -101,9 +103,11 @@ def test_a_copy_has_the_data_and_the_new_size_and_the_source_is_unchanged(hosts)
 
 @on_every_storage
 def test_a_disk_moves_even_if_the_destination_cannot_get_its_image(hosts, tmp_path):
-    hosts.target = replace(hosts.target, images=type(hosts.source.images)(hosts.source.database, tmp_path / "empty"))
+    hosts.target = replace(
+        hosts.target, image_files=FolderImages(ImageDirectory(hosts.source.database, tmp_path / "empty"))
+    )
     hosts.copy()
-    hosts.source.images.path(TINY_ID).unlink()
+    hosts.images.path(TINY_ID).unlink()
     assert hosts.is_marked(hosts.copied)
 
 
@@ -154,19 +158,19 @@ def test_another_servers_folder_is_not_written(hosts):
 @on_both_hypervisors
 def test_a_flattened_disk_from_a_snapshot_outlives_the_snapshot(hosts):
     host, image_id = hosts.source, str(uuid.uuid4())
-    host.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
+    hosts.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
     disks.snapshot(host, CONTEXT, hosts.server, "old", image_id)
     restored = hosts.create("restored", image_id)
-    assert host.images.path(image_id) in host.connection.disks.bases_in_use()
+    assert hosts.images.path(image_id) in host.connection.disks.bases_in_use()
     disks.flatten(host, CONTEXT, hosts.server, "restored")
-    assert host.images.path(image_id) not in host.connection.disks.bases_in_use()
+    assert hosts.images.path(image_id) not in host.connection.disks.bases_in_use()
     host.image_files.delete(CONTEXT, image_id)
     assert hosts.is_marked(restored)
 
 
 @on_both_hypervisors
 def test_the_early_space_check_counts_an_image_that_the_destination_must_download(hosts):
-    source, image = hosts.source, hosts.source.images.path(TINY_ID)
+    source, image = hosts.source, hosts.images.path(TINY_ID)
     source.bus.serve("compute", {"measure_disks": partial(disks.handle_measure, source)}, server=source.name)
     server = replace(hosts.server, host=source.name, folder_name="old")
     image.chmod(0o600)
@@ -174,7 +178,7 @@ def test_the_early_space_check_counts_an_image_that_the_destination_must_downloa
     disks.require_space_for_copy(hosts.target, CONTEXT, server)  # shares the API's image folder
 
     settings = replace(source.settings, glance_endpoint_override="http://glance.invalid")
-    target = replace(hosts.target, settings=settings)
+    target = replace(hosts.target, image_files=image_files(settings, hosts.images, hosts.target.connection))
     with pytest.raises(HypervisorError, match="min_free_disk_mb"):
         disks.require_space_for_copy(target, CONTEXT, server)
     target.image_files.folder.mkdir(parents=True)
@@ -206,8 +210,8 @@ def test_a_copy_waits_only_for_a_copy_that_needs_the_same_space(hosts):
 @pytest.mark.parametrize("hosts", ["shared"], indirect=True)
 def test_a_disk_above_the_image_size_limit_is_shelved_and_restored(hosts):
     host, image_id, claim = hosts.source, str(uuid.uuid4()), str(uuid.uuid4())
-    host.connection.disks.grow(hosts.disk, 1500)
-    host.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
+    host.connection.disks.grow("old", 1500)
+    hosts.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
 
     def start_shelve(conn):
         operation = operations.start(conn, hosts.server.uuid, "", kind="shelve")
@@ -217,7 +221,7 @@ def test_a_disk_above_the_image_size_limit_is_shelved_and_restored(hosts):
     disks.snapshot(host, CONTEXT, hosts.server, "old", image_id, claim=claim)
     restored = hosts.create("restored", image_id, 1500)
     disks.flatten(host, CONTEXT, hosts.server, "restored")
-    assert (host.images.get(image_id).virtual_size, hosts.is_marked(restored)) == (1500 * GIB, True)
+    assert (hosts.images.get(image_id).virtual_size, hosts.is_marked(restored)) == (1500 * GIB, True)
 
 
 def test_a_copy_that_differs_from_its_source_is_refused(tmp_path):

@@ -39,7 +39,7 @@ def fetch(tmp_path):
     with HTTPServer(("127.0.0.1", 0), Glance) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         client = ImageClient(Settings(glance_endpoint_override=f"http://127.0.0.1:{server.server_port}"))
-        cache = ImageCache(client, tmp_path / "cache", 3600, convert_to_qcow2)
+        cache = ImageCache(client, tmp_path / "cache", 3600)
         yield fetch
         server.shutdown()
     assert not {".partial", ".converted"} & {path.suffix for path in cache.folder.iterdir()}

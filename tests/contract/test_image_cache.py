@@ -15,7 +15,7 @@ from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import ImageClient
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.service.http import HttpServer
-from jetbridge.virt.image_conversion import convert_to_qcow2
+from jetbridge.virt.storage import ImageFile
 from tests.unit.api.clouds import open_cloud
 
 DATA = b"image" * 1024
@@ -32,9 +32,7 @@ def api(tmp_path_factory):
 
 @pytest.fixture
 def cache(api, tmp_path):
-    return ImageCache(
-        ImageClient(Settings(glance_endpoint_override=api[0])), tmp_path / "cache", 3600, convert_to_qcow2
-    )
+    return ImageCache(ImageClient(Settings(glance_endpoint_override=api[0])), tmp_path / "cache", 3600)
 
 
 @pytest.fixture
@@ -43,7 +41,7 @@ def upload(api, cache, tmp_path):
         image = api[1].create(Image(image_id or str(uuid.uuid4()), "project", ImageStatus.QUEUED, utcnow()))
         assert not cache.has_data(None, image.id)
         (tmp_path / "data").write_bytes(data)
-        cache.upload(None, image.id, tmp_path / "data", "raw")
+        cache.upload(None, image.id, ImageFile(tmp_path / "data", "raw", len(data)))
         return image.id
 
     return upload
@@ -83,5 +81,5 @@ def test_only_old_unused_entries_are_pruned(cache, upload):
     for path in cache.folder.iterdir():
         os.utime(path, (0, 0))
     recent = cache.fetch(None, upload()).path
-    cache.prune(lambda: {used})
+    cache.prune(cache.cached(), [used.name])
     assert [path.exists() for path in (used, unused, recent, foreign)] == [True, False, True, True]

@@ -216,7 +216,7 @@ def test_guest_files_are_created_read_and_deleted(connection: LibvirtConnection,
     name = GUEST.name
     disk = connection.create_root_disk(DiskRequest(name, None, "raw", 1))
     drive = connection.create_config_drive(name, {"openstack/latest/meta_data.json": b"{}"})
-    log = connection.console_log_path(name)
+    log = connection.disks.paths(name).console_log
     assert disk.parent == drive.parent == log.parent == tmp_path / "state" / "instances" / name
     assert connection.console_log(name) == b""
     log.write_bytes(b"third\n")

@@ -14,6 +14,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
+from tests.system import host_boundary
 from tests.system.cloud import Cloud, running
 from tests.system.separate import SeparateCloud
 
@@ -52,6 +53,20 @@ def deployed(request: pytest.FixtureRequest, folder: Path, content: Mapping[str,
         yield many
     finally:
         many.stop()
+
+
+@pytest.fixture(scope="package", autouse=True)
+def host_faults() -> Iterator[list[str]]:
+    """Check the host calls of every service that runs in this process."""
+    with host_boundary.watching() as faults:
+        yield faults
+
+
+@pytest.fixture(autouse=True)
+def _fail_on_host_faults(host_faults: list[str]) -> Iterator[None]:
+    yield
+    found, host_faults[:] = set(host_faults), []
+    assert not found, "\n".join(found)
 
 
 @pytest.fixture

@@ -23,11 +23,12 @@ from jetbridge.sessions import is_configured
 from jetbridge.virt.apparmor import read_denials
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles
-from jetbridge.virt.firmware import BLANK, MAX_FILE_BYTES, TPM_COPY, TPM_SAVED, LibvirtFirmware
+from jetbridge.virt.firmware import MAX_FILE_BYTES, TPM_COPY, LibvirtFirmware
 from jetbridge.virt.folders import OWNER_FILE
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.open_devices import DEVICE_FILE
+from jetbridge.virt.storage import BLANK, TPM_SAVED
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.sysfs_documents import pci_documents
 

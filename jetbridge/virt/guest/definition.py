@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 from jetbridge.virt.guest import mapping
+from jetbridge.virt.storage import HostPath
 
 
-def folder_of(xml: str) -> Path | None:
+def folder_of(xml: str) -> HostPath | None:
     """Return the guest folder. The console log shows it best, because disks can be added by hand."""
     root = mapping.read(xml)
     files = (each.get("file") for path in ("serial/log", "disk/source") for each in root.findall(f"devices/{path}"))
-    return next((Path(file).parent for file in files if file), None)
+    return next((HostPath(file).parent for file in files if file), None)
 
 
-def nvram_of(xml: str) -> Path | None:
+def nvram_of(xml: str) -> HostPath | None:
     path = (mapping.read(xml).findtext("os/nvram") or "").strip()
-    return Path(path) if path else None
+    return HostPath(path) if path else None
 
 
 def has_tpm(xml: str) -> bool:

@@ -6,12 +6,12 @@ from collections.abc import Collection, Iterator, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
 from itertools import product
-from pathlib import Path
 from string import ascii_lowercase
 
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of
+from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import Element
 
 _ROOT_DISKS = ("root.qcow2", "disk")
@@ -52,7 +52,7 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
     for element in _elements(root):
         if _is_portable(element, folder):
             replaces_root = not has_root and element in disks[:1]
-            inside = folder is not None and Path(_source(element)).is_relative_to(folder)
+            inside = folder is not None and HostPath(_source(element)).is_relative_to(folder)
             edits.append(Edit(_describe(element), element, True, inside or replaces_root, replaces_root))
         elif (key := _key(element)) is not None:
             if key not in ours:
@@ -112,7 +112,7 @@ def _elements(root: Element) -> Iterator[Element]:
             yield element
 
 
-def _is_portable(element: Element, folder: Path | None) -> bool:
+def _is_portable(element: Element, folder: HostPath | None) -> bool:
     """Return whether it is an added device that no driver accounts for, so that keeping it takes nothing from a server."""
     match element.tag:
         case "disk":

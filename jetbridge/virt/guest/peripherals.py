@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.spec import Balloon, Controller, Graphics, GuestSpec, Input, Rng, Serial, Tpm, Video
+from jetbridge.virt.storage import HostPath
 
 
 def with_peripherals(
-    guest: GuestSpec, settings: GuestSettings, options: GuestOptions, console_log: Path | None
+    guest: GuestSpec, settings: GuestSettings, options: GuestOptions, console_log: HostPath | None
 ) -> GuestSpec:
     watchdog, tpm = settings.text("hw:watchdog_action", "disabled"), settings.text("hw:tpm_version")
     rng = Rng(rate_bytes=settings.number("hw_rng:rate_bytes"), rate_period=settings.number("hw_rng:rate_period"))
@@ -28,7 +28,7 @@ def with_peripherals(
     return _with_usb(_with_inputs(_with_display(guest, settings, options), settings, options), settings, options)
 
 
-def _serial_ports(settings: GuestSettings, options: GuestOptions, log: Path | None) -> tuple[Serial, ...]:
+def _serial_ports(settings: GuestSettings, options: GuestOptions, log: HostPath | None) -> tuple[Serial, ...]:
     console = Serial(log=str(log), append=True) if log else Serial()
     others = range(1, settings.number("hw:serial_port_count") or 1)
     return (console, *(Serial(port=port, bus=None if options.x86 else "pci-serial") for port in others))

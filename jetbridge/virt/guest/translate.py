@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 
 from jetbridge.errors import InvalidConfiguration, PciDeviceUnsupportedHypervisor
 from jetbridge.extra_specs.cpus import cpu_topology
@@ -32,6 +31,7 @@ from jetbridge.virt.guest.spec import (
     MdevHostdev,
     PciHostdev,
 )
+from jetbridge.virt.storage import HostPath
 
 # host-passthrough: GPU drivers check the CPU model, and guests with devices are not live-migrated.
 # Without KVM, `maximum` enables all that QEMU emulates. The default model is too old for current distributions.
@@ -161,7 +161,7 @@ def _xml_safe(text: str) -> str:
     return _NOT_XML.sub("?", text)
 
 
-def _text(path: Path | None) -> str | None:
+def _text(path: HostPath | None) -> str | None:
     return None if path is None else str(path)
 
 

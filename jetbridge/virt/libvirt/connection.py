@@ -6,7 +6,7 @@ import contextlib
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from pathlib import Path
+from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.errors import DomainNotFound, HypervisorError, HypervisorUnavailable, ProbeFailed
@@ -23,7 +23,7 @@ from jetbridge.virt.connection import (
 )
 from jetbridge.virt.dead_functions import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
-from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, closed_folder
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
 from jetbridge.virt.libvirt.backing import with_backing
@@ -36,7 +36,6 @@ from jetbridge.virt.libvirt.session import DEADLINES, Session
 
 logger = logging.getLogger(__name__)
 _NET = "/sys/class/net"
-_ROOT_DISK, _CONFIG_DRIVE = "root.qcow2", "config-drive.iso"
 _ROTATED_LOGS = (".2", ".1", ".0", "")  # virtlogd's names, oldest first
 
 
@@ -62,11 +61,11 @@ class LibvirtConnection:
         self._helper = helper
         self._host = host
         self._state_dir = Path(state_dir)
-        self.folders = GuestFolders(self._state_dir.absolute() / "instances", host)
+        self.folders = GuestFolders(PosixPath(state_dir, "instances").absolute(), host)
         self._files = files if files is not None else LocalHostFiles(host=host)
         self._dead = DeadFunctions(self._files)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
-        self.disks = QcowDisks(host, self.folders.root, self._session, helper)
+        self.disks = QcowDisks(self.folders, self._session, helper)
         stored = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, stored, helper)
         self._libvirt = self._session.libvirt
@@ -311,11 +310,11 @@ class LibvirtConnection:
 
     # --- files that belong to a guest ---
 
-    def create_root_disk(self, disk: DiskRequest) -> Path:
-        path = self.folders.path(disk.domain) / _ROOT_DISK
+    def create_root_disk(self, disk: DiskRequest) -> PosixPath:
+        path = self.disks.root_disk(disk.domain)
         guest_files.create_root_disk(disk, path, host=self._host)
         self.disks.record_base(path)
-        closed = guest_files.closed_folder(path)
+        closed = closed_folder(path)
         if closed is not None:
             logger.warning(
                 "host %s: %s is not accessible to other users: if QEMU doesn't run as root, %s won't start; `chmod o+x %s`",
@@ -323,8 +322,8 @@ class LibvirtConnection:
             )  # fmt: skip
         return path
 
-    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:
-        path = self.folders.path(domain) / _CONFIG_DRIVE
+    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> PosixPath:
+        path = self.folders.path(domain) / self.disks.config_drive_name
         guest_files.create_config_drive(files, path)
         return path
 
@@ -332,10 +331,9 @@ class LibvirtConnection:
         self.folders.remove(domain)
 
     def console_log(self, domain: str) -> bytes:
-        path = self.console_log_path(domain)
         content = b""
         for suffix in _ROTATED_LOGS:
-            part = path.with_name(path.name + suffix)
+            part = self.folders.path(domain) / (CONSOLE_LOG + suffix)
             regain_access(self._helper, part)
             try:
                 content += part.read_bytes()
@@ -348,12 +346,6 @@ class LibvirtConnection:
                 )
                 raise HypervisorError(operation=f"console_log {domain}", host=self._host, reason=reason) from error
         return content
-
-    def console_log_path(self, domain: str) -> Path:
-        return self.folders.path(domain) / "console.log"
-
-    def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
-        return guest_files.existing(self.folders.path(domain), _ROOT_DISK, _CONFIG_DRIVE)
 
     # --- events ---
 

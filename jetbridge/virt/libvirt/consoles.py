@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import selectors
 import socket
-from collections.abc import Collection
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 from typing import Any
 
 from jetbridge.model.console import ConsoleKind
-from jetbridge.virt.consoles import CHUNK, served_by
+from jetbridge.virt.consoles import CHUNK, Consoles, served_by
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.xml import parse_xml
 
@@ -19,17 +19,17 @@ _WOULD_BLOCK = -2
 _POLL_SECONDS = 0.02
 
 
-class LibvirtConsoles:
+class LibvirtConsoles(Consoles):
     def __init__(self, session: Session) -> None:
         self._session = session
         self._libvirt = session.libvirt
 
-    def kinds(self, domain: str) -> Collection[ConsoleKind]:
+    def kinds(self, domain: str) -> Sequence[ConsoleKind]:
         xml = self._session.call("domain_xml", lambda virt: virt.lookupByName(domain).XMLDesc(0), subject=domain)
         root = parse_xml(xml)
         return [kind for kind, path in _DEVICES.items() if root.find(path) is not None]
 
-    def open(self, domain: str, kind: ConsoleKind) -> socket.socket:
+    def _open(self, domain: str, kind: ConsoleKind) -> socket.socket:
         def connect(virt: Any) -> socket.socket:
             guest = virt.lookupByName(domain)
             if kind is ConsoleKind.VNC:

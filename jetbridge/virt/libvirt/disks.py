@@ -7,18 +7,20 @@ import subprocess
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from pathlib import Path
+from pathlib import Path, PosixPath
 from typing import Any
 from uuid import uuid4
 
 from lxml import etree
 
 from jetbridge.errors import HypervisorError
-from jetbridge.virt.disks import DiskExport, Disks, ScratchKind, publish
+from jetbridge.virt.disks import Disks, publish
+from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt.backing import Backing
 from jetbridge.virt.libvirt.session import Session
-from jetbridge.virt.transfer import Progress, Remote, copy_verified
+from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
+from jetbridge.virt.transfer import copy_verified
 from jetbridge.virt.xml import parse_xml
 
 _POLL_SECONDS = 0.2
@@ -32,14 +34,14 @@ _FORMATTERS = {
 class QcowDisks(Disks):
     disk_name, config_drive_name = "root.qcow2", "config-drive.iso"
 
-    def __init__(self, host: str, root: Path, session: Session, helper: Helper | None = None) -> None:
-        super().__init__(host, root)
+    def __init__(self, folders: GuestFolders, session: Session, helper: Helper | None = None) -> None:
+        super().__init__(folders)
         self._session = session
         self._helper = helper
 
-    def base_of(self, disk: Path) -> Path | None:
+    def base_of(self, disk: Path) -> PosixPath | None:
         base = self._info(disk).get("full-backing-filename")
-        return Path(base) if base else None
+        return PosixPath(base) if base else None
 
     def backing_of(self, disk: Path) -> Backing | None:
         """Return a root disk's image. Other disks, and a root disk that is missing or damaged, are left to libvirt."""
@@ -52,7 +54,8 @@ class QcowDisks(Disks):
     def virtual_size(self, disk: Path) -> int:
         return int(self._info(disk)["virtual-size"])
 
-    def standalone_size(self, disk: Path) -> int:
+    def standalone_size(self, folder: str) -> int:
+        disk = self.root_disk(folder)
         try:
             return int(
                 json.loads(self._qemu_img("measure", "--force-share", "--output=json", "-O", "qcow2", disk))["required"]
@@ -67,13 +70,13 @@ class QcowDisks(Disks):
             self._qemu_img("info", file)  # without --force-share, this fails while a guest has the disk open
         return super()._export(file)
 
-    def flatten(self, disk: Path) -> None:
-        if self.base_of(disk) is not None:
-            with self.staging(disk, f"flattening {disk}") as folder:
-                publish(self._convert(disk, folder / "flat"), disk, replace=True)
+    def flatten(self, folder: str) -> None:
+        if self.base_of(disk := self.root_disk(folder)) is not None:
+            with self.staging(disk, f"flattening {disk}") as staging:
+                publish(self._convert(disk, staging / "flat"), disk, replace=True)
             self.record_base(disk)
 
-    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
         if domain is not None:
             backup = target.with_name(uuid4().hex)
             self._back_up(domain, disk, backup)

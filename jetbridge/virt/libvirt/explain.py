@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from jetbridge.virt.apparmor import Denial
-from jetbridge.virt.files import closed_folder
+from jetbridge.virt.folders import closed_folder
 
 
 def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] = (), uuid: str = "") -> str:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from jetbridge.errors import HypervisorError
+from jetbridge.virt.apparmor import Denial, read_denials
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.open_devices import DeviceUsers, device_users
 
@@ -56,6 +57,9 @@ class LocalHostFiles:
             return device_users(paths, self._root)
         batches = (paths[start : start + _PATHS_PER_REQUEST] for start in range(0, len(paths), _PATHS_PER_REQUEST))
         return DeviceUsers.from_replies([self._helper.call("device_users", paths=" ".join(each)) for each in batches])
+
+    def denials(self) -> Sequence[Denial] | None:
+        return read_denials(self._helper)
 
     def write_text(self, path: str, text: str) -> None:
         # Log first, so that a write that hangs in the kernel can be identified.

@@ -7,7 +7,7 @@ import json
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from pathlib import Path
+from pathlib import Path, PosixPath
 
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model.fleet import FleetHost
@@ -15,9 +15,8 @@ from jetbridge.pci.iommu import is_vfio
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
 from jetbridge.virt.dead_functions import DeadFunctions
-from jetbridge.virt.files import existing
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
-from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
 from jetbridge.virt.simulated import mdevs
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
@@ -52,8 +51,6 @@ from jetbridge.virt.simulated.state import Domain, Memory, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.xml import parse_xml
 
-_ROOT_DISK, _CONFIG_DRIVE = "disk", "disk.config"
-
 
 def open_fleet_host(host: FleetHost, state_dir: Path) -> tuple[SimulatedConnection, SimulatedHostFiles]:
     """Return a fleet host's connection and files. Its state is in ``state_dir``, in a folder named after the host.
@@ -85,9 +82,9 @@ class SimulatedConnection:
         self._dead = DeadFunctions(SimulatedHostFiles(machine))
         self.dhcp = SimulatedDhcp(machine)
         self.consoles = SimulatedConsoles(machine)
-        self.folders = GuestFolders(machine.store.folder / "guests", machine.host)
+        self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
-        self.disks = SimulatedDisks(machine.host, self.folders.root, self._call)
+        self.disks = SimulatedDisks(self.folders, self._call)
 
     @property
     def host(self) -> str:
@@ -319,21 +316,21 @@ class SimulatedConnection:
 
     # --- files that belong to a guest ---
 
-    def create_root_disk(self, disk: DiskRequest) -> Path:
+    def create_root_disk(self, disk: DiskRequest) -> PosixPath:
         with self._call("create_root_disk", domain=disk.domain):
-            if disk.base is not None and not disk.base.exists():
+            if disk.base is not None and not os.path.exists(disk.base):
                 raise Refused(f"qemu-img: Could not open '{disk.base}': No such file or directory")
             fields = {
                 "base": str(disk.base) if disk.base else None,
                 "format": disk.base_format,
                 "size_gb": disk.size_gb,
             }
-            return self._write_marker(disk.domain, _ROOT_DISK, fields)
+            return self._write_marker(disk.domain, self.disks.disk_name, fields)
 
-    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> Path:
+    def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> PosixPath:
         with self._call("create_config_drive", domain=domain):
             content = {path: base64.b64encode(data).decode() for path, data in files.items()}
-            return self._write_marker(domain, _CONFIG_DRIVE, {"label": "config-2", "files": content})
+            return self._write_marker(domain, self.disks.config_drive_name, {"label": "config-2", "files": content})
 
     def delete_guest_files(self, domain: str) -> None:
         with self._call("delete_guest_files", domain=domain):
@@ -342,12 +339,9 @@ class SimulatedConnection:
     def console_log(self, domain: str) -> bytes:
         with self._call("console_log", domain=domain):
             try:
-                return self.console_log_path(domain).read_bytes()
+                return (self.folders.path(domain) / CONSOLE_LOG).read_bytes()
             except FileNotFoundError:
                 return b""
-
-    def console_log_path(self, domain: str) -> Path:
-        return self.folders.path(domain) / "console.log"
 
     # --- events, and hardware that changes ---
 
@@ -415,10 +409,7 @@ class SimulatedConnection:
                 self._write_console(name, console_text)
         return True
 
-    def disk_paths(self, domain: str) -> tuple[Path | None, Path | None]:
-        return existing(self.folders.path(domain), _ROOT_DISK, _CONFIG_DRIVE)
-
-    def _write_marker(self, domain: str, name: str, fields: Mapping[str, object]) -> Path:
+    def _write_marker(self, domain: str, name: str, fields: Mapping[str, object]) -> PosixPath:
         """Write a small JSON file in place of a real disk."""
         path = self.folders.path(domain) / name
         write(path, os.O_TRUNC, json.dumps({"simulated": name, **fields}, indent=1) + "\n")
@@ -429,5 +420,5 @@ class SimulatedConnection:
         log = parse_xml(defined.xml).find("devices/*/log") if defined and defined.xml else None
         path = Path(log.get("file", "")) if log is not None else None
         if path is None or path.parent.parent != self.folders.root:  # the simulator writes only inside its own folder
-            path = self.console_log_path(domain)
+            path = self.folders.path(domain) / CONSOLE_LOG
         write(path, os.O_TRUNC if new else os.O_APPEND, text)

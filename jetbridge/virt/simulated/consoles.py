@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Collection
+from collections.abc import Sequence
 from contextlib import suppress
 
 from jetbridge.model.console import ConsoleKind
-from jetbridge.virt.consoles import CHUNK, served_by
+from jetbridge.virt.consoles import CHUNK, Consoles, served_by
 from jetbridge.virt.simulated.machine import SimulatedMachine
 
 _POLL_SECONDS = 0.5
 
 
-class SimulatedConsoles:
+class SimulatedConsoles(Consoles):
     def __init__(self, machine: SimulatedMachine) -> None:
         self._machine = machine
 
-    def kinds(self, domain: str) -> Collection[ConsoleKind]:
+    def kinds(self, domain: str) -> Sequence[ConsoleKind]:
         return (ConsoleKind.SERIAL,)
 
-    def open(self, domain: str, kind: ConsoleKind) -> socket.socket:
+    def _open(self, domain: str, kind: ConsoleKind) -> socket.socket:
         prompt = f"\r\nSimulated guest: it has no accounts.\r\n{domain} login: ".encode()
 
         def serve(client: socket.socket) -> None:

@@ -9,11 +9,12 @@ import json
 import shutil
 from collections.abc import Callable
 from contextlib import AbstractContextManager
-from pathlib import Path
+from pathlib import Path, PosixPath
 from typing import Any
 
-from jetbridge.virt.disks import GIB, DiskExport, Disks, ScratchKind, publish
-from jetbridge.virt.transfer import Progress, Remote
+from jetbridge.virt.disks import GIB, Disks, publish
+from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
 
 _SNAPSHOT = b"simulated disk\n"
 _SECTOR = 512
@@ -40,26 +41,28 @@ class SimulatedDisks(Disks):
 
     disk_name, config_drive_name = "disk", "disk.config"
 
-    def __init__(self, host: str, root: Path, call: Callable[..., AbstractContextManager[Any]]) -> None:
-        super().__init__(host, root)
+    def __init__(self, folders: GuestFolders, call: Callable[..., AbstractContextManager[Any]]) -> None:
+        super().__init__(folders)
         self._call = call
 
-    def base_of(self, disk: Path) -> Path | None:
+    def base_of(self, disk: Path) -> PosixPath | None:
         base = _load(disk)["base"]
-        return Path(base) if base else None
+        return PosixPath(base) if base else None
 
     def virtual_size(self, disk: Path) -> int:
         return int(_load(disk)["size_gb"] * GIB)
 
-    def standalone_size(self, disk: Path) -> int:
+    def standalone_size(self, folder: str) -> int:
+        disk = self.root_disk(folder)
         with self._file_errors(f"measuring {disk}"):
             return len(_SNAPSHOT) + len(read_data(disk).encode())
 
-    def flatten(self, disk: Path) -> None:
-        with self._call("flatten_disk", domain=disk.parent.name), self.staging(disk, f"flattening {disk}") as folder:
-            publish(_save(disk, folder / "disk", base=None, data=read_data(disk)), disk, replace=True)
+    def flatten(self, folder: str) -> None:
+        disk = self.root_disk(folder)
+        with self._call("flatten_disk", domain=folder), self.staging(disk, f"flattening {disk}") as staging:
+            publish(_save(disk, staging / "disk", base=None, data=read_data(disk)), disk, replace=True)
 
-    def snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
         with self._call("snapshot_disk", domain=disk.parent.name):
             content = _SNAPSHOT + read_data(disk).encode()
             target.write_bytes(content + bytes(-len(content) % _SECTOR))

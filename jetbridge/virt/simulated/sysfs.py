@@ -11,6 +11,7 @@ from typing import Protocol
 from jetbridge.errors import HypervisorError
 from jetbridge.model.fleet import VgpuTypeSpec
 from jetbridge.pci.device import DeviceType
+from jetbridge.virt.apparmor import Denial
 from jetbridge.virt.nodedev import MdevType, NodeDevice, parse_node_device
 from jetbridge.virt.open_devices import DeviceUsers, OpenDevice
 from jetbridge.virt.simulated.hardware import Part
@@ -135,6 +136,9 @@ class SimulatedHostFiles:
             if part.open_by
         ]
         return DeviceUsers([each for each in opened if each.path in paths])
+
+    def denials(self) -> Sequence[Denial] | None:
+        return ()
 
     def _device_file(self, address: str) -> tuple[str, str]:
         """Return the folder of the function that lists its device file, and that file."""

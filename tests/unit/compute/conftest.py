@@ -22,6 +22,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, pci_devices, request_specs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.image.files import FolderImages
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.flavor import Flavor
@@ -124,7 +125,7 @@ def bench(tmp_path: Path) -> Iterator[MakeBench]:
             settings=apply_overrides(settings or Settings(), options, "test"),
             database=database,
             bus=InProcessBus(pool),
-            images=ImageDirectory(database, tmp_path / "images"),
+            image_files=FolderImages(ImageDirectory(database, tmp_path / "images")),
             owner="test",
             now=utcnow,
             new_id=lambda: str(uuid.uuid4()),

@@ -27,6 +27,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import servers
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
+from jetbridge.image.files import FolderImages
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.verdict import Selection
@@ -123,7 +124,7 @@ class TrackerMachine(RuleBasedStateMachine):
             settings=apply_overrides(Settings(), {"pci": {"device_spec": lines}}, "test"),
             database=self.database,
             bus=InProcessBus(self.pool),
-            images=ImageDirectory(self.database, self.folder / "images"),
+            image_files=FolderImages(ImageDirectory(self.database, self.folder / "images")),
             owner=str(uuid.uuid4()),
             now=self.clock,
             new_id=lambda: str(uuid.uuid4()),

@@ -19,6 +19,7 @@ from jetbridge.diagnose.record import record
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.service.host_identity import store_host_name
 from jetbridge.virt.connection import HypervisorVersion
+from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.simulated import open_fleet_host
 from jetbridge.virt.sysfs_documents import host_documents
@@ -103,7 +104,11 @@ def test_missing_libvirt_firmware_and_permissions_are_reported(tmp_path):
     result = examine(Machine("h", Settings()), Probe(probe.hardware, error="Permission denied"))
     assert (problems(result), result["checks"]["Hypervisor"]) == ({"host.libvirt"}, "not checked")
     tmp_path.chmod(0o700)
-    result = examine(Machine("h", Settings()), replace(probe, domain_capabilities="<none/>"), tmp_path / "instances")
+    result = examine(
+        Machine("h", Settings()),
+        replace(probe, domain_capabilities="<none/>"),
+        GuestFolders(tmp_path / "instances", "h"),
+    )
     assert problems(result) == {"host.firmware", "host.permission"}
 
 

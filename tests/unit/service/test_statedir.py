@@ -11,7 +11,7 @@ from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import spawn_process
 from jetbridge.service.placement_config import ChildConfig
 from jetbridge.service.statedir import StateDir
-from jetbridge.virt.files import closed_folder
+from jetbridge.virt.folders import closed_folder
 
 
 def _mode(path: Path) -> int:

@@ -45,7 +45,7 @@ def test_the_image_is_in_the_running_domain_and_never_in_its_definition(tmp_path
 
         try:
             assert images() == [str(image)]
-            connection.disks.flatten(disk)
+            connection.disks.flatten("folder")
             assert images() == []
         finally:
             connection.undefine_domain("confined")

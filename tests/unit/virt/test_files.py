@@ -11,7 +11,8 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.connection import DiskRequest
-from jetbridge.virt.files import closed_folder, create_root_disk
+from jetbridge.virt.files import create_root_disk
+from jetbridge.virt.folders import closed_folder
 
 GIB = 1024**3
 

@@ -547,7 +547,7 @@ def test_the_guest_prints_its_devices(tmp_path: Path) -> None:
     assert connection.console_log(A).decode().count("login:") == 2
     connection.guest_poweroff(A)
     assert connection.console_log(A).endswith(b"reboot: Power down\n")
-    assert connection.console_log_path(A).read_bytes() == connection.console_log(A)
+    assert connection.disks.paths(A).console_log.read_bytes() == connection.console_log(A)
 
 
 # --- misbehaviour ---

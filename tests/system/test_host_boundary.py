@@ -1,0 +1,55 @@
+"""The interfaces to a host carry plain data, and the check that runs in every system test finds a faulty call."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import is_dataclass
+from pathlib import Path
+from typing import Any, get_args, get_type_hints
+
+import pytest
+
+import jetbridge.compute
+from jetbridge.compute import lost_disks
+from jetbridge.compute.uptime import uptime_message
+from tests.system.host_boundary import CONTEXT, IMPLEMENTATIONS, SIGNALS, adapter, calls_of
+from tests.unit.compute.conftest import bench
+
+__all__ = ["bench"]
+
+
+def types_in(annotation):
+    yield annotation
+    fields = get_type_hints(annotation).values() if is_dataclass(annotation) or hasattr(annotation, "_fields") else ()
+    for each in (*get_args(annotation), *fields):
+        yield from types_in(each)
+
+
+@pytest.mark.parametrize("interface", IMPLEMENTATIONS)
+def test_every_host_call_is_declared_with_plain_data(interface):
+    assert calls_of(interface)
+    for call in calls_of(interface).values():
+        for annotation in get_type_hints(call).values():
+            if annotation not in (*SIGNALS, CONTEXT):
+                assert adapter(annotation).json_schema(), call
+                assert not {Any, object, Path} & set(types_in(annotation)), call
+
+
+def test_a_host_call_inside_a_transaction_is_reported(bench, host_faults):
+    host = bench().host
+    uptime_message(host)
+    assert host_faults == []
+    with host.database.read():
+        uptime_message(host)
+    host.database.write(lambda conn: lost_disks.guest_on(host, "unknown", "folder"))
+    assert {fault.splitlines()[0] for fault in host_faults} == {
+        "HostFiles.read_text was called inside a transaction:",
+        "HypervisorConnection.domain_by_uuid was called inside a transaction:",
+    }
+    host_faults.clear()
+
+
+def test_compute_opens_no_file():
+    """import-linter forbids the modules that do I/O. This is the one built-in that does."""
+    sources = Path(jetbridge.compute.__file__).parent.rglob("*.py")
+    assert [source for source in sources if re.search(r"(?<![\w.])open\(", source.read_text())] == []
