@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import requests
-from keystoneauth1 import http_basic, identity, service_token, session, token_endpoint
+from keystoneauth1 import adapter, http_basic, identity, noauth, service_token, session, token_endpoint
 from keystoneauth1.plugin import BaseAuthPlugin
 
 from jetbridge.config.settings import Settings
@@ -29,7 +29,29 @@ def verify(settings: Settings, group: str) -> bool | str:
     return _option(settings, group, "cafile") or True
 
 
-def pooled_connection() -> requests.Session:
+def service_adapter(
+    settings: Settings, group: str, service_type: str, auth: BaseAuthPlugin, timeout: float = TIMEOUT_SECONDS
+) -> adapter.Adapter:
+    """Connect to the service that the section configures."""
+    return adapter.Adapter(
+        session.Session(auth, _pooled_connection(), verify=verify(settings, group), timeout=timeout),
+        service_type=service_type,
+        endpoint_override=_option(settings, group, "endpoint_override"),
+        interface=list(_option(settings, group, "valid_interfaces")),
+        region_name=_option(settings, group, "region_name"),
+        raise_exc=False,
+    )
+
+
+def local_adapter(url: str, service_type: str, auth: BaseAuthPlugin) -> adapter.Adapter:
+    """Connect to an embedded service."""
+    connection = _pooled_connection()
+    connection.trust_env = False  # an HTTP proxy must not see the token
+    opened = session.Session(auth, connection, timeout=TIMEOUT_SECONDS)
+    return adapter.Adapter(opened, service_type=service_type, endpoint_override=url, raise_exc=False)
+
+
+def _pooled_connection() -> requests.Session:
     """Return an HTTP session with a connection pool for many threads."""
     connection = requests.Session()
     for scheme in ("http://", "https://"):
@@ -57,13 +79,18 @@ def on_behalf_of(context: RequestContext | None, service_user: BaseAuthPlugin) -
     return caller
 
 
-def basic_auth(settings: Settings, group: str) -> http_basic.HTTPBasicAuth:
-    """Build the section's HTTP basic plug-in. Raises ``InvalidConfiguration`` naming the missing options."""
+def service_auth(settings: Settings, group: str) -> BaseAuthPlugin:
+    """Build the plug-in for the section's ``auth_type``. Raises ``InvalidConfiguration`` naming the missing options."""
+    kind, endpoint = _option(settings, group, "auth_type"), _option(settings, group, "endpoint_override")
+    if kind == "password":
+        return keystone_password(settings, group)
+    require_options(settings, group, "endpoint_override")
+    if kind != "http_basic":
+        return noauth.NoAuth(endpoint)
     require_options(settings, group, "username", "password")
-    endpoint, user, password = (
-        _option(settings, group, name) for name in ("endpoint_override", "username", "password")
+    return http_basic.HTTPBasicAuth(
+        endpoint, _option(settings, group, "username"), _option(settings, group, "password")
     )
-    return http_basic.HTTPBasicAuth(endpoint, user, password)
 
 
 def require_options(settings: Settings, group: str, *names: str) -> None:

@@ -5,18 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from keystoneauth1 import adapter, noauth, service_token, session
+from keystoneauth1 import adapter, service_token
 from keystoneauth1.plugin import BaseAuthPlugin
 
 from jetbridge.config.settings import Settings
-from jetbridge.sessions import (
-    TIMEOUT_SECONDS,
-    basic_auth,
-    keystone_password,
-    pooled_connection,
-    require_options,
-    verify,
-)
+from jetbridge.sessions import local_adapter, service_adapter, service_auth
 
 GROUP = "cyborg"
 
@@ -46,42 +39,15 @@ class InternalTokenAuth(BaseAuthPlugin):
 
 
 def embedded_adapter(url: str, issue: Callable[[], str], project: str) -> adapter.Adapter:
-    connection = pooled_connection()
-    connection.trust_env = False  # requests to this process must not go through an HTTP proxy
-    return _adapter(
-        session.Session(auth=InternalTokenAuth(url, issue, project), session=connection, timeout=TIMEOUT_SECONDS), url
-    )
+    return local_adapter(url.rstrip("/"), "accelerator", InternalTokenAuth(url, issue, project))
 
 
 def external_adapter(settings: Settings) -> adapter.Adapter:
     """Build an adapter from ``[cyborg]``. Raises ``InvalidConfiguration`` naming the missing options."""
-    opened = session.Session(
-        auth=_auth(settings), session=pooled_connection(), verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS
-    )
-    return _adapter(
-        opened,
-        settings.cyborg_endpoint_override,
-        interface=list(settings.cyborg_valid_interfaces),
-        region_name=settings.cyborg_region_name,
-    )
-
-
-def _adapter(opened: session.Session, endpoint: str | None, **more: Any) -> adapter.Adapter:
-    return adapter.Adapter(
-        opened,
-        service_type="accelerator",
-        endpoint_override=endpoint.rstrip("/") if endpoint else None,
-        raise_exc=False,
-        **more,
-    )
-
-
-def _auth(settings: Settings) -> BaseAuthPlugin:
+    auth = service_auth(settings, GROUP)
     if settings.cyborg_auth_type == "password":
-        auth = keystone_password(settings, GROUP)
         # Cyborg requires a service token to bind and delete.
-        return service_token.ServiceTokenAuthWrapper(user_auth=auth, service_auth=auth)
-    require_options(settings, GROUP, "endpoint_override")
-    if settings.cyborg_auth_type == "http_basic":
-        return basic_auth(settings, GROUP)
-    return noauth.NoAuth(settings.cyborg_endpoint_override)
+        auth = service_token.ServiceTokenAuthWrapper(user_auth=auth, service_auth=auth)
+    opened = service_adapter(settings, GROUP, "accelerator", auth)
+    opened.endpoint_override = opened.endpoint_override and opened.endpoint_override.rstrip("/")
+    return opened

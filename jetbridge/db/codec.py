@@ -25,7 +25,7 @@ def from_row(kind: Callable[..., T], row: Row[*tuple[Any, ...]], /, **given: obj
     return kind(*[given.pop(name) if name in given else columns[name] for name in _field_names(kind)], **given)
 
 
-def to_row(table: Table, value: object, /, **given: object) -> dict[str, Any]:
+def to_row(table: Table, value: Any, /, **given: object) -> dict[str, Any]:
     """Return the columns of a dataclass: those given, and each field that has a column of its name."""
     return {name: getattr(value, name) for name in _field_names(value.__class__) if name in table.c} | given
 

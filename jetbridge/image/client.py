@@ -8,13 +8,12 @@ from typing import Any
 from urllib.parse import quote
 
 import requests
-from keystoneauth1 import adapter, exceptions, noauth, session
-from keystoneauth1.plugin import BaseAuthPlugin
+from keystoneauth1 import exceptions
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ServiceUnavailable
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import basic_auth, keystone_password, on_behalf_of, pooled_connection, require_options, verify
+from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
 GROUP = "glance"
 CHUNK_BYTES = 1024 * 1024
@@ -26,20 +25,8 @@ class ImageClient:
     """Raises ``NotFound``, ``Forbidden``, ``Conflict`` or ``Invalid`` for a refusal, otherwise ``ServiceUnavailable``."""
 
     def __init__(self, settings: Settings) -> None:
-        self._auth = _auth(settings)
-        self._adapter = adapter.Adapter(
-            session.Session(
-                auth=self._auth,
-                session=pooled_connection(),
-                verify=verify(settings, GROUP),
-                timeout=settings.glance_timeout,
-            ),
-            service_type="image",
-            endpoint_override=settings.glance_endpoint_override,
-            interface=list(settings.glance_valid_interfaces),
-            region_name=settings.glance_region_name,
-            raise_exc=False,
-        )
+        self._auth = service_auth(settings, GROUP)
+        self._adapter = service_adapter(settings, GROUP, "image", self._auth, settings.glance_timeout)
 
     def get(self, context: RequestContext | None, image_id: str) -> Mapping[str, Any]:
         return dict(self.request(context, "GET", _path(image_id)).json())
@@ -100,12 +87,3 @@ class ImageClient:
 
 def _path(image_id: str) -> str:
     return f"/images/{quote(image_id, safe='')}"
-
-
-def _auth(settings: Settings) -> BaseAuthPlugin:
-    if settings.glance_auth_type == "password":
-        return keystone_password(settings, GROUP)
-    require_options(settings, GROUP, "endpoint_override")
-    if settings.glance_auth_type == "http_basic":
-        return basic_auth(settings, GROUP)
-    return noauth.NoAuth(settings.glance_endpoint_override)

@@ -8,13 +8,12 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
-from keystoneauth1 import adapter, exceptions, identity, noauth, session
-from keystoneauth1.plugin import BaseAuthPlugin
+from keystoneauth1 import exceptions, identity
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import NetworkServiceFailed
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import basic_auth, keystone_password, on_behalf_of, pooled_connection, require_options, verify
+from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
 logger = logging.getLogger(__name__)
 
@@ -55,17 +54,8 @@ class NeutronClient:
 
     def __init__(self, settings: Settings) -> None:
         self.url = settings.neutron_endpoint_override or f"the endpoint in the catalog of {settings.neutron_auth_url}"
-        self._auth = _auth(settings)
-        self._adapter = adapter.Adapter(
-            session.Session(
-                self._auth, pooled_connection(), verify=verify(settings, GROUP), timeout=settings.neutron_timeout
-            ),
-            service_type="network",
-            endpoint_override=settings.neutron_endpoint_override,
-            interface=list(settings.neutron_valid_interfaces),
-            region_name=settings.neutron_region_name,
-            raise_exc=False,
-        )
+        self._auth = service_auth(settings, GROUP)
+        self._adapter = service_adapter(settings, GROUP, "network", self._auth, settings.neutron_timeout)
 
     def request(self, method: str, path: str, context: RequestContext | None = None, **arguments: Any) -> Any:
         """Send a request as the caller of ``context``, if that has a Keystone token, or else as the service user."""
@@ -107,12 +97,3 @@ class NeutronClient:
                     f" `openstack role add --user {access.username} --project {access.project_name} {role}`",
                     status=403,
                 )
-
-
-def _auth(settings: Settings) -> BaseAuthPlugin:
-    if settings.neutron_auth_type == "password":
-        return keystone_password(settings, GROUP)
-    require_options(settings, GROUP, "endpoint_override")
-    if settings.neutron_auth_type == "http_basic":
-        return basic_auth(settings, GROUP)
-    return noauth.NoAuth(endpoint=settings.neutron_endpoint_override)

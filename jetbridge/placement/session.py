@@ -4,18 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from keystoneauth1 import adapter, session, token_endpoint
-from keystoneauth1.plugin import BaseAuthPlugin
+from keystoneauth1 import adapter, token_endpoint
 
 from jetbridge.config.settings import Settings
-from jetbridge.sessions import (
-    TIMEOUT_SECONDS,
-    basic_auth,
-    keystone_password,
-    pooled_connection,
-    require_options,
-    verify,
-)
+from jetbridge.sessions import local_adapter, require_options, service_adapter, service_auth
 
 GROUP = "placement"
 
@@ -34,38 +26,16 @@ class Endpoint:
 def placement_adapter(settings: Settings, embedded: Endpoint | None = None) -> adapter.Adapter:
     """Connect to ``embedded``, or else as ``[placement]`` says. Raises ``InvalidConfiguration`` for missing options."""
     if embedded is not None:
-        connection = pooled_connection()
-        connection.trust_env = False  # an HTTP proxy must not see the token
-        auth = token_endpoint.Token(embedded.url, embedded.own_token)
-        return adapter.Adapter(
-            session.Session(auth=auth, session=connection, timeout=TIMEOUT_SECONDS),
-            service_type="placement",
-            endpoint_override=embedded.url,
-            default_microversion=MICROVERSION,
-            raise_exc=False,
+        opened = local_adapter(embedded.url, "placement", token_endpoint.Token(embedded.url, embedded.own_token))
+    elif settings.placement_auth_type == "none":
+        require_options(settings, GROUP, "endpoint_override")
+        # Placement's noauth2 strategy treats this token as the administrator, and takes the roles from a header.
+        # Reshaping needs the service role.
+        opened = service_adapter(
+            settings, GROUP, "placement", token_endpoint.Token(settings.placement_endpoint_override, "admin")
         )
-    new_adapter = adapter.Adapter(
-        session.Session(
-            auth=_auth(settings), session=pooled_connection(), verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS
-        ),
-        service_type="placement",
-        interface=list(settings.placement_valid_interfaces),
-        region_name=settings.placement_region_name,
-        endpoint_override=settings.placement_endpoint_override,
-        default_microversion=MICROVERSION,
-        raise_exc=False,
-    )
-    if settings.placement_auth_type == "none":
-        # Reshaping needs the service role. Without Keystone, Placement takes the roles from this header.
-        new_adapter.additional_headers["X-Roles"] = "admin,service"
-    return new_adapter
-
-
-def _auth(settings: Settings) -> BaseAuthPlugin:
-    if settings.placement_auth_type == "password":
-        return keystone_password(settings, GROUP)
-    require_options(settings, GROUP, "endpoint_override")
-    if settings.placement_auth_type == "http_basic":
-        return basic_auth(settings, GROUP)
-    # Placement's noauth2 strategy treats this token as the administrator.
-    return token_endpoint.Token(settings.placement_endpoint_override, "admin")
+        opened.additional_headers["X-Roles"] = "admin,service"
+    else:
+        opened = service_adapter(settings, GROUP, "placement", service_auth(settings, GROUP))
+    opened.default_microversion = MICROVERSION
+    return opened
