@@ -12,9 +12,7 @@ from functools import partial
 
 from jetbridge.compute import consoles, disks, full_disk, lost_disks, ownership, quarantine, space, store
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.devices import cleaning
-from jetbridge.compute.devices.base import Connects, FollowUp, having
-from jetbridge.compute.devices.pci.replacement import replace_devices
+from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import interface as interfaces
@@ -30,7 +28,7 @@ from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.compute.uptime import uptime_message
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, ServerInvalidState, ServerNotFound
+from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, NotFound, ServerInvalidState, ServerNotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, TaskState, VmState
 from jetbridge.model.verdict import Selection
@@ -43,9 +41,6 @@ from jetbridge.virt.scan import scan
 logger = logging.getLogger(__name__)
 
 TOPIC = "compute"
-
-Background = Callable[[Callable[[], None]], None]
-"""Runs a piece of work on the process's pool, some time soon."""
 
 Later = Callable[[str, float, Callable[[], None]], None]
 """Runs a piece of work once, after some seconds. It replaces waiting work of the same name."""
@@ -92,7 +87,7 @@ class ComputeAgent:
         """
         self.inventory(starting=True)
         self.providers.check()
-        cleaning.resume(self.host, dead_owners, starting=not succeeds)
+        self._resume_cleaning(dead_owners, starting=not succeeds)
         failed = {} if succeeds else resume.resume_guests(self.host)
         reconcile(self.host, dead_owners=dead_owners, starting=not succeeds)
         lost_disks.report(self.host)
@@ -145,7 +140,7 @@ class ComputeAgent:
             self.inventory()
             dead = dead_owners()
             self.resume_workflows(dead)
-            cleaning.resume(self.host, dead, starting=False)
+            self._resume_cleaning(dead, starting=False)
             reconcile(self.host, dead_owners=dead)
             self._clean()
             self._queue_report(self.report)
@@ -170,7 +165,12 @@ class ComputeAgent:
 
     def _clean(self) -> None:
         """Start the cleaner for released devices."""
-        cleaning.clean_waiting(self.host, self._cleaning, self._report_providers)
+        for driver in having(Cleans, self.host.drivers):
+            driver.clean_waiting(self._cleaning, self._report_providers)
+
+    def _resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:
+        for driver in having(Cleans, self.host.drivers):
+            driver.resume_cleaning(dead_owners, starting=starting)
 
     def _report_providers(self) -> None:
         self._queue_report(self.providers.run)
@@ -419,15 +419,16 @@ class ComputeAgent:
     def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> replies.Replacements:
         self.inventory()
         with self.host.locks.hold(payload["server_uuid"]), self.providers.paused():
-            pairs = replace_devices(self.host, context, payload["server_uuid"])
+            pairs = quarantine.replace_devices(self.host, context, payload["server_uuid"])
         self._follow_up()
         return {"replaced": [{"old": old, "new": new} for old, new in pairs]}
 
     def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> replies.Cleaning:
-        state = cleaning.clean(
-            self.host, payload["address"], self._cleaning, self._report_providers, by_hand=payload["by_hand"]
-        )
-        return {"state": state}
+        address, by_hand = payload["address"], payload["by_hand"]
+        for driver in having(Cleans, self.host.drivers):
+            with suppress(NotFound):
+                return {"state": driver.clean(address, self._cleaning, self._report_providers, by_hand=by_hand)}
+        raise NotFound(noun="Device", key=f"{address} of host {self.host.name}")
 
     # --- follow-up work ---
 

@@ -1,4 +1,4 @@
-"""Disables, quarantines and enables PCI functions. The next inventory applies the change to every device kind."""
+"""Disables, quarantines, enables and replaces PCI functions. The next inventory applies a change to every kind."""
 
 from __future__ import annotations
 
@@ -8,12 +8,15 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import FollowUp, HostTransaction
+from jetbridge.compute.devices.base import FollowUp, HostTransaction, Replaces, having
+from jetbridge.compute.fitting import require_discovered
+from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import device_health
-from jetbridge.errors import JetbridgeError, NotFound
+from jetbridge.errors import Conflict, JetbridgeError, NotFound
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.server import VmState
 from jetbridge.pci import health
 from jetbridge.pci.problem import START_FAILED, Problem
 
@@ -35,6 +38,28 @@ def set_enabled(host: AgentHost, context: RequestContext, address: str, reason: 
     logger.info(
         "User %s %s device %s of host %s: %s", context.user, verb, address, host.name, note, extra=log_fields(context)
     )
+
+
+def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) -> list[tuple[str | None, str | None]]:
+    """Exchange the unhealthy devices of a stopped server, and return pairs of old and new address.
+
+    The next start redefines the domain. Raises ``Conflict``.
+    """
+    claim = store.current_claim(host, server_uuid)
+    require_discovered(store.node(host))
+    if claim.server.vm_state is VmState.RESIZED:
+        raise Conflict(f"Server {server_uuid} has an open resize or migration. Confirm or revert it first.")
+    domain = host.connection.domain_by_uuid(server_uuid)
+    if claim.server.task_state or store.is_busy(host, server_uuid) or (domain and domain.state in RUNNING):
+        raise Conflict(f"Server {server_uuid} is running or busy. Stop it first: openstack server stop {server_uuid}")
+    drivers, unhealthy = host.drivers_of(claim), problems(host).keys()
+    for driver in drivers:
+        if not isinstance(driver, Replaces) and (fixed := unhealthy & set(driver.functions(claim).values())):
+            raise Conflict(
+                f"{min(fixed)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
+                " Shelve and unshelve the server, or migrate it."
+            )
+    return [pair for each in having(Replaces, drivers) for pair in each.replace_unhealthy(context, claim)]
 
 
 def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:

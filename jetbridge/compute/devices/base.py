@@ -7,10 +7,10 @@ A claim passes through ``reserve``, ``prepare``, ``verify``, ``guest_devices`` a
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeVar, cast, runtime_checkable
 
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -23,6 +23,9 @@ from jetbridge.model.verdict import Selection
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.fit import Choice
+from jetbridge.pci.iommu import Report
+from jetbridge.pci.renumber import Moves
+from jetbridge.pci.survey import Survey
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import GuestDevices
 
@@ -74,8 +77,14 @@ class Fit:
 class Scan:
     """The host's node devices as libvirt XML and as parsed PCI reports. Both are None if discovery failed."""
 
-    documents: Sequence[str] | None
-    reports: Sequence[Mapping[str, Any]] | None
+    documents: Sequence[str] | None = None
+    reports: Sequence[Report] | None = None
+    watched: frozenset[str] = frozenset()
+    """The PCI functions whose health the drivers need."""
+    whole: frozenset[str] = frozenset()
+    """Those that a kind other than PCI passthrough gives to guests whole."""
+    survey: Survey | None = None
+    """The health of the watched functions."""
 
 
 @dataclass(frozen=True)
@@ -210,8 +219,22 @@ def having(ability: type[T], drivers: Iterable[DeviceDriver]) -> list[T]:
 class Discovers(Protocol):
     """A kind whose devices are found on the host."""
 
+    precedence: ClassVar[int] = 100
+    """A lower number runs ``examine`` later and ``discover`` earlier, so its devices are known to the others."""
+
+    def configured(self, reports: Sequence[Report]) -> Mapping[str, str]:
+        """At start: check the kind's options, and return the option that exposes each PCI function to guests."""
+        return {}
+
+    def examine(self, scan: Scan) -> Scan:
+        """Add to a successful scan. Raise ``JetbridgeError`` to fail the discovery."""
+        return scan
+
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         """Store the host's devices of this kind. Raise configuration errors only when ``starting``."""
+
+    def renumber(self, conn: Connection, node_id: int, moves: Moves) -> None:
+        """Move the kind's rows to the new addresses of renumbered cards. The host is locked."""
 
 
 class HasProviders(Protocol):
@@ -274,3 +297,28 @@ class Connects(Protocol):
 
     def check_connections(self) -> None:
         """Log what the service changed while the agent was down. Runs once, in the background."""
+
+
+@runtime_checkable
+class Replaces(Protocol):
+    """A kind whose unhealthy devices can be exchanged while the server is stopped."""
+
+    def replace_unhealthy(self, context: RequestContext, claim: Claim) -> Sequence[tuple[str | None, str | None]]:
+        """Return pairs of old and new address, or raise ``Conflict`` and change nothing."""
+
+
+Background = Callable[[Callable[[], None]], None]
+"""Runs a piece of work on the process's pool, some time soon."""
+
+
+class Cleans(Protocol):
+    """A kind whose devices are wiped between guests. ``changed`` must be called when a device becomes clean."""
+
+    def resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:
+        """Requeue the cleanings whose process died."""
+
+    def clean_waiting(self, background: Background, changed: Callable[[], None]) -> None:
+        """Start to clean the released devices."""
+
+    def clean(self, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
+        """Clean one device on request, and return the cleaning's state. Raise ``NotFound`` for another kind's."""

@@ -15,7 +15,7 @@ import pytest
 import sqlalchemy as sa
 from sqlalchemy.exc import DBAPIError
 
-from jetbridge.compute.devices import cleaning
+from jetbridge.compute.devices.pci import cleaning
 from jetbridge.db import cleanings, compute_nodes, used_devices
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.errors import Conflict, NotFound

@@ -7,7 +7,8 @@ import logging
 
 import pytest
 
-from jetbridge.compute.inventory import check_live_migratable, take_inventory
+from jetbridge.compute.devices.pci.discovery import check_live_migratable
+from jetbridge.compute.inventory import take_inventory
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, hosts, networks
 from jetbridge.errors import HostNotFound, InvalidConfiguration, PciConfigInvalidSpec

@@ -5,11 +5,14 @@ Cyborg binds one set of ARQs per server. During a move, the allocation in Placem
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from jetbridge.accelerator.bindings import requested_profiles
+from jetbridge.accelerator.device_spec import first_match
 from jetbridge.accelerator.inventory import address_of, identity_of
+from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.devices.accelerator import inventory, providers, requests
 from jetbridge.compute.devices.base import (
     AuditFinding,
@@ -26,21 +29,45 @@ from jetbridge.compute.devices.base import (
 from jetbridge.compute.devices.functions import device_reports, function_facts
 from jetbridge.db import pci_devices, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
-from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch
+from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch, InvalidConfiguration
 from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
+from jetbridge.pci.iommu import Report
 from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
+
+logger = logging.getLogger(__name__)
 
 
 class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
     kind = providers.KIND
     step = "accelerators"
     single_binding = True
+    noun = "accelerators"
+    precedence = 1  # the vGPU driver skips the cards of accelerators
+
+    def configured(self, reports: Sequence[Report]) -> Mapping[str, str]:
+        return accelerator_claims(inventory.read_lines(self.host), reports)
+
+    def examine(self, scan: Scan) -> Scan:
+        try:
+            lines = inventory.read_lines(self.host)
+        except InvalidConfiguration:  # discover reports it
+            return scan
+        matched = {report["address"]: line for report in scan.reports or () if (line := first_match(lines, report))}
+        whole = {address for address, line in matched.items() if line.mdev_type is None}
+        return replace(scan, watched=scan.watched.union(matched), whole=scan.whole | whole)
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
-        inventory.follow_accelerators(self.host, node, self.host.specs.current(), scan.reports, starting=starting)
+        host, reports = self.host, scan.reports or ()
+        try:
+            check_one_owner(host.name, [pci_claims(host.specs.current(), reports), self.configured(reports)])
+            inventory.take_accelerators(host, node, scan.reports)
+        except InvalidConfiguration as error:
+            if starting:
+                raise
+            logger.error("Could not update the accelerators of host %s: %s", host.name, error.message)
 
     def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
         return providers.contribute(self.host, node, observed)

@@ -8,14 +8,12 @@ from typing import Any
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, parse_accelerator_specs
 from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back, identity_of
-from jetbridge.accelerator.ownership import Claims, accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.holders import Holders, unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, InvalidConfiguration
-from jetbridge.pci.device_spec import DeviceSpec
+from jetbridge.errors import HypervisorError
 from jetbridge.virt.hostfacts import SysfsFacts
 
 logger = logging.getLogger(__name__)
@@ -26,14 +24,6 @@ Reports = Sequence[Mapping[str, Any]]
 def read_lines(host: AgentHost) -> tuple[AcceleratorSpec, ...]:
     """Parse ``[accelerator]device_spec``. Raises ``InvalidConfiguration``."""
     return parse_accelerator_specs(host.settings.accelerator_device_spec, SysfsFacts(host.files))
-
-
-def check_owners(
-    host: AgentHost, pci_specs: Sequence[DeviceSpec], reports: Reports, others: Sequence[Claims] = ()
-) -> None:
-    """Raise ``InvalidConfiguration`` if two options expose the same function. The error names both lines."""
-    lines = read_lines(host)
-    check_one_owner(host.name, [pci_claims(pci_specs, reports), accelerator_claims(lines, reports), *others])
 
 
 def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | None) -> None:
@@ -99,18 +89,3 @@ def _renumbered(conn: Connection, node: ComputeNode, reports: Reports) -> set[st
     bound = {arq.identity for arq in server_arqs.of_host(conn, node.hypervisor_hostname) if arq.identity}
     missing = {identity.partition(" ")[2] for identity in bound - present.keys()}
     return {address for identity, address in present.items() if identity.partition(" ")[2] in missing}
-
-
-def follow_accelerators(
-    host: AgentHost, node: ComputeNode, pci_specs: Sequence[DeviceSpec], reports: Reports | None, *, starting: bool
-) -> None:
-    """Run ``take_accelerators``. After the start, log a configuration error instead of raising it."""
-    try:
-        # at startup, take_inventory has already run this check, including the vGPU options
-        if reports is not None and not starting:
-            check_owners(host, pci_specs, reports)
-        take_accelerators(host, node, reports)
-    except InvalidConfiguration as error:
-        if starting:
-            raise
-        logger.error("Could not update the accelerators of host %s: %s", host.name, error.message)

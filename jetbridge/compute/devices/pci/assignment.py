@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.devices.pci.one_time_use import after_claim
-from jetbridge.compute.devices.used import device_use
+from jetbridge.compute.devices.pci.used import device_use
 from jetbridge.compute.fitting import require_discovered
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, pci_devices, used_devices

@@ -1,26 +1,31 @@
-"""The driver for PCI passthrough. ``compute.inventory`` discovers its devices together with the host."""
+"""The driver for PCI passthrough. It also keeps the health of all PCI functions, and cleans those of accelerators."""
 
 from __future__ import annotations
 
 import logging
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute.devices.base import (
     AuditFinding,
+    Background,
+    Cleans,
     Contribution,
     DeviceDriver,
+    Discovers,
     Fit,
     FollowsPower,
     HasProviders,
     HostTransaction,
     HostView,
+    Replaces,
+    Scan,
     Shares,
 )
 from jetbridge.compute.devices.functions import device_reports
-from jetbridge.compute.devices.pci import assignment, orphans, partitions, providers
+from jetbridge.compute.devices.pci import assignment, cleaning, discovery, orphans, partitions, providers, replacement
 from jetbridge.compute.devices.pci.held import note_holders
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import pci_devices
@@ -34,6 +39,7 @@ from jetbridge.model.server import Server
 from jetbridge.pci.assessment import group_in_use, related
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.health import group_not_viable
+from jetbridge.pci.iommu import Report
 from jetbridge.pci.report import identity_mismatch
 from jetbridge.pci.request import PciRequest
 from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
@@ -44,8 +50,18 @@ from jetbridge.virt.vfio import physical_functions_with_vfs
 logger = logging.getLogger(__name__)
 
 
-class PciDriver(DeviceDriver, HasProviders, Shares, FollowsPower):
+class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Replaces, Cleans):
     kind = providers.KIND
+    precedence = 0
+
+    def configured(self, reports: Sequence[Report]) -> Mapping[str, str]:
+        return discovery.check_options(self.host, reports)
+
+    def examine(self, scan: Scan) -> Scan:
+        return discovery.examine(self.host, scan)
+
+    def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
+        discovery.store_devices(self.host, node.id, scan.survey, starting=starting)
 
     def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
         return providers.contribute(self.host, node, observed)
@@ -112,6 +128,18 @@ class PciDriver(DeviceDriver, HasProviders, Shares, FollowsPower):
     def releases_early(self) -> bool:
         """Accelerators on the same card stay reserved in Placement until a report finds the card free."""
         return bool(self.host.settings.accelerator_device_spec)
+
+    def replace_unhealthy(self, context: RequestContext, claim: Claim) -> replacement.Exchange:
+        return replacement.replace_devices(self.host, context, claim)
+
+    def resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:
+        cleaning.resume(self.host, dead_owners, starting=starting)
+
+    def clean_waiting(self, background: Background, changed: Callable[[], None]) -> None:
+        cleaning.clean_waiting(self.host, background, changed)
+
+    def clean(self, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
+        return cleaning.clean(self.host, address, background, changed, by_hand=by_hand)
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         partitions.reconcile(self.host)

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from jetbridge.compute.devices.used import device_use
+from jetbridge.compute.devices.pci.used import device_use
 from jetbridge.compute.holders import RUNNING, Holders, holders_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, interfaces, pci_devices, used_devices

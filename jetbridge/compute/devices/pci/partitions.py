@@ -11,7 +11,7 @@ from jetbridge.compute import store
 from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING, unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.config.nvlink_options import read_nvlink_options
+from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.db import compute_nodes, nvlink, pci_devices
 from jetbridge.errors import HostNotFound, HypervisorError, InvalidConfiguration
 from jetbridge.model.claim import Claim

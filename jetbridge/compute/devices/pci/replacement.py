@@ -6,18 +6,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
-from jetbridge.compute import quarantine, store
+from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.devices.pci import assignment
 from jetbridge.compute.devices.pci.one_time_use import waits
-from jetbridge.compute.fitting import require_discovered
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import pci_devices
 from jetbridge.errors import Conflict
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import VmState
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.eligible import could_serve
 from jetbridge.pci.fit import Refusal, fit
@@ -29,14 +26,8 @@ from jetbridge.placement.groups import groups_of
 Exchange = list[tuple[str | None, str | None]]
 
 
-def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) -> Exchange:
-    """Return pairs of old and new address.
-
-    The next start redefines the domain. Raises ``Conflict`` and changes nothing.
-    """
-    claim, node = store.current_claim(host, server_uuid), store.node(host)
-    require_discovered(node)
-    _require_replaceable(host, claim)
+def replace_devices(host: AgentHost, context: RequestContext, claim: Claim) -> Exchange:
+    node, server_uuid = store.node(host), claim.server.uuid
     providers = _eligible_providers(host, context, claim, node.uuid)
 
     def write(tx: HostTransaction) -> Exchange:
@@ -66,22 +57,6 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
         return list(zip_longest(addresses, (device.address for device in new)))
 
     return store.locked(host, context, node.id, write)
-
-
-def _require_replaceable(host: AgentHost, claim: Claim) -> None:
-    server = claim.server
-    if server.vm_state is VmState.RESIZED:
-        raise Conflict(f"Server {server.uuid} has an open resize or migration. Confirm or revert it first.")
-    domain = host.connection.domain_by_uuid(server.uuid)
-    if server.task_state or store.is_busy(host, server.uuid) or (domain and domain.state in RUNNING):
-        raise Conflict(f"Server {server.uuid} is running or busy. Stop it first: openstack server stop {server.uuid}")
-    with host.database.read() as conn:
-        passthrough = {device.address for device in pci_devices.of_claim(conn, claim)}
-    if others := (quarantine.problems(host).keys() - passthrough).intersection(host.functions_of(claim).values()):
-        raise Conflict(
-            f"{min(others)} serves server {server.uuid} as a vGPU or accelerator, which cannot be replaced in place."
-            " Shelve and unshelve the server, or migrate it."
-        )
 
 
 def _eligible_providers(host: AgentHost, context: RequestContext, claim: Claim, root: str) -> ProviderChoice:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from collections.abc import Mapping, Sequence
 
-from jetbridge.accelerator.ownership import Claims
 from jetbridge.compute.devices.base import Contribution
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import (
@@ -38,11 +37,6 @@ logger = logging.getLogger(__name__)
 def read_vgpu_config(host: AgentHost) -> VgpuConfig:
     """Parse the vGPU options. Raises ``InvalidLibvirtMdevConfig``."""
     return read_config(host.settings.enabled_mdev_types, host.settings.mdev_types, VgpuFacts(host.files))
-
-
-def vgpu_claims(host: AgentHost) -> Claims:
-    """Return the addresses that the options reserve for vGPUs."""
-    return {address: f"[mdev_{kind}]device_addresses" for address, kind in read_vgpu_config(host).by_address.items()}
 
 
 def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: str | None = None) -> HostVgpus:

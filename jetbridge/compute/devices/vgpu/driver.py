@@ -28,15 +28,20 @@ from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus, restore_vg
 from jetbridge.compute.holders import describe_use, holders_of
 from jetbridge.db import vgpus
 from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.mdev.choice import VgpuRequest, choose
 from jetbridge.mdev.config import TypeOptions
-from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
+from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.verdict import Selection
+from jetbridge.pci.iommu import Report, is_gpu
+from jetbridge.pci.renumber import Moves, new_address
 from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
+from jetbridge.virt.node_xml import pci_node_name
+from jetbridge.virt.vgpus import host_vgpus
 
 
 class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
@@ -45,9 +50,26 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
     noun = "vGPUs"
     independent_devices = False  # many types allow only one vGPU per guest
 
+    def configured(self, reports: Sequence[Report]) -> Mapping[str, str]:
+        types = cards.read_vgpu_config(self.host).by_address
+        return {address: f"[mdev_{name}]device_addresses" for address, name in types.items()}
+
+    def examine(self, scan: Scan) -> Scan:
+        if not self.host.settings.enabled_mdev_types:
+            return scan
+        parents = {each.address for each in host_vgpus(scan.documents or (), self.host.files).parents if each.address}
+        gpus = {report["address"] for report in scan.reports or () if is_gpu(report)}  # their VFs may appear later
+        return replace(scan, watched=scan.watched | parents | gpus)
+
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
         cards.note_cards(self.host, node, documents, starting=starting)
+
+    def renumber(self, conn: Connection, node_id: int, moves: Moves) -> None:
+        for vgpu in vgpus.of_node(conn, node_id):
+            if vgpu.address and (card := address_of(vgpu.card)):
+                new_card, parent = (pci_node_name(new_address(each, card, moves)) for each in (card, vgpu.address))
+                vgpus.save(conn, node_id, [replace(vgpu, card=new_card, parent=parent)], now=self.host.now())
 
     def providers(self, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
         return cards.contribute(self.host, node, observed)

@@ -10,9 +10,10 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute.devices import used
+from jetbridge.compute.devices.base import Background
+from jetbridge.compute.devices.pci import used
 from jetbridge.compute.devices.pci.one_time_use import after_cleaning
-from jetbridge.compute.devices.used import Functions
+from jetbridge.compute.devices.pci.used import Functions
 from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.host_use import require_unused
@@ -29,9 +30,7 @@ logger = logging.getLogger(__name__)
 NOT_WAITING = "not waiting"
 
 
-def clean_waiting(
-    host: AgentHost, background: Callable[[Callable[[], None]], None], changed: Callable[[], None]
-) -> None:
+def clean_waiting(host: AgentHost, background: Background, changed: Callable[[], None]) -> None:
     """Start the cleaner for each waiting device, unless its last cleaning failed.
 
     Call ``changed`` when a device is clean.
@@ -56,14 +55,7 @@ def clean_waiting(
             _begin(host, node.id, address, background, changed, requested=False)
 
 
-def clean(
-    host: AgentHost,
-    address: str,
-    background: Callable[[Callable[[], None]], None],
-    changed: Callable[[], None],
-    *,
-    by_hand: bool,
-) -> str:
+def clean(host: AgentHost, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
     """Run the cleaner again, or mark the device clean if ``by_hand`` is set or there is no cleaner.
 
     Return the cleaning's state, or ``NOT_WAITING``. Raises ``NotFound`` or ``Conflict``.
@@ -128,13 +120,7 @@ def _execute(host: AgentHost, address: str, mark: str) -> Outcome:
 
 
 def _begin(
-    host: AgentHost,
-    node_id: int,
-    address: str,
-    background: Callable[[Callable[[], None]], None],
-    changed: Callable[[], None],
-    *,
-    requested: bool,
+    host: AgentHost, node_id: int, address: str, background: Background, changed: Callable[[], None], *, requested: bool
 ) -> bool:
     """Start the cleaner. Return False if it is running already, or if it was not ``requested`` and is no longer due."""
     command = host.settings.pci_cleaner
