@@ -9,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from benchmarks.packing import replay
+from benchmarks.workload import generate
 from jetbridge.accelerator.profile import request_groups
 from jetbridge.config.load import load_settings
 from jetbridge.config.settings import Settings
@@ -177,3 +179,13 @@ def test_multipliers_can_send_servers_without_devices_to_device_hosts(kind: str)
 def test_a_pci_multiplier_of_zero_spreads_servers_with_devices(kind: str) -> None:
     hosts, settings = [host("h1", kind), host("h2", kind)], Settings(pci_weight_multiplier=0.0)
     assert [name for name, _ in boot(hosts, server(kind), server(kind), settings=settings)] == ["h1", "h2"]
+
+
+@pytest.mark.parametrize("model", ["alias", "pci_in_placement", "device_profile"])
+@pytest.mark.parametrize("scenario", ["fill", "churn"])
+def test_a_mixed_workload_gets_more_gpus_than_with_novas_weighers(model: str, scenario: str) -> None:
+    """The replay also fails if a host is overbooked, or if a request that fits is refused."""
+    workload = generate().thinned(40)
+    ours, novas = (replay(workload, name, scenario, seed=0) for name in (model, "nova_model"))
+    assert ours.allocated_pct > novas.allocated_pct
+    assert ours.large_refused <= novas.large_refused
