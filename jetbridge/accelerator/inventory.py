@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
+from jetbridge.model.accelerator import address_of as address_of
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device_spec import Report
 
@@ -135,14 +136,6 @@ def handle_info(address: str) -> Mapping[str, str]:
     domain, bus, slot_function = str(parsed).split(":")
     device, function = slot_function.split(".")
     return {"domain": domain, "bus": bus, "device": device, "function": function}
-
-
-def address_of(info: Mapping[str, str]) -> str | None:
-    """Return the PCI address in an attach handle's fields, or None if they hold none."""
-    try:
-        return f"{int(info['domain'], 16):04x}:{int(info['bus'], 16):02x}:{int(info['device'], 16):02x}.{int(info['function'], 16):x}"
-    except (KeyError, ValueError):
-        return None
 
 
 def identity_of(report: Report) -> str:

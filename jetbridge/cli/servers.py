@@ -50,7 +50,7 @@ def servers(
             each["task_state"],
             each.get("host"),
             each["flavor"],
-            _held(each),
+            each["held_as"],
         )
         for each in found
     ]
@@ -61,14 +61,6 @@ def _state(server: Mapping[str, Any]) -> str:
     from jetbridge.model.server import FULL_DISK
 
     return str(server["vm_state"]) + (" (host disk is full)" if server["fault"] == FULL_DISK else "")
-
-
-def _held(server: Mapping[str, Any]) -> list[str]:
-    """Return the PCI addresses and mdev UUIDs of the server's devices."""
-    return [
-        *(device["address"] for device in server["devices"]),
-        *(each["held_as"] for kind in ("vgpus", "accelerators") for each in server[kind] if each["held_as"]),
-    ]
 
 
 def xml(

@@ -10,7 +10,6 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.accelerator.ownership import check_one_owner
 from jetbridge.compute.devices.base import Discovers, Scan, having
-from jetbridge.compute.devices.pci.discovery import check_live_migratable as check_live_migratable
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.settings import Settings

@@ -14,7 +14,8 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import FilterableQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, guest_topology_from_text, host_topology_from_text, topology_to_text
-from jetbridge.db.tables import claims, compute_nodes, pci_devices, server_arqs, vgpus
+from jetbridge.db.kinds import KINDS
+from jetbridge.db.tables import claims, compute_nodes
 from jetbridge.errors import HostNotFound
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.numa.topology import GuestTopology, HostTopology
@@ -44,9 +45,7 @@ _USAGE = FilterableQuery(
     .group_by(_c.compute_node_id),
     _c.compute_node_id,
 )
-_HAS_DEVICES = sa.or_(
-    *(sa.exists().where(table.c.instance_uuid == _c.instance_uuid) for table in (pci_devices, vgpus, server_arqs))
-)
+_HAS_DEVICES = sa.or_(*(sa.exists().where(kind.owner == _c.instance_uuid) for kind in KINDS if kind.owner is not None))
 _PINNED = FilterableQuery(
     sa.select(_c.compute_node_id, sa.func.sum(_c.memory_mb)).where(_LIVE, _HAS_DEVICES).group_by(_c.compute_node_id),
     _c.compute_node_id,

@@ -7,9 +7,8 @@ from collections.abc import Mapping
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables import accelerators, attach_handles, compute_nodes, device_health, pci_devices
-from jetbridge.model.accelerator import AcceleratorCondition, AttachType
-from jetbridge.pci.device import Condition
+from jetbridge.db.kinds import KINDS
+from jetbridge.db.tables import compute_nodes, device_health
 from jetbridge.pci.health import HealthRecord
 from jetbridge.pci.problem import Problem, held_by_other_guest, problem_from_text
 
@@ -43,32 +42,12 @@ def listing(conn: Connection, node_id: int | None = None) -> list[tuple[str, str
 
 
 def held(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
-    """Return host, address and problem of the PCI devices and whole accelerators that another guest holds."""
-    node, device, handle, health = compute_nodes.c, pci_devices.c, attach_handles.c, device_health.c
-    # An unhealthy accelerator has the same condition, and ``listing`` gives its cause.
-    unhealthy = sa.exists().where(
-        health.compute_node_id == accelerators.c.compute_node_id,
-        health.address == handle.address,
-        health.problem.is_not(None),
-    )
-    functions = sa.union(
-        sa.select(device.compute_node_id, device.address).where(
-            device.condition == Condition.HELD.value, device.deleted == 0
-        ),
-        sa.select(accelerators.c.compute_node_id, handle.address)
-        .join_from(attach_handles, accelerators, accelerators.c.id == handle.accelerator_id)
-        .where(
-            handle.condition == AcceleratorCondition.HELD.value, handle.attach_type == AttachType.PCI.value, ~unhealthy
-        ),
-    ).subquery()
-    query = (
-        sa.select(node.host, functions.c.address)
-        .join_from(functions, compute_nodes, node.id == functions.c.compute_node_id)
-        .where(node.deleted == 0)
-        .order_by(node.host, functions.c.address)
-    )
-    rows = conn.execute(query if node_id is None else query.where(node.id == node_id))
-    return [(row.host, row.address, held_by_other_guest(row.address)) for row in rows]
+    """Return host, PCI address or mdev UUID, and problem of the devices that another guest holds."""
+    found = [(node, name) for kind in KINDS for node, name in kind.held(conn) if node_id in (None, node)]
+    query = sa.select(compute_nodes.c.id, compute_nodes.c.host).where(compute_nodes.c.deleted == 0)
+    hosts = dict(conn.execute(query).all()) if found else {}
+    named = sorted({(hosts[node], name) for node, name in found if node in hosts})
+    return [(host, name, held_by_other_guest(name)) for host, name in named]
 
 
 def replace(conn: Connection, node_id: int, records: Mapping[str, HealthRecord]) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import groupby
@@ -12,15 +12,17 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
-from jetbridge.db.tables import compute_nodes, instances, pci_devices
+from jetbridge.db.holdings import HOST, NODE, PCI, PORT, Device, History, with_owner
+from jetbridge.db.tables import compute_nodes, device_holdings, instances, pci_devices, virtual_interfaces
 from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from jetbridge.pci.existing import Existing, withheld_note
 from jetbridge.pci.problem import problem_from_text
+from jetbridge.pci.resource_class import resource_class_name
 from jetbridge.pci.wiring import wiring_from_text
+from jetbridge.products import product_name
 
 _t = pci_devices.c
 
@@ -117,17 +119,6 @@ def with_relatives(conn: Connection, compute_node_id: int, instance_uuid: str) -
     return [_device(row) for row in conn.execute(_WITH_RELATIVES, {"node": compute_node_id, "server": instance_uuid})]
 
 
-def of_instances(conn: Connection, instance_uuids: Collection[str]) -> dict[str, list[PciDevice]]:
-    """Return the devices of several servers, in one statement. Servers without devices are omitted."""
-    if not instance_uuids:
-        return {}
-    query = sa.select(pci_devices).where(_t.instance_uuid.in_(list(instance_uuids)), _t.deleted == 0)
-    found: dict[str, list[PciDevice]] = {}
-    for row in conn.execute(query.order_by(_t.compute_node_id, _t.address)):
-        found.setdefault(row.instance_uuid, []).append(_device(row))
-    return found
-
-
 def get(conn: Connection, compute_node_id: int, address: str) -> PciDevice | None:
     query = sa.select(pci_devices).where(_t.compute_node_id == compute_node_id, _t.address == address, _t.deleted == 0)
     row = conn.execute(query).first()
@@ -165,7 +156,7 @@ def save(
         conn.execute(pci_devices.insert(), [{"created_at": at, "deleted": 0, **_columns(device)} for device in fresh])
         stored += _read_back(conn, fresh)
     for node in {device.compute_node_id for device in devices if _may_change_owner(device, before.get(device.address))}:
-        holdings.sync_pci(conn, node, at)
+        _HISTORY.sync(conn, at, node=node)
     return stored
 
 
@@ -189,7 +180,7 @@ def forget_node(conn: Connection, compute_node_id: int, *, now: datetime | None 
         .where(_t.compute_node_id == compute_node_id, _t.deleted == 0)
         .values(_deleted_values(now or utcnow()))
     )
-    holdings.sync_pci(conn, compute_node_id, now or utcnow())
+    _HISTORY.sync(conn, now or utcnow(), node=compute_node_id)
 
 
 def _deleted_values(at: datetime) -> dict[str, Any]:
@@ -323,3 +314,22 @@ def _device(row: Row[Any]) -> PciDevice:
         wiring=wiring_from_text(row.wiring),
         stale_update=decoded(row.stale_update),
     )
+
+
+def _describe(conn: Connection, row: Any) -> Device:
+    ids = row.vendor_id, row.product_id
+    kind = PORT if row.for_port else PCI
+    return Device(kind, row.device_key, product_name(*ids), resource_class_name(row.resource_class, *ids))
+
+
+_FOR_PORT = sa.exists().where(
+    virtual_interfaces.c.instance_uuid == _t.instance_uuid, virtual_interfaces.c.request_id == _t.request_id
+)
+_HISTORY = History(
+    with_owner(pci_devices, HOST, _t.address, _t.vendor_id, _t.product_id, _t.resource_class)
+    .add_columns(_FOR_PORT.label("for_port"))
+    .where(_t.compute_node_id == NODE, _t.deleted == 0),
+    _describe,
+    device_holdings.c.host == HOST,
+    (device_holdings.c.kind == PCI) | (device_holdings.c.kind == PORT),
+)

@@ -12,7 +12,6 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.request_specs import from_json
 from jetbridge.db.tables import (
-    accelerators,
     claims,
     images,
     instance_actions,
@@ -22,7 +21,6 @@ from jetbridge.db.tables import (
     quota_reservations,
     request_specs,
     server_groups,
-    vgpu_cards,
 )
 from jetbridge.model.claim import LIVE_ROLES, Role
 from jetbridge.model.request_spec import RequestSpec
@@ -108,12 +106,6 @@ def device_kinds(conn: Connection) -> list[Pool]:
         Pool(vendor, product, None, DeviceType(dev_type), "", 0, decoded(tags), resource_class=resource_class)
         for vendor, product, dev_type, tags, resource_class in conn.execute(_KINDS)
     ]
-
-
-def other_device_classes(conn: Connection) -> set[str]:
-    """Return the resource classes of the fleet's vGPUs and accelerators."""
-    of_vgpus = {name for (text,) in conn.execute(sa.select(vgpu_cards.c.totals).distinct()) for name in decoded(text)}
-    return of_vgpus.union(conn.execute(sa.select(accelerators.c.resource_class).distinct()).scalars())
 
 
 def reservations(conn: Connection, project_id: str) -> list[tuple[str, Counter[str]]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
@@ -9,11 +10,13 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import holdings
+from jetbridge.db import request_specs
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
-from jetbridge.db.tables import server_arqs
+from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
+from jetbridge.db.tables import attach_handles, device_holdings, server_arqs
 from jetbridge.model.accelerator import ServerArq
+from jetbridge.products import product_name
 
 _t = server_arqs.c
 
@@ -53,13 +56,10 @@ def assign(conn: Connection, instance_uuid: str, claim_uuid: str) -> None:
     conn.execute(query.values(claim_uuid=claim_uuid))
 
 
-def attached_to(conn: Connection, instance_uuids: Collection[str]) -> dict[str, list[ServerArq]]:
-    """Return, by server, the requests whose device may be in the guest."""
-    found: dict[str, list[ServerArq]] = {}
+def attached_to(conn: Connection, instance_uuids: Collection[str]) -> list[ServerArq]:
+    """Return the servers' requests whose device may be in the guest."""
     conditions = _t.instance_uuid.in_(list(instance_uuids)), _t.attach_type.is_not(None)
-    for row in conn.execute(sa.select(server_arqs).where(*conditions).order_by(_t.id)):
-        found.setdefault(row.instance_uuid, []).append(_arq(row))
-    return found
+    return [_arq(row) for row in conn.execute(sa.select(server_arqs).where(*conditions).order_by(_t.id))]
 
 
 def of_host(conn: Connection, hostname: str) -> tuple[ServerArq, ...]:
@@ -113,14 +113,14 @@ def note_attached(
         )
     )
     if (server := guest_of(conn, arq_uuid)) is not None:
-        holdings.sync_accelerators(conn, server, now or utcnow())
+        _HISTORY.sync(conn, now or utcnow(), server=server)
 
 
 def note_returned(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
     """Record that the server's guest is gone and holds none of its devices. The mediated device's UUID is kept."""
     query = server_arqs.update().where(_t.instance_uuid == instance_uuid, _t.attach_type.is_not(None))
     conn.execute(query.values(attach_type=None, updated_at=now or utcnow()))
-    holdings.sync_accelerators(conn, instance_uuid, now or utcnow())
+    _HISTORY.sync(conn, now or utcnow(), server=instance_uuid)
 
 
 def guest_of(conn: Connection, arq_uuid: str) -> str | None:
@@ -136,8 +136,29 @@ def forget(conn: Connection, ids: Collection[int]) -> None:
         owners = set(conn.execute(attached).scalars())
         conn.execute(server_arqs.delete().where(_t.id.in_(list(ids))))
         for server in owners:
-            holdings.sync_accelerators(conn, server, utcnow())
+            _HISTORY.sync(conn, utcnow(), server=server)
 
 
 def _arq(row: Row[Any]) -> ServerArq:
     return from_row(ServerArq, row, attach_info=decoded(row.attach_info))
+
+
+def _describe(conn: Connection, row: Any) -> Device:
+    ids = re.search(r"\[(\w{4}):(\w{4})\]", row.identity or "")
+    model = product_name(ids[1], ids[2]) if ids else decoded(row.attach_info).get("asked_type") or row.profile
+    groups = [group for spec in request_specs.get_many(conn, [row.instance_uuid]).values() for group in spec.groups]
+    classes = (name for group in groups if group.requester_id == row.requester_id for name in group.resources)
+    return Device(ACCELERATOR, row.address or row.device_key, model, next(classes, ""))
+
+
+# The identity of a PCI function starts with its address. A mediated device has none.
+_KEY = sa.func.coalesce(sa.func.substr(_t.identity, 1, 12), _t.handle_uuid, _t.arq_uuid)
+_HISTORY = History(
+    with_owner(server_arqs, _t.hostname, _KEY, _t.identity, _t.attach_info, _t.requester_id, _t.profile)
+    .add_columns(attach_handles.c.address)
+    .outerjoin(attach_handles, attach_handles.c.uuid == _t.handle_uuid)
+    .where(_t.instance_uuid == sa.bindparam("server"), _t.attach_type.is_not(None), _t.hostname.is_not(None)),
+    _describe,
+    device_holdings.c.instance_uuid == sa.bindparam("server"),
+    device_holdings.c.kind == ACCELERATOR,
+)

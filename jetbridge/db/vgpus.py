@@ -10,11 +10,12 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import holdings
+from jetbridge.db import vgpu_cards
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, to_row
-from jetbridge.db.tables import compute_nodes, instances, vgpus
-from jetbridge.mdev.values import Kind, State, Vgpu
+from jetbridge.db.holdings import HOST, NODE, VGPU, Device, History, with_owner
+from jetbridge.db.tables import compute_nodes, device_holdings, instances, vgpus
+from jetbridge.mdev.values import Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 
 _t = vgpus.c
@@ -51,13 +52,11 @@ def of_claim(conn: Connection, claim: Claim) -> tuple[Vgpu, ...]:
     return tuple(vgpu for vgpu in of_server(conn, claim.server.uuid) if vgpu.claim_uuid == claim.uuid)
 
 
-def of_servers(conn: Connection, server_uuids: Collection[str]) -> dict[str, list[Vgpu]]:
-    """Return the vGPUs of each server that has any, in its guest's order."""
-    found: dict[str, list[Vgpu]] = {}
-    query = sa.select(vgpus).where(_t.instance_uuid.in_(list(server_uuids))).order_by(_t.id)
-    for row in conn.execute(query):
-        found.setdefault(row.instance_uuid, []).append(_vgpu(row))
-    return found
+def find(conn: Connection, condition: sa.ColumnElement[bool]) -> list[tuple[int, Vgpu]]:
+    """Return the matching vGPUs with their compute nodes, in the order of their guests."""
+    return [
+        (row.compute_node_id, _vgpu(row)) for row in conn.execute(sa.select(vgpus).where(condition).order_by(_t.id))
+    ]
 
 
 def listing(conn: Connection, host: str | None = None) -> list[ListedVgpu]:
@@ -82,7 +81,7 @@ def save(conn: Connection, compute_node_id: int, changed: Iterable[Vgpu], *, now
         updated = conn.execute(vgpus.update().where(_t.uuid == vgpu.uuid).values(updated_at=at, **values))
         if updated.rowcount == 0:
             conn.execute(vgpus.insert().values(compute_node_id=compute_node_id, created_at=at, **values))
-    holdings.sync_vgpus(conn, compute_node_id, at)
+    _HISTORY.sync(conn, at, node=compute_node_id)
 
 
 def set_state(
@@ -109,7 +108,7 @@ def release(
     delete(conn, [vgpu.uuid for vgpu in held if vgpu.state is State.REMOVED])
     query = vgpus.update().where(_t.uuid.in_([vgpu.uuid for vgpu in held]), _t.compute_node_id == compute_node_id)
     conn.execute(query.values(instance_uuid=None, claim_uuid=None, updated_at=now or utcnow()))
-    holdings.sync_vgpus(conn, compute_node_id, now or utcnow())
+    _HISTORY.sync(conn, now or utcnow(), node=compute_node_id)
     return held
 
 
@@ -121,7 +120,7 @@ def delete(conn: Connection, uuids: Collection[str]) -> None:
 def forget_node(conn: Connection, compute_node_id: int) -> None:
     """Delete the vGPUs of a removed host."""
     conn.execute(vgpus.delete().where(_t.compute_node_id == compute_node_id))
-    holdings.sync_vgpus(conn, compute_node_id, utcnow())
+    _HISTORY.sync(conn, utcnow(), node=compute_node_id)
 
 
 def _columns(vgpu: Vgpu) -> dict[str, Any]:
@@ -130,3 +129,14 @@ def _columns(vgpu: Vgpu) -> dict[str, Any]:
 
 def _vgpu(row: Row[Any]) -> Vgpu:
     return from_row(Vgpu, row, kind=Kind(row.kind), server=row.instance_uuid, state=State(row.state))
+
+
+def _describe(conn: Connection, row: Any) -> Device:
+    names = {kind.type: kind.name for card in vgpu_cards.of_node(conn, row.compute_node_id) for kind in card.types}
+    return Device(VGPU, address_of(row.card) or row.card, names.get(row.type) or row.type, row.resource_class)
+
+
+_OWNED = with_owner(vgpus, HOST, _t.uuid, _t.compute_node_id, _t.card, _t.type, _t.resource_class)
+_HISTORY = History(
+    _OWNED.where(_t.compute_node_id == NODE), _describe, device_holdings.c.host == HOST, device_holdings.c.kind == VGPU
+)

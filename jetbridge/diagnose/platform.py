@@ -6,8 +6,8 @@ import re
 
 from oslo_utils.versionutils import convert_version_to_str as dotted
 
+from jetbridge.compute.devices.pci.discovery import check_live_migratable
 from jetbridge.compute.full_disk import RESUME_BYTES
-from jetbridge.compute.inventory import check_live_migratable
 from jetbridge.diagnose.confinement import check_confinement
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe

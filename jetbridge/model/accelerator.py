@@ -157,3 +157,20 @@ class ServerArq:
     id: int = 0
     created_at: datetime | None = None
     claim_uuid: str | None = None
+
+    @property
+    def address(self) -> str | None:
+        """The assigned PCI function, or the parent of the assigned mdev."""
+        return address_of(self.attach_info)
+
+    @property
+    def mdev(self) -> str | None:
+        return self.handle_uuid if self.attach_type == AttachType.MDEV else None
+
+
+def address_of(info: Mapping[str, str]) -> str | None:
+    """Return the PCI address in an attach handle's fields, or None if they hold none."""
+    try:
+        return f"{int(info['domain'], 16):04x}:{int(info['bus'], 16):02x}:{int(info['device'], 16):02x}.{int(info['function'], 16):x}"
+    except (KeyError, ValueError):
+        return None

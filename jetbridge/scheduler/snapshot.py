@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime
 
-from jetbridge.db import aggregates, compute_nodes, device_inventories, generations, networks, pools
+from jetbridge.db import aggregates, compute_nodes, generations, kinds, networks, pools
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import Usage
 from jetbridge.db.connection import Connection
@@ -125,7 +125,7 @@ class SnapshotCache:
         guests = compute_nodes.guest_topologies(conn, which) if fitted else {}
         names = networks.by_node(conn, which)
         devices = pools.with_installed(conn, which) if self._with_pools else {}
-        inventories = device_inventories.by_node(conn, which)
+        inventories = kinds.inventories(conn, which)
         memberships = aggregates.memberships(conn, which)
         loaded = {}
         for node in compute_nodes.listing(conn, which):

@@ -15,6 +15,7 @@ from jetbridge.db import (
     holdings,
     host_space,
     inventory,
+    kinds,
     pci_devices,
     providers,
     servers,
@@ -48,7 +49,7 @@ def model_counts(hosts: Iterable[HostInventory]) -> list[dict[str, Any]]:
     counts: dict[tuple[str, str, str], dict[str, int]] = {}
     for host in hosts:
         for (kind, model, state, address), count in host.devices.items():
-            counts.setdefault((address, model, kind), dict.fromkeys(inventory.STATES, 0))[state] += count
+            counts.setdefault((address, model, kind), dict.fromkeys(kinds.STATES, 0))[state] += count
     return [
         {"address": address, "model": model, "kind": kind, "states": states}
         for (address, model, kind), states in sorted(counts.items())

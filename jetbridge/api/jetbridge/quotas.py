@@ -19,6 +19,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import quota_usage
 from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
+from jetbridge.db.kinds import inventories
 from jetbridge.errors import Invalid
 from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
@@ -90,7 +91,7 @@ def _rows(
     services: ApiServices, conn: Connection, limits: Mapping[str, int], used: Counter[str] | None
 ) -> list[dict[str, Any]]:
     kinds = quota_usage.device_kinds(conn)
-    offered = quota_usage.other_device_classes(conn).union(
+    offered = {each.resource_class for of_host in inventories(conn).values() for each in of_host}.union(
         *(demand.device_classes(kind.resource_class, kind.vendor_id, kind.product_id) for kind in kinds)
     )
     aliases: dict[str, list[str]] = {}

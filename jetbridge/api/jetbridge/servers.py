@@ -15,7 +15,7 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import pci_devices, server_arqs, spans, verdicts, vgpus
+from jetbridge.db import kinds, spans, verdicts
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Conflict
@@ -31,17 +31,13 @@ def router(services: ApiServices) -> APIRouter:
     def views(context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
         ids = [server.uuid for server in found]
         with services.database.read() as conn:
-            devices = pci_devices.of_instances(conn, ids)
-            slices = vgpus.of_servers(conn, ids)
-            arqs = server_arqs.attached_to(conn, ids)
+            devices = kinds.of_servers(conn, ids)
             failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
             reasons = visible_faults(conn, context, failed)
         return [
             server_view(
                 server,
-                devices.get(server.uuid, ()),
-                slices.get(server.uuid, ()),
-                arqs.get(server.uuid, ()),
+                devices[server.uuid],
                 reasons[server.uuid].message if server.uuid in reasons else None,
                 admin=policy.allowed(context, SHOW_HOST),
             )

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from jetbridge.accelerator.inventory import address_of
 from jetbridge.api.jetbridge import space
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.db.compute_nodes import ComputeNode, Usage
@@ -14,11 +13,8 @@ from jetbridge.db.pci_devices import ListedDevice
 from jetbridge.db.services import Service
 from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.journey.tree import Step
-from jetbridge.mdev.values import Vgpu
-from jetbridge.model.accelerator import AttachType, ServerArq
 from jetbridge.model.server import Server
 from jetbridge.model.space import Space
-from jetbridge.pci.device import PciDevice
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import MARK, RESERVED, USED
@@ -31,7 +27,12 @@ def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, An
     device, wiring = listed.device, listed.device.wiring or Wiring()
     return {
         "host": listed.host,
-        **_hardware(device),
+        "address": device.address,
+        "vendor_id": device.vendor_id,
+        "product_id": device.product_id,
+        "product_name": product_name(device.vendor_id, device.product_id),
+        "dev_type": device.dev_type.value,
+        "numa_node": device.numa_node,
         "status": device.status.value,
         "condition": device.shown_condition.value,
         "parent_addr": device.parent_addr,
@@ -75,21 +76,6 @@ def _cleaning_view(cleaning: Cleaning) -> dict[str, Any]:
         "seconds": cleaning.seconds,
         "output": cleaning.output,
         "reason": cleaning.reason,
-    }
-
-
-def owned_view(device: PciDevice) -> dict[str, Any]:
-    return {**_hardware(device), "status": device.status.value, "request_id": device.request_id}
-
-
-def _hardware(device: PciDevice) -> dict[str, Any]:
-    return {
-        "address": device.address,
-        "vendor_id": device.vendor_id,
-        "product_id": device.product_id,
-        "product_name": product_name(device.vendor_id, device.product_id),
-        "dev_type": device.dev_type.value,
-        "numa_node": device.numa_node,
     }
 
 
@@ -148,15 +134,9 @@ def host_view(
 
 
 def server_view(
-    server: Server,
-    devices: Iterable[PciDevice],
-    vgpus: Iterable[Vgpu],
-    arqs: Iterable[ServerArq],
-    fault: str | None,
-    *,
-    admin: bool,
+    server: Server, devices: Mapping[str, Sequence[Mapping[str, Any]]], fault: str | None, *, admin: bool
 ) -> dict[str, Any]:
-    """Return the view of a server with its PCI devices, vGPUs and accelerators."""
+    """Return the view of a server. ``devices`` has a field for each kind."""
     view = {
         "id": server.uuid,
         "name": server.display_name,
@@ -168,15 +148,10 @@ def server_view(
         "image_id": server.image_ref,
         "created_at": _time(server.created_at),
         "fault": fault,
-        "devices": [owned_view(device) for device in devices],
-        "vgpus": [{"uuid": vgpu.uuid, "type": vgpu.type, "held_as": vgpu.held_as} for vgpu in vgpus],
-        "accelerators": [{"arq": arq.arq_uuid, "profile": arq.profile, "held_as": _held_as(arq)} for arq in arqs],
+        **devices,
+        "held_as": [each["held_as"] for of_kind in devices.values() for each in of_kind if each["held_as"]],
     }
     return {**view, "host": server.host, "domain": server.domain_name} if admin else view
-
-
-def _held_as(arq: ServerArq) -> str | None:
-    return arq.handle_uuid if arq.attach_type == AttachType.MDEV else address_of(arq.attach_info)
 
 
 def verdict_view(stored: StoredVerdict, *, admin: bool) -> dict[str, Any]:

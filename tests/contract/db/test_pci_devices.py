@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import compute_nodes, pci_devices, pools, servers, tables
+from jetbridge.db import compute_nodes, kinds, pci_devices, pools, servers, tables
 from jetbridge.db.engine import Database
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from tests.contract.db.rows import NOW, device, new_id, node, server
@@ -153,7 +153,8 @@ def test_the_listing_names_host_and_server(database: Database, host: int) -> Non
         assert shown == [("gpu001", "0000:3b:00.0", "train"), ("gpu001", "0000:5e:00.0", None)]
         assert [row.device.address for row in pci_devices.listing(conn, status=Status.AVAILABLE)] == ["0000:5e:00.0"]
         assert pci_devices.listing(conn, host="gpu002") == []
-        assert pci_devices.of_instances(conn, [guest.uuid, "other"]).keys() == {guest.uuid}
+        shown = kinds.of_servers(conn, [guest.uuid, "other"])
+        assert (len(shown[guest.uuid]["devices"]), shown["other"]["devices"]) == (1, [])
 
 
 def test_eight_claims_at_once_take_eight_different_devices(database: Database, host: int) -> None:

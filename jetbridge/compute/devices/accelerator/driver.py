@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.accelerator.device_spec import first_match
-from jetbridge.accelerator.inventory import address_of, identity_of
+from jetbridge.accelerator.inventory import identity_of
 from jetbridge.accelerator.ownership import accelerator_claims, check_one_owner, pci_claims
 from jetbridge.compute.devices.accelerator import inventory, providers, requests
 from jetbridge.compute.devices.base import (
@@ -30,7 +30,7 @@ from jetbridge.compute.devices.functions import device_reports, function_facts
 from jetbridge.db import pci_devices, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch, InvalidConfiguration
-from jetbridge.model.accelerator import AttachType, ServerArq
+from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
@@ -97,27 +97,26 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
                 op="use",
                 reason=f"server {claim.server.uuid} has none on host {host.name}. Shelve and unshelve it to bind them again",
             )
-        recorded = {str(address_of(arq.attach_info)): arq.identity for arq in arqs if arq.identity is not None}
+        recorded = {str(arq.address): arq.identity for arq in arqs if arq.identity is not None}
         reports = device_reports(host, context, claim.server.uuid, only=recorded) if recorded else {}
         for address, identity in recorded.items():
             found = identity_of(reports[address]) if address in reports else "nothing"
             if found != identity:
                 raise DeviceIdentityMismatch(server=claim.server.uuid, recorded=identity, host=host.name, found=found)
-        if any(arq.attach_type == AttachType.MDEV for arq in arqs):
+        if any(arq.mdev for arq in arqs):
             requests.make_mdevs(host, context, claim.server)
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
         arqs = [arq for arq in self._arqs(claim) if arq.port_id is None]  # the others reach the guest as NICs
-        addresses = [address_of(arq.attach_info) for arq in arqs if not _mdev(arq)]
+        whole = [arq.address for arq in arqs if arq.address and not arq.mdev]
         return GuestDevices(
-            tuple(PciHostdev(managed=True, source=read_address(address)) for address in addresses if address),
-            tuple(MdevHostdev(uuid=uuid) for arq in arqs if (uuid := _mdev(arq))),
+            tuple(PciHostdev(managed=True, source=read_address(address)) for address in whole),
+            tuple(MdevHostdev(uuid=arq.mdev) for arq in arqs if arq.mdev),
             facts=function_facts(self.host, context, claim, self.functions(claim)),
         )
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
-        located = ((arq, address_of(arq.attach_info)) for arq in self._arqs(claim))
-        return {_mdev(arq) or address: address for arq, address in located if address}
+        return {arq.mdev or arq.address: arq.address for arq in self._arqs(claim) if arq.address}
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
@@ -163,7 +162,3 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
 
     def _arqs(self, claim: Claim) -> list[ServerArq]:
         return [arq for arq in self.host.bindings.of_server(claim.server.uuid) if arq.claim_uuid == claim.uuid]
-
-
-def _mdev(arq: ServerArq) -> str | None:
-    return arq.handle_uuid if arq.attach_type == AttachType.MDEV else None

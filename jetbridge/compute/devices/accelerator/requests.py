@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.accelerator.client import BoundArq
-from jetbridge.accelerator.inventory import address_of, identity_of
+from jetbridge.accelerator.inventory import identity_of
 from jetbridge.accelerator.ports import binding_profile
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.compute import store
@@ -25,7 +25,7 @@ from jetbridge.errors import (
     JetbridgeError,
     PlacementOutdated,
 )
-from jetbridge.model.accelerator import ArqState, AttachType, ServerArq
+from jetbridge.model.accelerator import ArqState, AttachType, ServerArq, address_of
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.pci.port import ACCELERATOR_VNICS
@@ -242,7 +242,7 @@ def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None
             raise BuildAborted(
                 server=server.uuid, reason=f"host {host.name} has no mediated device {row.handle_uuid}, which was bound"
             )
-        parent = pci_node_name(str(address_of(row.attach_info)))
+        parent = pci_node_name(str(row.address))
         with host.hypervisor_span(context, "create_mdev", server.uuid, parent=parent, uuid=row.handle_uuid):
             host.connection.create_mdev(mdev_xml(row.handle_uuid, parent, row.attach_info.get("asked_type", "")))
 

@@ -17,7 +17,10 @@ const STATES = /** @type {DeviceState[]} */ (Object.keys(TONES));
 const MAX_CELLS = 32;
 
 /** @type {Record<string, string>} */
-export const KINDS = { pci: "Passthrough", port: "SR-IOV port", vgpu: "vGPU", accelerator: "Cyborg" };
+const KINDS = { pci: "Passthrough", port: "SR-IOV port", vgpu: "vGPU", accelerator: "Cyborg" };
+
+/** @param {string} kind */
+export const kindName = (kind) => KINDS[kind] ?? kind;
 
 /** @param {Counted} counted */
 export const total = (counted) => sum(Object.values(counted.states));

@@ -1,6 +1,6 @@
 // One device: its properties, and the servers that have held it.
 
-import { deviceBadge, KINDS } from "../components/devices.js";
+import { deviceBadge, kindName } from "../components/devices.js";
 import { dialog, field } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import {
@@ -112,7 +112,7 @@ function properties(host, device) {
   const together = device.companion_of ? [device.companion_of] : (device.companions ?? []);
   const sibling = (/** @type {string} */ address) => link(mono(address), ["hosts", host.host, "devices", address]);
   return facts({
-    "Assigned as": KINDS[device.kind],
+    "Assigned as": kindName(device.kind),
     Status: device.status,
     Condition: device.condition,
     "PCI ID": device.vendor_id && mono(`${device.vendor_id}:${device.product_id}`),

@@ -1,6 +1,6 @@
 // The fleet at a glance. Members see only the capacity.
 
-import { gauge, hostBadge, KINDS, legend, meter, total } from "../components/devices.js";
+import { gauge, hostBadge, kindName, legend, meter, total } from "../components/devices.js";
 import { capacityCard, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
@@ -117,7 +117,7 @@ function modelList(models) {
         h(
           "div",
           "spread",
-          h("span", "row", h("strong", "", link(each.model, ["fleet"], { model: each.model })), tag(KINDS[each.kind])),
+          h("span", "row", h("strong", "", link(each.model, ["fleet"], { model: each.model })), tag(kindName(each.kind))),
           hint(h("b", "", each.states.free), " of ", total(each), " free"),
         ),
         gauge(each),

@@ -1,6 +1,6 @@
 // One host: its NUMA nodes, PCIe switches and devices.
 
-import { deviceBadge, gauge, hostBadge, KINDS, meter, statesOf, TONES, total } from "../components/devices.js";
+import { deviceBadge, gauge, hostBadge, kindName, meter, statesOf, TONES, total } from "../components/devices.js";
 import { icon } from "../components/icons.js";
 import { live, refreshAll } from "../components/live.js";
 import { card, code, empty, heading, hint, link, mono, notice, stat, tag } from "../components/ui.js";
@@ -142,7 +142,7 @@ function tile(host, device) {
     h(
       "div",
       "row tight",
-      device.kind !== "pci" && tag(KINDS[device.kind]),
+      device.kind !== "pci" && tag(kindName(device.kind)),
       device.parent_addr && tag(`VF of ${device.parent_addr}`),
       device.iommu_group && tag(`IOMMU group ${device.iommu_group}`),
       device.companion_of && tag(`Goes with ${device.companion_of}`),

@@ -1,6 +1,6 @@
 // One server: details, devices, scheduling decisions, events, console log and XML.
 
-import { KINDS } from "../components/devices.js";
+import { kindName } from "../components/devices.js";
 import { live, refreshAll } from "../components/live.js";
 import {
   badge,
@@ -123,7 +123,7 @@ function overview(server, signal) {
             ["Model", "Assigned as", "Address or UUID", "Since"],
             held.map((each) => [
               h("strong", "", each.host ? link(each.model, ["hosts", each.host, "devices", each.address]) : each.model),
-              KINDS[each.kind],
+              kindName(each.kind),
               mono(each.device_key),
               time(each.started_at),
             ]),

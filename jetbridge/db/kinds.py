@@ -1,0 +1,277 @@
+"""The queries that each device kind answers for the scheduler, the API and the metrics. ``KINDS`` lists the kinds."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
+from datetime import datetime
+from functools import cache, lru_cache
+from typing import Any, ClassVar, NamedTuple
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db import accelerators, nvlink, pci_devices, server_arqs, tables, vgpu_cards, vgpus
+from jetbridge.db.batches import FilterableQuery
+from jetbridge.db.codec import decoded
+from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
+from jetbridge.mdev.config import DEFAULT_CLASS
+from jetbridge.mdev.values import State
+from jetbridge.model.accelerator import AcceleratorCondition, AttachType
+from jetbridge.model.host_state import NO_INSTANCES, DeviceInventory
+from jetbridge.model.request_group import OWNER_TRAIT
+from jetbridge.pci.device import OWNED, Condition
+from jetbridge.pci.problem import DISABLED, problem_from_text
+from jetbridge.products import product_name
+
+FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
+"""Blocked: a related function is in use. Offline: the device or its host is disabled, or the host is down."""
+
+_n, _p, _health = tables.compute_nodes.c, tables.placement_providers.c, tables.device_health.c
+_d, _c, _v = tables.pci_devices.c, tables.vgpu_cards.c, tables.vgpus.c
+_a, _h, _r = tables.accelerators.c, tables.attach_handles.c, tables.server_arqs.c
+
+
+class DeviceGroup(NamedTuple):
+    """``address`` is empty in counts of the whole fleet."""
+
+    kind: str
+    model: str
+    state: str
+    address: str = ""
+
+
+class DeviceKind:
+    """The stored side of a device kind. A kind overrides the queries that apply to it."""
+
+    field: ClassVar[str | None] = None
+    """The field of the API's server view that lists ``of_servers``."""
+    owner: ClassVar[sa.Column[str] | None] = None
+    """The column that names a device's server, if the device pins the server's memory."""
+    in_use: ClassVar[sa.ColumnElement[bool]] = sa.false()
+    """Whether the host of the enclosing ``compute_nodes`` query has rows that its agent must reconcile."""
+
+    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterable[tuple[str, dict[str, Any]]]:
+        """Return each device of the servers as its server and its JSON. ``held_as`` is its name in domain XML."""
+        return ()
+
+    def counts(self, conn: Connection, only: int | None) -> Iterable[tuple[int, DeviceGroup, int]]:
+        """Count the devices by compute node, model and state. With ``only``, count those of that node by address."""
+        return ()
+
+    def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterable[tuple[int, DeviceInventory]]:
+        """Return the free and total devices of each card, by compute node, for the scheduler."""
+        return ()
+
+    def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
+        """Return the compute node and the PCI address or mdev UUID of the devices that another guest holds."""
+        return ()
+
+    def forget(self, conn: Connection, node_id: int, now: datetime) -> None:
+        """Delete the rows of a removed host."""
+
+
+_HELD_BACK = sa.case((_health.problem.contains(f'"{DISABLED}"'), OFFLINE), else_=FAULTY)
+
+
+def _problem_of(node: sa.Column[int], address: sa.Column[str]) -> sa.ColumnElement[bool]:
+    return sa.and_(_health.compute_node_id == node, _health.address == address, _health.problem.is_not(None))
+
+
+def _count(conn: Connection, kind: str, rows: sa.Subquery, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
+    """Implement ``counts`` for rows that are PCI functions."""
+    named, columns = cache(product_name), (rows.c.compute_node_id, rows.c.vendor_id, rows.c.product_id, rows.c.state)
+    query = sa.select(sa.func.count(), *columns).group_by(*columns)
+    if only is not None:
+        query = query.add_columns(rows.c.address).group_by(rows.c.address).where(rows.c.compute_node_id == only)
+    for count, node, vendor, product, *rest in conn.execute(query):
+        yield node, DeviceGroup(kind, named(vendor, product), *rest), count
+
+
+class _Pci(DeviceKind):
+    """The scheduler reads its pools instead of ``inventories``."""
+
+    _STATE = sa.case(
+        (_d.instance_uuid.is_not(None), USED),
+        (sa.or_(_d.condition == "cleaning", pci_devices.RESERVED_UNTIL_CLEANED), CLEANING),
+        (_d.condition == "disabled", OFFLINE),
+        (_d.condition.not_in(("ok", "accelerator")), FAULTY),
+        (sa.or_(_d.status != "available", _d.condition == "accelerator"), BLOCKED),
+        else_=FREE,
+    ).label("state")
+    _STATES = sa.select(_d.compute_node_id, _d.address, _d.vendor_id, _d.product_id, _STATE).where(_d.deleted == 0)
+    _HELD = _d.condition == Condition.HELD.value
+
+    field, owner = "devices", _d.instance_uuid
+    in_use = sa.exists().where(
+        _d.compute_node_id == _n.id, _d.deleted == 0, _d.status.in_(sorted(each.value for each in OWNED)) | _HELD
+    )
+
+    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
+        shown = _d.address, _d.vendor_id, _d.product_id, _d.dev_type, _d.numa_node, _d.status, _d.request_id
+        query = sa.select(_d.instance_uuid, *shown).where(_d.instance_uuid.in_(uuids), _d.deleted == 0)
+        for row in conn.execute(query.order_by(_d.compute_node_id, _d.address)):
+            view = {
+                **row._asdict(),
+                "product_name": product_name(row.vendor_id, row.product_id),
+                "held_as": row.address,
+            }
+            yield view.pop("instance_uuid"), view
+
+    def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
+        return _count(conn, PCI, self._STATES.subquery(), only)
+
+    def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
+        return conn.execute(sa.select(_d.compute_node_id, _d.address).where(self._HELD, _d.deleted == 0))
+
+    def forget(self, conn: Connection, node_id: int, now: datetime) -> None:
+        nvlink.forget(conn, node_id)
+        pci_devices.forget_node(conn, node_id, now=now)
+
+
+class _Vgpu(DeviceKind):
+    _CARDS = FilterableQuery(
+        sa.select(tables.vgpu_cards, _p.uuid, _health.ids, _health.problem, _HELD_BACK.label("state"))
+        .join_from(tables.vgpu_cards, tables.compute_nodes, _n.id == _c.compute_node_id)
+        .outerjoin(
+            tables.placement_providers,
+            (_p.compute_node_id == _n.id) & (_p.name == _n.hypervisor_hostname + "_" + _c.name),
+        )
+        .outerjoin(tables.device_health, _problem_of(_c.compute_node_id, _c.address))
+        .order_by(_c.compute_node_id, _c.name),
+        _c.compute_node_id,
+    )
+    _KEY = _v.compute_node_id, _v.card, _v.type, _v.resource_class
+    _USED = FilterableQuery(
+        sa.select(*_KEY, sa.func.count()).where(_v.instance_uuid.is_not(None)).group_by(*_KEY), _v.compute_node_id
+    )
+    _TRAITS = frozenset({OWNER_TRAIT})
+
+    field, owner = "vgpus", _v.instance_uuid
+    in_use = sa.exists().where(_v.compute_node_id == _n.id)
+
+    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
+        for _, each in vgpus.find(conn, _v.instance_uuid.in_(uuids)):
+            yield str(each.server), {"uuid": each.uuid, "type": each.type, "held_as": each.held_as}
+
+    def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
+        nodes, parsed, in_use = None if only is None else [only], cache(decoded), Counter[tuple[int, str, str]]()
+        for node, name, kind, _, count in self._USED.rows(conn, nodes):
+            in_use[node, name, kind] += count
+        for card in self._CARDS.rows(conn, nodes):
+            node, place = card.compute_node_id, "" if only is None else card.address or card.name
+            if card.ids:  # an unhealthy card offers no vGPUs, so the card itself is counted
+                yield node, DeviceGroup(VGPU, product_name(*card.ids.split(":")), card.state, place), 1
+            for each in parsed(card.types):
+                used = in_use[node, card.name, each["type"]]
+                group = DeviceGroup(VGPU, each["name"] or each["type"], USED, place)
+                yield node, group, used
+                yield node, group._replace(state=FREE), (each["total"] or 0) - used
+
+    def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterator[tuple[int, DeviceInventory]]:
+        cards, used = self._CARDS.rows(conn, nodes), Counter[tuple[int, str, str]]()
+        for node, name, _, resource_class, count in self._USED.rows(conn, nodes) if cards else ():
+            used[node, name, resource_class] += count
+        for card in cards:
+            node, totals, problem = card.compute_node_id, decoded(card.totals), problem_from_text(card.problem)
+            withheld = problem.condition if problem else None
+            if not totals and (problem or card.functions):
+                # Keep an empty inventory, so that a refusal can say what is wrong with the card.
+                types = decoded(card.types)
+                totals = {each["resource_class"]: 0 for each in types if each["resource_class"]}
+                if not totals and (problem or not types):
+                    totals = {DEFAULT_CLASS: 0}
+                withheld = withheld or NO_INSTANCES
+            for name, total in totals.items():
+                free = 0 if withheld else max(total - used[node, card.name, name], 0)
+                yield node, DeviceInventory(VGPU, card.name, name, free, total, self._TRAITS, card.uuid, withheld)
+
+    def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
+        return [(node, each.held_as) for node, each in vgpus.find(conn, _v.state == State.HELD.value)]
+
+    def forget(self, conn: Connection, node_id: int, now: datetime) -> None:
+        vgpus.forget_node(conn, node_id)
+        vgpu_cards.replace(conn, node_id, ())
+
+
+class _Accelerator(DeviceKind):
+    _STATE = sa.case(
+        (_h.arq_uuid.is_not(None), USED),
+        (_h.condition == "cleaning", CLEANING),
+        (_h.condition != "ok", _HELD_BACK),
+        (sa.not_(_a.enabled), OFFLINE),
+        else_=FREE,
+    ).label("state")
+    _STATES = (
+        sa.select(_a.compute_node_id, _h.address, _a.vendor_id, _a.product_id, _STATE)
+        .join_from(tables.accelerators, tables.attach_handles, _h.accelerator_id == _a.id)
+        .outerjoin(tables.device_health, _problem_of(_a.compute_node_id, _h.address))
+    )
+    # A handle that is bound for a build counts as used only from the claim on. Until then, the scheduler counts the
+    # server as pending, and would count its devices twice.
+    _UNCLAIMED = sa.exists().where(_r.arq_uuid == _h.arq_uuid, _r.claim_uuid.is_(None))
+    _ALL = sa.select(sa.func.count()).where(_h.accelerator_id == _a.id)
+    _FREE = _ALL.where(_h.condition == AcceleratorCondition.OK.value, _h.arq_uuid.is_(None) | _UNCLAIMED)
+    _CARDS = FilterableQuery(
+        sa.select(_a.compute_node_id, _a.address, _a.resource_class, _a.traits, _a.rp_uuid, _a.enabled)
+        .add_columns(_FREE.scalar_subquery(), _ALL.scalar_subquery())
+        .order_by(_a.compute_node_id, _a.address),
+        _a.compute_node_id,
+    )
+
+    field, owner = "accelerators", _r.instance_uuid
+    in_use = sa.exists().where(_r.hostname == _n.hypervisor_hostname)
+
+    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
+        for arq in server_arqs.attached_to(conn, uuids):
+            yield arq.instance_uuid, {"arq": arq.arq_uuid, "profile": arq.profile, "held_as": arq.mdev or arq.address}
+
+    def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
+        return _count(conn, ACCELERATOR, self._STATES.subquery(), only)
+
+    def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterator[tuple[int, DeviceInventory]]:
+        for node, address, name, traits, provider, enabled, free, total in self._CARDS.rows(conn, nodes):
+            free, withheld = (free, None) if enabled else (0, "disabled")
+            yield node, DeviceInventory(ACCELERATOR, address, name, free, total, _traits(traits), provider, withheld)
+
+    def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
+        name = sa.case((_h.attach_type == AttachType.MDEV.value, _h.uuid), else_=_h.address)
+        # An unhealthy accelerator has the same condition, and its health record gives the cause.
+        query = self._STATES.where(_h.condition == AcceleratorCondition.HELD.value, _health.problem.is_(None))
+        return conn.execute(query.with_only_columns(_a.compute_node_id, name))
+
+    def forget(self, conn: Connection, node_id: int, now: datetime) -> None:
+        accelerators.remove_host(conn, node_id)
+
+
+@lru_cache(maxsize=256)
+def _traits(text: str) -> frozenset[str]:
+    return frozenset(decoded(text))
+
+
+class _Port(DeviceKind):
+    """The function of an SR-IOV port belongs to another kind."""
+
+    in_use = sa.exists().where(tables.virtual_interfaces.c.host == _n.host)
+
+
+KINDS = (_Pci(), _Vgpu(), _Accelerator(), _Port())
+
+
+def inventories(conn: Connection, nodes: Collection[int] | None = None) -> dict[int, tuple[DeviceInventory, ...]]:
+    """Return the inventories of the given compute nodes, or of all. Nodes without any are omitted."""
+    found: dict[int, list[DeviceInventory]] = {}
+    for kind in KINDS:
+        for node, inventory in kind.inventories(conn, nodes):
+            found.setdefault(node, []).append(inventory)
+    return {node: tuple(each) for node, each in found.items()}
+
+
+def of_servers(conn: Connection, uuids: Collection[str]) -> dict[str, dict[str, list[dict[str, Any]]]]:
+    """Return the JSON of each server's devices, by the field of their kind."""
+    shown = {kind.field: kind for kind in KINDS if kind.field}
+    found: dict[str, dict[str, list[dict[str, Any]]]] = {uuid: {field: [] for field in shown} for uuid in uuids}
+    for field, kind in shown.items():
+        for uuid, device in kind.of_servers(conn, uuids):
+            found[uuid][field].append(device)
+    return found
