@@ -1,4 +1,4 @@
-"""Parses a host's device_spec for each use, because the result depends on its interfaces."""
+"""Parses a host's device_spec at each inventory, because the result depends on its interfaces."""
 
 from __future__ import annotations
 
@@ -27,10 +27,11 @@ class SpecReader:
         return self._last
 
     def current(self) -> tuple[DeviceSpec, ...]:
-        """Parse the lines, or return the last valid result if parsing fails.
+        """Return the last inventory's result without reading the host, which a transaction must not do."""
+        return self.read() if self._last is None else self._last
 
-        For operations that must continue when a line becomes invalid, for example because its interface was removed.
-        """
+    def refresh(self) -> tuple[DeviceSpec, ...]:
+        """Parse the lines, or return the last valid result if a line became invalid, as when its interface is gone."""
         try:
             return self.read()
         except JetbridgeError as error:

@@ -55,39 +55,43 @@ class Cleaner:
         if self.helper is not None:
             return Outcome(**self.helper.call("clean_device", cancel, address=address, mark=mark))
         assert self.command is not None
-        return _run(self.command, address, self.timeout, mark, cancel)
+        began = time.monotonic()
+        # Use a file: a pipe would stay open as long as any daemon that the command started.
+        with tempfile.TemporaryFile() as output:
+            try:
+                process = subprocess.Popen(
+                    [*shlex.split(self.command), address],
+                    stdin=subprocess.DEVNULL,
+                    stdout=output,
+                    stderr=subprocess.STDOUT,
+                    env={**os.environ, MARK: mark},
+                    start_new_session=True,
+                )
+            except (OSError, ValueError) as error:
+                return Outcome(
+                    None, time.monotonic() - began, "", f"the cleaner {self.command!r} can't be run: {error}"
+                )
+            cut = False
+            if _wait_for_exit(process, self.timeout, cancel):
+                reason = (
+                    None if process.returncode == 0 else f"the cleaner ended with {_describe_exit(process.returncode)}"
+                )
+            else:
+                cut = cancel.is_set()
+                with contextlib.suppress(ProcessLookupError):
+                    os.killpg(process.pid, signal.SIGKILL)
+                self.kill(mark)
+                process.wait()
+                reason = "the service stops" if cut else f"the cleaner timed out after {self.timeout:g} s"
+            return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
 
     def kill(self, mark: str) -> None:
         """Kill every process that has this mark in its environment."""
-        _kill_marked(mark)
-
-
-def _run(command: str, address: str, timeout: float, mark: str, stopping: threading.Event) -> Outcome:
-    began = time.monotonic()
-    # Use a file: a pipe would stay open as long as any daemon that the command started.
-    with tempfile.TemporaryFile() as output:
-        try:
-            process = subprocess.Popen(
-                [*shlex.split(command), address],
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=subprocess.STDOUT,
-                env={**os.environ, MARK: mark},
-                start_new_session=True,
-            )
-        except (OSError, ValueError) as error:
-            return Outcome(None, time.monotonic() - began, "", f"the cleaner {command!r} can't be run: {error}")
-        cut = False
-        if _wait_for_exit(process, timeout, stopping):
-            reason = None if process.returncode == 0 else f"the cleaner ended with {_describe_exit(process.returncode)}"
-        else:
-            cut = stopping.is_set()
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
-            _kill_marked(mark)
-            process.wait()
-            reason = "the service stops" if cut else f"the cleaner timed out after {timeout:g} s"
-        return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
+        wanted = f"{MARK}={mark}".encode()
+        for folder in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if wanted in (folder / "environ").read_bytes().split(b"\0"):
+                    os.kill(int(folder.name), signal.SIGKILL)
 
 
 def _wait_for_exit(process: subprocess.Popen[bytes], timeout: float, stopping: threading.Event) -> bool:
@@ -118,11 +122,3 @@ def _tail(output: BinaryIO) -> str:
     text = output.read().decode(errors="replace").replace("\x00", "\N{REPLACEMENT CHARACTER}")
     lines = text.splitlines()
     return "\n".join(lines[-LAST_LINES:])[-MAX_OUTPUT_LENGTH:]
-
-
-def _kill_marked(mark: str) -> None:
-    wanted = f"{MARK}={mark}".encode()
-    for folder in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            if wanted in (folder / "environ").read_bytes().split(b"\0"):
-                os.kill(int(folder.name), signal.SIGKILL)

@@ -94,15 +94,12 @@ class HypervisorConnection(Protocol):
 
     def domain_capabilities(self, virt_type: str | None = None) -> str | None:
         """Return the domain capabilities XML, or None if the driver has none, like libvirt's test driver."""
-        ...
 
     def guest_cpu_features(self, virt_type: str) -> Sequence[str]:
         """Return the CPU features that guests can use. Empty if only the capabilities document lists them."""
-        ...
 
     def node_devices(self) -> Sequence[str]:
         """Return the XML of every node device, including dead functions. Raise ``ProbeFailed`` rather than omit any."""
-        ...
 
     def networks(self) -> Sequence[NetworkInfo]: ...
 
@@ -113,11 +110,9 @@ class HypervisorConnection(Protocol):
 
     def shutdown_domain(self, name: str) -> None:
         """Ask the guest to power off, without waiting for it."""
-        ...
 
     def destroy_domain(self, name: str) -> None:
         """Force the domain off. It is not an error if it is not running."""
-        ...
 
     def reboot_domain(self, name: str) -> None: ...
 
@@ -127,11 +122,9 @@ class HypervisorConnection(Protocol):
 
     def undefine_domain(self, name: str, *, nvram: bool = False, keep_nvram: bool = False) -> None:
         """Also delete the domain's TPM state. A UEFI guest needs one of the flags. A missing domain is no error."""
-        ...
 
     def domains(self) -> Sequence[DomainInfo]:
         """Return every defined or running domain, including foreign ones."""
-        ...
 
     def domain_by_uuid(self, uuid: str) -> DomainInfo | None: ...
 
@@ -139,35 +132,28 @@ class HypervisorConnection(Protocol):
 
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         """Return the live XML, or with ``defined`` the persistent definition. Raises ``DomainNotFound``."""
-        ...
 
     def domain_snapshots(self, name: str) -> Mapping[str, str]:
         """Return the XML of each libvirt snapshot by name. Jetbridge creates none. Raises ``DomainNotFound``."""
-        ...
 
     def attach_device(self, domain: str, xml: str) -> None:
         """Add a device to the persistent definition, and to the guest if it is running."""
-        ...
 
     def detach_device(self, domain: str, xml: str, *, defined: bool = False) -> None:
         """Unplug a device from a running guest. The guest may refuse, so check ``domain_xml`` afterwards.
 
         With ``defined``, or if the domain is stopped, remove the device from the persistent definition instead.
         """
-        ...
 
     # --- mediated devices ---
     def create_mdev(self, xml: str) -> str:
         """Define and start an mdev, enable its autostart, and return its node device name."""
-        ...
 
     def start_mdev(self, name: str) -> None:
         """Start a defined mdev."""
-        ...
 
     def destroy_mdev(self, name: str) -> None:
         """Stop and undefine an mdev, if it exists."""
-        ...
 
     # --- files that belong to a guest ---
     @property
@@ -183,20 +169,16 @@ class HypervisorConnection(Protocol):
 
     def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> HostPath:
         """Create a drive labelled config-2. ``files`` maps paths on the drive to their content."""
-        ...
 
     def delete_guest_files(self, domain: str) -> None:
         """Delete the guest's folder, with its disks and console log, if it exists."""
-        ...
 
     def console_log(self, domain: str) -> bytes:
         """Return the guest's serial console output so far, which may be empty."""
-        ...
 
     # --- events ---
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
         """``listener`` is called from another thread and must be quick."""
-        ...
 
 
 class HostFiles(Protocol):
@@ -204,26 +186,20 @@ class HostFiles(Protocol):
 
     def read_text(self, path: str) -> str | None:
         """Return the file's text, or None if it is missing or unreadable."""
-        ...
 
     def read_bytes(self, path: str, size: int) -> bytes | None:
         """Return the first ``size`` bytes, or None if the file cannot be read."""
-        ...
 
     def list_dir(self, path: str) -> Sequence[str]:
         """Return the folder's entries, or none if it does not exist."""
-        ...
 
     def read_link(self, path: str) -> str | None: ...
 
     def device_users(self, paths: Sequence[str]) -> DeviceUsers:
         """Return the users of these files in /dev. Raises ``HypervisorError`` if the helper fails."""
-        ...
 
     def denials(self) -> Sequence[Denial] | None:
         """Return the files that AppArmor denied to guests, or None if the logs cannot be read."""
-        ...
 
     def write_text(self, path: str, text: str) -> None:
         """Log the write, then perform it. Raises ``HypervisorError``."""
-        ...

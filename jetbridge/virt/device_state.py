@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
+from contextlib import suppress
 
+from jetbridge.errors import InvalidNodeDevice
 from jetbridge.pci.health import DeviceState
 from jetbridge.pci.iommu import Report
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.sysfs_documents import pci_documents
 from jetbridge.virt.vgpus import NO_TYPE, type_file
 
 _FATAL_TOTAL = re.compile(r"^TOTAL_ERR_FATAL\s+([0-9]+)", re.MULTILINE)
@@ -30,3 +35,26 @@ def device_state(report: Report, files: HostFiles) -> DeviceState:
 def responds(address: str, files: HostFiles) -> bool:
     """Return False if the whole header reads as all ones. The id registers alone do so on a healthy VF."""
     return files.read_bytes(f"{PCI_DEVICES}/{address}/config", _HEADER_BYTES) != b"\xff" * _HEADER_BYTES
+
+
+class DeadFunctions:
+    """Describes the functions that libvirt omits because their header reads as all ones.
+
+    The kernel keeps their ids, driver and IOMMU group in sysfs. They are remembered, because libvirt does not list a
+    function that recovers until the daemon restarts.
+    """
+
+    def __init__(self, files: HostFiles) -> None:
+        self._files = files
+        self._omitted: frozenset[str] = frozenset()
+
+    def added_to(self, documents: Sequence[str]) -> Sequence[str]:
+        """Add a document for each dead function. A listing that lacks other functions stays incomplete."""
+        missing = set(self._files.list_dir(PCI_DEVICES))
+        for document in documents:
+            with suppress(InvalidNodeDevice):  # the caller's own parsing reports it
+                if pci := parse_node_device(document).pci:
+                    missing.discard(pci.address)
+        dead = frozenset(each for each in missing if each in self._omitted or not responds(each, self._files))
+        self._omitted = dead
+        return (*documents, *pci_documents(self._files, only=dead)) if dead and documents else documents

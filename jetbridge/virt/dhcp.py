@@ -49,10 +49,8 @@ class Dhcp(Protocol):
 
     def subnet(self, network: str) -> Subnet | None:
         """Return None if there is no such libvirt network, or if it does not serve IPv4 addresses."""
-        ...
 
     def reserve(self, network: str, mac: str, address: str) -> None: ...
 
     def release(self, network: str, mac: str) -> None:
         """Remove the NIC's reservation and lease, if it has them."""
-        ...

@@ -21,7 +21,7 @@ from jetbridge.virt.connection import (
     HypervisorVersion,
     NetworkInfo,
 )
-from jetbridge.virt.dead_functions import DeadFunctions
+from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, closed_folder
 from jetbridge.virt.helper import Helper, regain_access

@@ -14,7 +14,7 @@ from jetbridge.model.fleet import FleetHost
 from jetbridge.pci.iommu import is_vfio
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
-from jetbridge.virt.dead_functions import DeadFunctions
+from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
 from jetbridge.virt.simulated import mdevs

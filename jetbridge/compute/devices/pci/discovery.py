@@ -72,7 +72,7 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     reports = {row["address"]: row for row in scan.reports or ()}
     fabric, nodes = partitions.read_fabric(host, reports), nearest_cpu_nodes(host.connection.capabilities())
     reports = {address: _located(report, fabric.groups, nodes) for address, report in reports.items()}
-    allowed = allowed_by(host.specs.current(), reports)
+    allowed = allowed_by(host.specs.refresh(), reports)
     watched = (allowed.keys() | scan.watched) & reports.keys()
     watched |= {reports[address].get("parent_addr", address) for address in watched} & reports.keys()
     states = {address: device_state(reports[address], host.files) for address in sorted(watched)}

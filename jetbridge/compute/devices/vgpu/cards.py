@@ -47,13 +47,13 @@ def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: s
     return host_vgpus(documents, host.files)
 
 
-def current_shares(host: AgentHost, conn: Connection, node_id: int, discovered: HostVgpus) -> tuple[Share, ...]:
+def current_shares(config: VgpuConfig, conn: Connection, node_id: int, discovered: HostVgpus) -> tuple[Share, ...]:
     """Return each card's capacity, from the scan and the database."""
     excluded = {device.address for device in pci_devices.of_host(conn, node_id)}
     excluded |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
     excluded |= device_health.problems(conn, node_id).keys()
     excluded |= {use.parent_addr or use.address for use in used_devices.of_node(conn, node_id).values()}
-    return shares(read_vgpu_config(host), discovered, vgpus.of_node(conn, node_id), excluded)
+    return shares(config, discovered, vgpus.of_node(conn, node_id), excluded)
 
 
 def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
@@ -76,7 +76,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
     discovered = host_vgpus(documents, host.files)
     with host.database.read() as conn:
         stored = vgpu_cards.of_node(conn, node.id)
-        wanted = _cards(host, conn, node.id, discovered, documents)
+        wanted = _cards(config, conn, node.id, discovered, documents)
     if starting:
         _warn_of_unused_options(host, config, wanted, discovered)
     if stored == wanted:
@@ -84,7 +84,7 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, node.id)
-        vgpu_cards.replace(conn, node.id, _cards(host, conn, node.id, discovered, documents))
+        vgpu_cards.replace(conn, node.id, _cards(config, conn, node.id, discovered, documents))
 
     host.database.write(write)
     for card in wanted:
@@ -94,12 +94,12 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
 
 
 def _cards(
-    host: AgentHost, conn: Connection, node_id: int, discovered: HostVgpus, documents: Sequence[str]
+    config: VgpuConfig, conn: Connection, node_id: int, discovered: HostVgpus, documents: Sequence[str]
 ) -> tuple[Card, ...]:
-    recorded, enabled = vgpus.of_node(conn, node_id), host.settings.enabled_mdev_types
+    recorded, enabled = vgpus.of_node(conn, node_id), config.types
     if not (discovered.parents or recorded or enabled):
         return ()
-    cards = cards_of(discovered, current_shares(host, conn, node_id, discovered), recorded)
+    cards = cards_of(discovered, current_shares(config, conn, node_id, discovered), recorded)
     present = {parse_node_device(document).name for document in documents} if enabled else set()
     return with_history(
         cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(discovered, recorded)}

@@ -31,7 +31,7 @@ from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.mdev.choice import VgpuRequest, choose
-from jetbridge.mdev.config import TypeOptions
+from jetbridge.mdev.config import TypeOptions, VgpuConfig
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -78,10 +78,17 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
         wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
         if not wanted:
             return self.reserve
-        return partial(self._reserve, wanted, cards.read_vgpus(self.host, context, claim.server.uuid))
+        discovered = cards.read_vgpus(self.host, context, claim.server.uuid)
+        return partial(self._reserve, wanted, cards.read_vgpu_config(self.host), discovered)
 
     def _reserve(
-        self, wanted: Sequence[VgpuRequest], discovered: HostVgpus, tx: HostTransaction, claim: Claim, fit: Fit
+        self,
+        wanted: Sequence[VgpuRequest],
+        config: VgpuConfig,
+        discovered: HostVgpus,
+        tx: HostTransaction,
+        claim: Claim,
+        fit: Fit,
     ) -> None:
         host, node_id = self.host, claim.compute_node_id
         reserved: list[Vgpu] = []
@@ -92,7 +99,7 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
             ]
             fit.shared.update((vgpu.uuid, None) for vgpu in reused)
             request = replace(full, amount=full.amount - len(reused))
-            shares = cards.current_shares(host, tx.conn, node_id, discovered)
+            shares = cards.current_shares(config, tx.conn, node_id, discovered)
             chosen = choose(request, shares, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
             reserved += chosen
