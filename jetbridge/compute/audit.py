@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import shlex
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 
 from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, store
 from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, having
@@ -12,9 +14,10 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import classify_consumers
 from jetbridge.db import providers
 from jetbridge.db.providers import ProviderRecord
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, PlacementUnknownName
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.disk import DiskKind, UnusedDisk, revert_advice
+from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.server import VmState
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import Resources
@@ -175,12 +178,27 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
         for uuid, has in sorted(allocated.items())
         if uuid in sizes and uuid not in busy and not sizes[uuid].items() <= has.items()
     ]
+    unused = _unused_providers(client, node.uuid, records)
     for driver in having(HasProviders, host.drivers):
         for record in records:
             owned = driver.allocated(view, record) if record.kind == driver.kind and record.uuid in live else None
-            if owned is not None:
+            if owned or (owned is not None and record.uuid not in unused):
                 findings += _provider_allocations(record, client, owned, busy, driver.noun)
     return findings
+
+
+def _unused_providers(client: PlacementClient, root_uuid: str, records: Sequence[ProviderRecord]) -> set[str]:
+    """Return the device providers that have one class, and all of it free. Equal providers share one request."""
+    by_capacity = defaultdict(set)
+    for record in records:
+        if record.kind != providers.ROOT and len(record.inventories) == 1:
+            [(name, inventory)] = record.inventories.items()
+            by_capacity[name, inventory["total"]].add(record.uuid)
+    unused: set[str] = set()
+    for (name, total), uuids in by_capacity.items():
+        with suppress(PlacementUnknownName):
+            unused |= uuids.intersection(client.eligible(RequestGroup("", {name: total}), root_uuid))
+    return unused
 
 
 def _amounts(resources: Resources) -> str:

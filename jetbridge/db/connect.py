@@ -47,7 +47,6 @@ def sqlite_engine(url: URL, *, writes: bool) -> Engine:
     except (TypeError, ValueError) as error:
         raise url_unusable(str(url), error) from error
     event.listen(engine, "connect", _set_up_sqlite)
-    event.listen(engine, "begin", _begin_immediate if writes else _begin)
     return engine
 
 
@@ -128,7 +127,7 @@ def _postgresql_read_only(connection: Any, record: object) -> None:
 
 
 def _set_up_sqlite(connection: sqlite3.Connection, record: object) -> None:
-    connection.isolation_level = None  # disable the driver's implicit BEGIN: the "begin" listeners issue their own
+    connection.isolation_level = None  # disable the driver's implicit BEGIN: ``begin_sqlite`` issues its own
     cursor = connection.cursor()
     try:
         cursor.execute(f"PRAGMA busy_timeout = {BUSY_TIMEOUT_MS}")
@@ -139,10 +138,9 @@ def _set_up_sqlite(connection: sqlite3.Connection, record: object) -> None:
         cursor.close()
 
 
-def _begin(connection: sa.Connection) -> None:
-    connection.connection.cursor().execute("BEGIN")
+def begin_sqlite(connection: sa.Connection, *, writes: bool) -> None:
+    """Begin the transaction. This is no "begin" listener, because any listener slows down every statement.
 
-
-def _begin_immediate(connection: sa.Connection) -> None:
-    # Take the write lock up front. SQLite can refuse to upgrade a read transaction halfway through.
-    connection.connection.cursor().execute("BEGIN IMMEDIATE")
+    A writer takes the write lock up front: SQLite can refuse to upgrade a read transaction halfway through.
+    """
+    connection.connection.cursor().execute("BEGIN IMMEDIATE" if writes else "BEGIN")

@@ -26,7 +26,7 @@ from sqlalchemy.engine import URL, Connection, CursorResult, Engine
 from sqlalchemy.exc import DBAPIError, IntegrityError
 
 from jetbridge.db import commits
-from jetbridge.db.connect import mariadb_engine, postgresql_engine, sqlite_engine
+from jetbridge.db.connect import begin_sqlite, mariadb_engine, postgresql_engine, sqlite_engine
 from jetbridge.db.migrations.head import is_at_head
 from jetbridge.db.retry import Failure, RetryBudget, failure_of, with_retries
 from jetbridge.db.url import parse, shown
@@ -132,6 +132,7 @@ class Database:
         """
         if self.is_sqlite:
             with self._reader.connect() as connection:
+                begin_sqlite(connection, writes=False)
                 yield connection
             return
         reader = with_retries(lambda: _ReadingConnection(self._reader, self._retry_budget), self._retry_budget())
@@ -174,6 +175,7 @@ class Database:
                     self._reader.dispose()  # after a failover, its connections would keep reading from the old primary
                 raise
         with self._writer, self.engine.begin() as connection:
+            begin_sqlite(connection, writes=True)
             return work.fn(connection)
 
     def _write_on_server(self, connection: Connection, work: _Work[T]) -> T:

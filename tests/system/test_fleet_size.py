@@ -91,3 +91,13 @@ def test_audit_merges_pages_with_progress_and_does_not_wait_for_hosts_that_are_d
 def test_agents_audit_their_hosts_for_the_metrics(launch):
     cloud = launch(fleet(host("h1", [gpu(1)]), DEFAULT={"update_resources_interval": 1}))
     cloud.until(lambda: "audit_timestamp_seconds 0.0" not in get("/metrics")(cloud).text, "the periodic audit")
+
+
+def test_an_audit_makes_no_request_for_each_unused_device(launch):
+    content = fleet(
+        host("few", [gpu(1)]), host("many", [gpu(bus) for bus in range(1, 9)]), pci={"report_in_placement": True}
+    )
+    cloud = launch(content)
+    cloud.reported()
+    few, many = (cost(cloud, get(f"/jetbridge/v1/audit?host={name}"))[1] for name in ("few", "many"))
+    assert few.count("placement") == many.count("placement") == 3
