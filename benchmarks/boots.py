@@ -19,7 +19,7 @@ from typing import Any
 
 from benchmarks.measure import ratio, report
 from benchmarks.profiled import profiled
-from benchmarks.running import GPUS, Client, Service, all_in_one
+from benchmarks.running import GPUS, HERE, MODES, Client, Service, all_in_one
 from benchmarks.separate import separate_services
 from tests.peer.process import PYTHON as NOVA_PYTHON
 
@@ -87,24 +87,25 @@ def one_by_one(service: Service, flavor: str, image: str, count: int) -> float:
 
 
 def measured(
-    service: Service, singles: int, seconds: float, target: float, profile: Path | None = None
+    service: Service, mode: str, singles: int, seconds: float, target: float, profile: Path | None = None
 ) -> dict[str, Any]:
     ready_cpu, ready_rss = sum(service.cpu_s().values()), service.rss_mb()
     client = Client(service.url)
     reported_s = client.await_reports() + settled(
         service
     )  # only a new fleet waits; a restarted one accepts servers at once
-    one, eight = client.flavor(1), client.flavor(GPUS)
-    image = client.image()
+    one, image = client.flavor(1, mode), client.image()
     at_rate(service, one, image, 4, 5)  # warm-up: the first boots import and compile code
-    alone = {"gpu1_s": one_by_one(service, one, image, singles), "gpu8_s": one_by_one(service, eight, image, singles)}
+    alone = {"gpu1_s": one_by_one(service, one, image, singles)}
+    if mode in ("alias", "placement"):  # in the other models, one request group gets one card
+        alone["gpu8_s"] = one_by_one(service, client.flavor(GPUS), image, singles)
+        alone["ratio_gpu8"] = round(alone["gpu8_s"] / alone["gpu1_s"], 2)
     figures: dict[str, Any] = {
         "ready_s": round(service.ready_s, 2),
         "ready_cpu_s": round(ready_cpu, 2),
         "ready_rss_mb": ready_rss,
         "reported_s": round(reported_s, 1),
         **alone,
-        "ratio_gpu8": round(alone["gpu8_s"] / alone["gpu1_s"], 2),
         "rates": [],
     }
     print(figures, file=sys.stderr, flush=True)
@@ -122,11 +123,9 @@ def cpu_ms(figures: dict[str, Any]) -> float:
     return round(statistics.fmean(each, [rate["boots"] for rate in rates]), 1)
 
 
-def nova_cpu_ms(mode: str) -> float:
-    script = Path(__file__).with_name("nova_boot.py")
-    done = subprocess.run(
-        [NOVA_PYTHON, "-P", script, str(SMALL_FLEET), str(NOVA_BOOTS), mode], capture_output=True, text=True
-    )
+def nova_cpu_ms(work: str, mode: str, hosts: int, count: int) -> float:
+    command = [NOVA_PYTHON, "-m", "benchmarks.nova_boot", work, mode, str(hosts), str(count)]
+    done = subprocess.run(command, capture_output=True, text=True, cwd=HERE)
     if done.returncode:
         raise SystemExit(f"Nova's boot failed. Run make setup-peer.\n{done.stderr[-3000:]}")
     return next(json.loads(line)["cpu_ms"] for line in done.stdout.splitlines() if line.startswith("{"))
@@ -135,7 +134,7 @@ def nova_cpu_ms(mode: str) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--hosts", type=int, default=1000)
-    parser.add_argument("--mode", choices=["alias", "placement"], default="alias")
+    parser.add_argument("--mode", choices=MODES, default="alias")
     parser.add_argument("--singles", type=int, default=10, help="Boots one by one, of one GPU and of eight.")
     parser.add_argument("--seconds", type=float, default=20)
     parser.add_argument(
@@ -148,17 +147,16 @@ def main() -> None:
     options = parser.parse_args()
     if options.separate and options.profile:
         parser.error("--profile looks into one process: leave out --separate")
-    placement = options.mode == "placement"
 
     def run(hosts: int, profile: Path | None = None) -> dict[str, Any]:
         kept = options.kept and options.kept / f"{options.mode}-{hosts}"
         started = (
-            separate_services(hosts, placement)
+            separate_services(hosts, options.mode)
             if options.separate
-            else all_in_one(hosts, placement, options.database, kept)
+            else all_in_one(hosts, options.mode, options.database, kept)
         )
         with started as service:
-            return measured(service, options.singles, options.seconds, options.rate, profile)
+            return measured(service, options.mode, options.singles, options.seconds, options.rate, profile)
 
     # The small fleet goes first: with --database, the large one then adds hosts to it.
     small = run(SMALL_FLEET) if options.hosts != SMALL_FLEET else None
@@ -166,7 +164,7 @@ def main() -> None:
     ours = cpu_ms(small or figures)
     figures |= {"cpu_ms": cpu_ms(figures), "cpu_ms_10_hosts": ours, "ratio_hosts": round(cpu_ms(figures) / ours, 2)}
     if NOVA_PYTHON.exists():
-        nova = nova_cpu_ms(options.mode)
+        nova = nova_cpu_ms("boots", options.mode, SMALL_FLEET, NOVA_BOOTS)
         figures |= {"nova_cpu_ms": nova, "ratio_cpu": ratio(nova, ours)}
     else:
         print("Nova is not installed, so there is no ratio_cpu. Run make setup-peer.", file=sys.stderr)

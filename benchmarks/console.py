@@ -68,7 +68,7 @@ def main() -> None:
         for hosts in (10, options.hosts):
             print(f"starting with {hosts} hosts", file=sys.stderr)
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            url = stack.enter_context(all_in_one(1, False, kept=folder)).url
+            url = stack.enter_context(all_in_one(1, "alias", kept=folder)).url
             clouds.append((url, stack.enter_context(closing(store_hosts(folder, hosts - 1)))))
             for gpus in (1, 2, 4, 8):
                 Client(url).flavor(gpus)

@@ -100,7 +100,7 @@ def main() -> None:
         benches = []
         for name, hosts in (("small", SMALL_FLEET), ("large", options.hosts)):
             kept = options.kept and options.kept / f"mixed-{name}-{hosts}"
-            service = stack.enter_context(all_in_one(hosts, False, kept=kept, fleet_file=mixed_fleet(hosts)))
+            service = stack.enter_context(all_in_one(hosts, "alias", kept=kept, fleet_file=mixed_fleet(hosts)))
             benches.append(Bench(service))
             benches[-1].measure_idle()
         taken: dict[tuple[str, Bench], list[float]] = {(kind, bench): [] for kind in EXTRA_SPECS for bench in benches}

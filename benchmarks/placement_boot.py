@@ -129,7 +129,7 @@ def main() -> None:
     since = log.stat().st_size if log.exists() else 0
     if not known:
         print(f"populating {folder} (minutes, once)", file=sys.stderr, flush=True)
-    with all_in_one(options.hosts, placement=True, kept=folder) as service:
+    with all_in_one(options.hosts, "placement", kept=folder) as service:
         start = {"ready_s": round(service.ready_s, 1), "reported_s": round(await_reports(log, since, options.hosts), 1)}
         populated.touch()
         figures = {"restart" if known else "first_start": start, **measured(service, options.repeat)}

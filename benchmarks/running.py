@@ -24,24 +24,32 @@ IDLE_SECONDS = 10
 """The client reopens a connection that has been idle this long."""
 
 
-def fleet(hosts: int, placement: bool) -> str:
+MODES = ("alias", "placement", "vgpu", "accelerator")
+"""The four models: alias passthrough, PCI in Placement, vGPU and device profile."""
+
+
+def fleet(hosts: int, mode: str, names: str | None = None) -> str:
+    """Return a fleet file whose hosts offer eight GPUs in one of ``MODES``."""
+    t4 = "vendor_id: '10de', product_id: '1eb8'"
+    vgpus = ", driver: nvidia, mdev_types: {nvidia-230: {available: 4}}" if mode == "vgpu" else ""
     devices = "\n".join(
-        f"      - {{address: '0000:{bus:02x}:00.0', vendor_id: '10de', product_id: '1eb8', numa_node: {at // 4},"
-        f" switch: '0000:{bus - 1 - at % 2:02x}:01.0'}}"
+        f"      - {{address: '0000:{bus:02x}:00.0', {t4}, numa_node: {at // 4},"
+        f" switch: '0000:{bus - 1 - at % 2:02x}:01.0'{vgpus}}}"
         for at, bus in enumerate((0x12, 0x13, 0x22, 0x23, 0x82, 0x83, 0x92, 0x93))
     )
-    both = "true" if placement else "false"
+    pci = f"device_spec: [{{{t4}}}], alias: [{{name: gpu, {t4}, device_type: type-PCI}}]"
+    config = {
+        "alias": f"pci: {{{pci}}}",
+        "placement": f"pci: {{{pci}, report_in_placement: true}}, filter_scheduler: {{pci_in_placement: true}}",
+        "vgpu": "devices: {enabled_mdev_types: [nvidia-230]}",
+        "accelerator": f"accelerator: {{device_spec: [{{{t4}, type: GPU}}]}}",
+    }
     return f"""hosts:
-  - name: node[0001-{hosts:04}]
+  - name: {names or f"node[0001-{hosts:04}]"}
     numa: {{cells: 2, cpus_per_cell: 32, sockets: 2, memory_mb_per_cell: 262144}}
     devices:
 {devices}
-config:
-  pci:
-    device_spec: [{{vendor_id: '10de', product_id: '1eb8'}}]
-    alias: [{{name: gpu, vendor_id: '10de', product_id: '1eb8', device_type: type-PCI}}]
-    report_in_placement: '{both}'
-  filter_scheduler: {{pci_in_placement: '{both}'}}
+config: {{{config[mode]}}}
 """
 
 
@@ -78,7 +86,7 @@ def _cpu(pid: int) -> float:
 @contextmanager
 def all_in_one(
     hosts: int,
-    placement: bool,
+    mode: str,
     database: str | None = None,
     kept: Path | None = None,
     fleet_file: str | None = None,
@@ -87,7 +95,7 @@ def all_in_one(
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) if kept is None else kept
         folder.mkdir(parents=True, exist_ok=True)
-        (folder / "fleet.yaml").write_text(fleet_file or fleet(hosts, placement))
+        (folder / "fleet.yaml").write_text(fleet_file or fleet(hosts, mode))
         command = [sys.executable, "-m", "jetbridge.cli.main", "up"]
         command += ["--fleet", str(folder / "fleet.yaml"), "--state-dir", str(folder / "state"), "--port", "0"]
         command += ["--placement-port", "0"]
@@ -141,9 +149,17 @@ class Client:
         text = response.read()
         return response.status, json.loads(text) if text else None
 
-    def flavor(self, count: int) -> str:
+    def flavor(self, count: int, mode: str = "alias") -> str:
         """Return the id of a flavor with ``count`` GPUs, creating it if needed."""
-        return self.flavor_with(f"gpu{count}", {"pci_passthrough:alias": f"gpu:{count}"})
+        return self.flavor_with(f"gpu{count}", self.extra_specs(mode, count))
+
+    def extra_specs(self, mode: str, count: int = 1) -> dict[str, str]:
+        if mode == "vgpu":
+            return {"resources:VGPU": str(count)}
+        if mode == "accelerator":
+            self.device_profile(f"gpu{count}", {"resources:PGPU": str(count)})
+            return {"accel:device_profile": f"gpu{count}"}
+        return {"pci_passthrough:alias": f"gpu:{count}"}
 
     def flavor_with(self, name: str, extra_specs: dict[str, str]) -> str:
         known = {each["name"]: str(each["id"]) for each in self._json("GET", "/flavors")["flavors"]}
@@ -176,10 +192,10 @@ class Client:
             raise SystemExit(f"{method} {path}: {status} {response}")
         return response
 
-    def boot(self, flavor: str, image: str) -> str | None:
+    def boot(self, flavor: str, image: str, **more: str) -> str | None:
         """Boot a server and return its id once it is ACTIVE, or None if it failed."""
         start = time.time()
-        body = {"name": "bench", "flavorRef": flavor, "imageRef": image, "networks": "none"}
+        body = {"name": "bench", "flavorRef": flavor, "imageRef": image, "networks": "none", **more}
         server = str(self._json("POST", "/servers", {"server": body})["server"]["id"])
         for wait in self._waits():
             time.sleep(wait)

@@ -20,7 +20,7 @@ STOP_SECONDS = 90
 
 
 @contextmanager
-def separate_services(hosts: int, placement: bool) -> Iterator[Service]:
+def separate_services(hosts: int, mode: str) -> Iterator[Service]:
     """Run one each of Placement, API, conductor, scheduler and compute.
 
     The compute service has all hosts. The CPU time of the database and RabbitMQ is not counted.
@@ -32,7 +32,7 @@ def separate_services(hosts: int, placement: bool) -> Iterator[Service]:
         rabbit = RabbitNode()
         ends.callback(rabbit.close)
         rabbit.start()
-        (folder / "fleet.yaml").write_text(fleet(hosts, placement))
+        (folder / "fleet.yaml").write_text(fleet(hosts, mode))
         processes: dict[str, subprocess.Popen[str]] = {}
         ends.callback(_stop, processes)
         start = time.monotonic()
