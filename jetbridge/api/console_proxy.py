@@ -1,10 +1,12 @@
-"""Serves noVNC's files and relays console WebSockets to compute hosts. The ticket in the URL is the credential."""
+"""Serves noVNC's files, and authorises, counts and relays console sessions. The ticket in the URL is the credential."""
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable
-from contextlib import AsyncExitStack, suppress
+from collections import Counter
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import AsyncExitStack, contextmanager, suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -17,15 +19,20 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketState
 
-from jetbridge.api.console_sessions import OpenSessions, authorize
 from jetbridge.api.host_names import hiding
 from jetbridge.api.services import ApiServices
+from jetbridge.config.settings import Settings
 from jetbridge.db import console_tickets, servers
 from jetbridge.db.clock import utcnow
-from jetbridge.errors import Conflict, Forbidden, JetbridgeError, ServiceUnavailable
+from jetbridge.db.console_tickets import Ticket
+from jetbridge.errors import Conflict, Forbidden, JetbridgeError, LimitReached, ServiceUnavailable, Unauthorized
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
+from jetbridge.policy.engine import require
 from jetbridge.rpc.bus import Payload
+
+RULE = "os_compute_api:os-remote-consoles"
 
 logger = logging.getLogger(__name__)
 
@@ -36,6 +43,42 @@ NOVNC_PAGE = "vnc_lite.html"
 CONNECT_SECONDS = 10
 RECHECK_SECONDS = 2.0
 """How often an open session checks that its user still has access."""
+
+
+def authorize(authenticator: Authenticator, ticket: Ticket, server: Server) -> None:
+    """Raise ``Forbidden`` unless the ticket's login could request it now. Raises ``ServiceUnavailable`` for Keystone."""
+    route = f"/compute/v2.1/servers/{server.uuid}/remote-consoles"
+    try:
+        user = authenticator.holder(ticket.user_id, ticket.credential, route)
+    except Unauthorized:
+        raise Forbidden("The login that requested this console has ended. Request a new console URL.") from None
+    require(replace(user.context(""), policy=authenticator.policy()), RULE, server.project_id, server.user_id)
+
+
+class OpenSessions:
+    """Use it only on the event loop."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._maximum = {"server": settings.max_sessions_per_server, "user": settings.max_sessions_per_user}
+        self._open: Counter[tuple[str, str]] = Counter()
+
+    @contextmanager
+    def counted(self, ticket: Ticket) -> Iterator[None]:
+        """Raises ``LimitReached``."""
+        session = Counter([("server", ticket.instance_uuid), ("user", ticket.user_id)])
+        for kind, key in session:
+            if self._open[kind, key] >= self._maximum[kind]:
+                raise LimitReached(
+                    objects=f"console sessions of the {kind}",
+                    limit=self._maximum[kind],
+                    fix="Close one",
+                    option=f"[consoleauth]max_sessions_per_{kind}",
+                )
+        self._open += session
+        try:
+            yield
+        finally:
+            self._open -= session
 
 
 def has_novnc(services: ApiServices) -> bool:

@@ -36,8 +36,9 @@ from jetbridge.cli import (
 )
 from jetbridge.cli.demo import command as demo
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
-from jetbridge.cli.help import with_plain_values
 from jetbridge.errors import JetbridgeError
+
+_WORDS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
 
 INTERRUPTED = 130
 
@@ -61,6 +62,23 @@ app.command(rich_help_panel=_RUN)(up.up)
 app.command(rich_help_panel=_RUN)(init.files)
 app.command(rich_help_panel=_RUN)(helper.helper)
 app.command(rich_help_panel=_RUN)(demo.demo)
+
+
+def with_plain_values(command: Any, parent: Any = None) -> Any:
+    """Give each option of the command and its subcommands a plain placeholder.
+
+    By default the parser shows Python types, such as ``<list[Path]>`` and ``<bool>``.
+    """
+    context = command.context_class(command, parent=parent, **command.context_settings)
+    for parameter in (*command.params, command.get_help_option(context)):
+        if parameter is not None and parameter.param_type_name == "option" and parameter.metavar is None:
+            name = str(parameter.name)
+            parameter.metavar = "" if parameter.is_flag else _WORDS.get(name, name.upper())
+    for below in getattr(command, "commands", {}).values():
+        with_plain_values(below, context)
+    return command
+
+
 for _service in (services.api, services.conductor, services.scheduler, services.compute, services.placement):
     app.command(rich_help_panel=_SEPARATE)(_service)
 app.command(rich_help_panel=_LOOK)(status.status)

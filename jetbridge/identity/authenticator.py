@@ -13,6 +13,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from functools import cache
 from pathlib import Path
+from typing import Protocol
 
 import bcrypt
 
@@ -20,7 +21,6 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.identity.keystone import Keystone
 from jetbridge.identity.throttle import LoginThrottle
-from jetbridge.identity.tokens import MemoryTokens, TokenStore
 from jetbridge.identity.users import (
     ADMIN,
     BCRYPT_COST,
@@ -40,6 +40,34 @@ TOKEN_SECONDS = 3600
 KNOWN_PASSWORDS = 1024
 MAX_EXCHANGES = 32
 """How often a token can be exchanged in a row. Each exchange adds a lookup to every request."""
+
+
+class TokenStore(Protocol):
+    def add(self, token: Token, now: float) -> None:
+        """Store the token, and remove those that expired before ``now``."""
+
+    def get(self, digest: str) -> Token | None: ...
+
+    def remove(self, digest: str) -> None: ...
+
+
+class MemoryTokens:
+    def __init__(self) -> None:
+        self._tokens: dict[str, Token] = {}
+        self._lock = threading.Lock()
+
+    def add(self, token: Token, now: float) -> None:
+        with self._lock:
+            self._tokens[token.digest] = token
+            while self._tokens and (oldest := next(iter(self._tokens.values()))).expires < now:
+                del self._tokens[oldest.digest]
+
+    def get(self, digest: str) -> Token | None:
+        return self._tokens.get(digest)
+
+    def remove(self, digest: str) -> None:
+        with self._lock:
+            self._tokens.pop(digest, None)
 
 
 class Authenticator:

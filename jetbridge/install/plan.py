@@ -13,7 +13,7 @@ import yaml
 from jetbridge.identity.users import user_line
 from jetbridge.install.gpus import Gpu
 from jetbridge.install.shipped import DEFAULT_STATE, shipped_text
-from jetbridge.service.clouds import cloud_entry
+from jetbridge.service.statedir import cloud_entry
 
 ACCOUNT = "jetbridge"
 CONFIG = Path("etc/jetbridge/jetbridge.conf")

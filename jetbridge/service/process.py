@@ -49,9 +49,8 @@ from jetbridge.service.http import leads_to
 from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
 from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import EmbeddedPlacement
-from jetbridge.service.pools import ended_in_time
 from jetbridge.service.statedir import StateDir, writing
-from jetbridge.service.ticker import Ticker
+from jetbridge.service.ticker import Ticker, ended_in_time
 from jetbridge.sessions import is_configured
 from jetbridge.steps.runtime import Observer, nobody
 

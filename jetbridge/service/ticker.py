@@ -1,4 +1,4 @@
-"""Schedules periodic tasks on the worker pool from one thread."""
+"""Schedules periodic tasks on the worker pool from one thread, and shuts pools down."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from jetbridge.errors import JetbridgeError
@@ -119,3 +120,14 @@ class Ticker:
         with self._condition:
             if self._tasks.get(task.name) is task:
                 self._wait_until(self._monotonic() + task.seconds, task)
+
+
+def ended_in_time(pool: ThreadPoolExecutor, seconds: float) -> bool:
+    """Shut the pool down and wait up to ``seconds`` for its work. On timeout, cancel queued work and return False."""
+    ending = threading.Thread(target=pool.shutdown, name="ending", daemon=True)
+    ending.start()
+    ending.join(seconds)
+    if ending.is_alive():
+        pool.shutdown(wait=False, cancel_futures=True)
+        return False
+    return True

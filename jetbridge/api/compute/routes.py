@@ -26,7 +26,6 @@ from jetbridge.api.compute import (
     usage,
     zones,
 )
-from jetbridge.api.compute import lists as compute_lists
 from jetbridge.api.compute import services as compute_services
 from jetbridge.api.compute import versions as compute_versions
 from jetbridge.api.services import ApiServices
@@ -50,7 +49,6 @@ _NOUNS = (
     aggregates,
     zones,
     server_groups,
-    compute_lists,
     external_events,
     extensions,
     images,

@@ -13,9 +13,9 @@ from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_views import states_of
 from jetbridge.api.paging import MAX_LIMIT, STRICT_SINCE
-from jetbridge.api.patterns import check_pattern
 from jetbridge.api.times import parse_time
 from jetbridge.db.paging import Direction, Page
+from jetbridge.db.server_filter import name_matcher
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Forbidden, Invalid
 from jetbridge.model.server import PowerState, TaskState, VmState
@@ -251,3 +251,12 @@ def _sort(filters: Filters, keys: Sequence[str], directions: Sequence[str]) -> l
         if known[key] not in dict(pairs):  # a repeated key changes nothing but the size of the query
             pairs.append((known[key], "asc" if direction == "asc" else "desc"))
     return pairs
+
+
+def check_pattern(parameter: str, text: str | None) -> str | None:
+    """Return ``text`` if it is a valid pattern. Raises ``Invalid``."""
+    if text is not None:
+        if len(text) > (maximum := limits.NAME_PATTERN.maximum):
+            raise Invalid(f"The query parameter {parameter!r} is longer than {maximum} characters: shorten it.")
+        name_matcher(text)
+    return text

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.api.patterns import check_pattern
+from jetbridge.api.compute.server_queries import check_pattern
 from jetbridge.db.server_filter import name_matcher
 from jetbridge.errors import Invalid
 

@@ -4,7 +4,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from jetbridge.service.pools import ended_in_time
+from jetbridge.service.ticker import ended_in_time
 
 
 def test_shutdown_waits_for_work_that_ends_in_time() -> None:

@@ -16,9 +16,9 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, providers, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorError, InvalidLibvirtMdevConfig, PlacementOutdated
+from jetbridge.mdev.capacity import shortage
 from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import DEFAULT_CLASS
-from jetbridge.mdev.shortage import shortage
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
