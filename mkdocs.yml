@@ -56,6 +56,7 @@ nav:
       - concepts/numa.md
       - concepts/networking.md
       - concepts/scheduling.md
+      - concepts/packing.md
       - concepts/placement.md
       - concepts/journeys.md
       - concepts/security.md
