@@ -48,12 +48,12 @@ def attach_accelerators(
     ``still_wanted`` may raise to cancel. Raises ``PlacementOutdated`` if a binding failed, and ``BuildAborted`` on a
     timeout, a deleted ARQ or an unusable device.
     """
-    rows = _rows(host, server.uuid)
+    rows = host.bindings.of_server(server.uuid)
     _check_complete(server, rows)
     if not rows:
         return
     arqs = _wait_until_resolved(host, context, server, rows, still_wanted)
-    reports = device_reports(host, context, server.uuid)
+    reports = device_reports(host, context, server.uuid, only={address_of(arq.attach_info) for arq in arqs.values()})
     for row in rows:
         arq = arqs.get(str(row.arq_uuid))
         if arq is None or arq.state is not ArqState.BOUND:
@@ -66,12 +66,13 @@ def attach_accelerators(
         if row.port_id is not None:
             _check_port(server, row.port_id, arq)
         _record_attached(host, server, arq, identity, reports, row.claim_uuid)
-    make_mdevs(host, context, server)
+    if any(arq.attach_type == AttachType.MDEV for arq in arqs.values()):
+        make_mdevs(host, context, server)
 
 
 def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uuid: str) -> bool:
     """Delete the mdevs and ARQs of a server whose guest is stopped. Return False if reconciliation must retry."""
-    rows = _rows(host, server_uuid)
+    rows = host.bindings.of_server(server_uuid)
     if not rows:
         return True
     host.bindings.guest_gone(server_uuid)
@@ -123,7 +124,7 @@ def _wait_until_resolved(
             return found
         deadline = time.monotonic() + host.settings.arq_binding_timeout
         while missing:
-            notified = {str(row.arq_uuid) for row in _rows(host, server.uuid) if row.event is not None}
+            notified = {str(row.arq_uuid) for row in host.bindings.of_server(server.uuid) if row.event is not None}
             missing -= notified
             remaining = deadline - time.monotonic()
             if not missing or remaining <= 0:
@@ -235,10 +236,10 @@ def _identity(server: Server, arq: BoundArq, reports: Mapping[str, Report]) -> s
 def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None:
     """Create the missing mdevs of the embedded service. An external service creates its own."""
     existing = {uuid for uuid, _ in _mdevs(host)}
-    for row in _rows(host, server.uuid):
+    for row in host.bindings.of_server(server.uuid):
         if row.attach_type != AttachType.MDEV or row.handle_uuid is None or row.handle_uuid in existing:
             continue
-        if not _is_embedded_handle(host, row.handle_uuid):
+        if not _is_embedded_mdev(host, row.handle_uuid):
             raise BuildAborted(
                 server=server.uuid, reason=f"host {host.name} has no mediated device {row.handle_uuid}, which was bound"
             )
@@ -248,7 +249,7 @@ def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None
 
 
 def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequence[ServerArq]) -> None:
-    embedded = {row.handle_uuid for row in rows if row.handle_uuid and _is_embedded_handle(host, row.handle_uuid)}
+    embedded = {row.handle_uuid for row in rows if row.handle_uuid and _is_embedded_mdev(host, row.handle_uuid)}
     if not embedded:
         return
     held = unknown_holders(host)
@@ -266,14 +267,7 @@ def _mdevs(host: AgentHost) -> list[tuple[str, str]]:
     return [found for document in host.connection.node_devices() if (found := mdev_name_of(document)) is not None]
 
 
-def _is_embedded_handle(host: AgentHost, uuid: str) -> bool:
+def _is_embedded_mdev(host: AgentHost, uuid: str) -> bool:
     with host.database.read() as conn:
-        return accelerators.handle(conn, uuid) is not None
-
-
-# --- database lookups ---
-
-
-def _rows(host: AgentHost, server_uuid: str) -> tuple[ServerArq, ...]:
-    with host.database.read() as conn:
-        return server_arqs.of_server(conn, server_uuid)
+        handle = accelerators.handle(conn, uuid)
+    return handle is not None and handle.attach_type is AttachType.MDEV

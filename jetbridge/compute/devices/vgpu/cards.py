@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Mapping, Sequence
 
-from jetbridge.compute.devices.base import Contribution
+from jetbridge.compute.devices.base import Contribution, FollowUp
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import (
     accelerators,
@@ -87,6 +87,8 @@ def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | No
         vgpu_cards.replace(conn, node.id, _cards(config, conn, node.id, discovered, documents))
 
     host.database.write(write)
+    if not starting and [(each.name, each.totals) for each in stored] != [(each.name, each.totals) for each in wanted]:
+        host.follow_ups.add(FollowUp.REPORT)
     for card in wanted:
         if card not in stored:
             totals = ", ".join(f"{total} {name}" for name, total in card.totals.items()) or "none"

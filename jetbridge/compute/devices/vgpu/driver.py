@@ -75,7 +75,7 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
         return cards.contribute(self.host, node, observed)
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
-        wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection)
+        wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection) if _asks_placement(claim) else ()
         if not wanted:
             return self.reserve
         discovered = cards.read_vgpus(self.host, context, claim.server.uuid)
@@ -112,10 +112,13 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
         vgpus.save(tx.conn, entering.compute_node_id, moved, now=self.host.now())
 
     def serves(self, claim: Claim) -> bool:
-        return bool(self._vgpus(claim))
+        return _asks_placement(claim) and bool(self._vgpus(claim))
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
+        reused = all(vgpu.state is State.READY for vgpu in self._vgpus(claim))
         lifecycle.make_new(self.host, context, claim)
+        if not reused:  # a card can be full with fewer vGPUs than its functions advertised
+            self.host.follow_ups.add(FollowUp.INVENTORY)
 
     def verify(self, context: RequestContext, claim: Claim) -> None:
         lifecycle.make(self.host, context, claim)
@@ -135,10 +138,6 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
     def functions(self, claim: Claim) -> Mapping[str, str]:
         return {vgpu.held_as: vgpu.address for vgpu in self._vgpus(claim) if vgpu.address}
 
-    def activate(self, tx: HostTransaction, claim: Claim) -> None:
-        # A card can be full with fewer vGPUs than its functions advertised.
-        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
-
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         lifecycle.clear_vendor_types(self.host, context, claim)
 
@@ -146,9 +145,7 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
         lifecycle.free(self.host, claim.compute_node_id, claim.server.uuid, claim.uuid, tx)
 
     def releases_early(self) -> bool:
-        """The scheduler counts vGPUs only in Placement, so free them in the database before Placement offers them
-        again.
-        """
+        """A vGPU must be free in the database before Placement offers it again."""
         return True
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
@@ -187,3 +184,8 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
     def _all(self, view: HostView) -> Sequence[Vgpu]:
         with self.host.database.read() as conn:
             return vgpus.of_node(conn, view.node.id)
+
+
+def _asks_placement(claim: Claim) -> bool:
+    """Return whether the flavor names resources, which is the only way to request a vGPU."""
+    return any(name.startswith("resources") for name in claim.spec.flavor.extra_specs)
