@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
 from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
@@ -15,24 +15,18 @@ from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
-from jetbridge.compute.operations import interface as interfaces
 from jetbridge.compute.operations import power, recovery, resume
-from jetbridge.compute.operations.build import build_server
-from jetbridge.compute.operations.delete import DeleteContext, begin_delete, finish_delete
 from jetbridge.compute.operations.registry import workflow_runner
 from jetbridge.compute.reconcile import reconcile
-from jetbridge.compute.record import action_event
 from jetbridge.compute.reporting.allocations import reconcile_allocations
 from jetbridge.compute.reporting.providers import ProviderReport
 from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.compute.uptime import uptime_message
-from jetbridge.db import actions, servers
-from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, HostNotFound, JetbridgeError, NotFound, ServerInvalidState, ServerNotFound
+from jetbridge.db import servers
+from jetbridge.errors import HostNotFound, JetbridgeError, NotFound, ServerNotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server, TaskState, VmState
-from jetbridge.model.verdict import Selection
-from jetbridge.network.nics import NicRequest
+from jetbridge.model.server import Server, VmState
+from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Handler
 from jetbridge.virt.connection import HypervisorEvent
@@ -61,7 +55,7 @@ class ComputeAgent:
         """Create the agent.
 
         ``of_process`` has extra handlers that the process serves for each host. ``cleaning`` runs long work: device
-        cleaners and workflow steps.
+        cleaners and the steps that copy disks.
         """
         self.host = host
         self._process_handlers = of_process or {}
@@ -72,10 +66,10 @@ class ComputeAgent:
         self._later = later
         self._reports = reports or ReportQueue(background)
         self._waits = power.StopWaits()
-        self._workflows = replace(workflow_runner(host, self._waits), stopping=lambda: self._retired)
+        runner = workflow_runner(host, self._waits, self.renew, self.providers.run)
+        self._runner = replace(runner, stopping=lambda: self._retired)
         self._guard = threading.Lock()
         self._stopped: set[str] = set()  # domains that stopped while their server was busy
-        self._deleting: set[str] = set()  # domains whose servers are being deleted
         self._inventory_pending = False
         self._retired = False
 
@@ -88,8 +82,8 @@ class ComputeAgent:
         self.inventory(starting=True)
         self.providers.check()
         self._resume_cleaning(dead_owners, starting=not succeeds)
-        failed = {} if succeeds else resume.resume_guests(self.host)
-        reconcile(self.host, dead_owners=dead_owners, starting=not succeeds)
+        failed = {} if succeeds else resume.resume_guests(self.host, self._runner)
+        reconcile(self.host, starting=not succeeds)
         lost_disks.report(self.host)
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
@@ -101,7 +95,7 @@ class ComputeAgent:
     def retry_resume(self, failed: resume.Failed) -> resume.Failed:
         """Try again to resume these servers, and return those that still fail."""
         self._refresh_inventory()
-        failed = resume.retry(self.host, failed)
+        failed = resume.retry(self.host, self._runner, failed)
         self._follow_up()
         return failed
 
@@ -141,7 +135,7 @@ class ComputeAgent:
             dead = dead_owners()
             self.resume_workflows(dead)
             self._resume_cleaning(dead, starting=False)
-            reconcile(self.host, dead_owners=dead)
+            reconcile(self.host)
             self._clean()
             self._queue_report(self.report)
         except JetbridgeError as error:
@@ -178,19 +172,10 @@ class ComputeAgent:
     def handlers(self) -> Mapping[str, Handler]:
         """Return the handlers for ``Bus.serve("compute", ..., server=HOST)``."""
         return {
-            "build_server": self._build_server,
-            "delete_server": self._delete_server,
-            "stop_server": self._stop_server,
-            "start_server": self._start_server,
-            "reboot_server": self._reboot_server,
-            "pause_server": partial(self._set_paused, paused=True),
-            "unpause_server": partial(self._set_paused, paused=False),
+            "run_operation": self._run_operation,
             "export_disks": partial(disks.handle_export, self.host),
             "measure_disks": partial(disks.handle_measure, self.host),
             "discard_disk": self._discard_disk,
-            "run_operation": self._run_operation,
-            "attach_interface": self._attach_interface,
-            "detach_interface": self._detach_interface,
             "console_output": self._console_output,
             "list_consoles": partial(consoles.list_consoles, self.host),
             "open_console": partial(consoles.open_console, self.host),
@@ -211,161 +196,23 @@ class ComputeAgent:
 
     # --- server operations ---
 
-    def _build_server(self, context: RequestContext, payload: payloads.BuildServer) -> None:
-        uuid = payload["server_uuid"]
-        with self.host.locks.hold(uuid):
-            selection = Selection.from_message(payload["selection"])
-            build_server(self.host, context, payload["build_id"], uuid, selection, self.renew)
-        self._follow_up()
-        self._record_pending_stop(uuid)
-
-    def _delete_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
-        uuid = payload["server_uuid"]
-        with self.host.locks.hold(uuid):
-            begun = self.host.database.write(lambda conn: self._begin_delete(conn, context, uuid))
-            if isinstance(begun, DeleteContext):
-                with self._ignoring_stop_events(begun.server.domain_name):
-                    finish_delete(replace(begun, report=self.providers.run))
-                self._follow_up()
-                return
-        if begun is not None:
-            self.host.bus.cast(context, TOPIC, "delete_server", payload, source=self.host.source, server=begun)
-
-    def _begin_delete(self, conn: Connection, context: RequestContext, uuid: str) -> DeleteContext | str | None:
-        """Begin the delete here. Return the name of the server's host if that is another, or None if it is deleted."""
-        server = servers.get_many(conn, [uuid]).get(uuid)
-        if server is None:
-            return None
-        if server.host not in (None, self.host.name):
-            return server.host
-        return begin_delete(conn, self.host, context, server)
-
-    @contextmanager
-    def _ignoring_stop_events(self, domain: str) -> Iterator[None]:
-        """Ignore the domain's stop events while its server is being deleted."""
-        with self._guard:
-            self._deleting.add(domain)
-        try:
-            yield
-        finally:
-            with self._guard:
-                self._deleting.discard(domain)
-
-    def _stop_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
-        def stop(server: Server) -> None:
-            power.stop_server(self.host, context, server, self._waits)
-
-        self._operate(context, payload["server_uuid"], {TaskState.POWERING_OFF}, stop)
-
-    def _start_server(self, context: RequestContext, payload: payloads.OneServer) -> None:
-        def start(server: Server) -> None:
-            power.start_server(self.host, context, server)
-
-        self._operate(context, payload["server_uuid"], {TaskState.POWERING_ON}, start)
-
-    def _reboot_server(self, context: RequestContext, payload: payloads.RebootServer) -> None:
-        def reboot(server: Server) -> None:
-            power.reboot_server(self.host, context, server, self._waits, hard=payload["hard"])
-
-        self._operate(context, payload["server_uuid"], {TaskState.REBOOTING, TaskState.REBOOTING_HARD}, reboot)
-
-    def _set_paused(self, context: RequestContext, payload: payloads.OneServer, *, paused: bool) -> None:
-        task = TaskState.PAUSING if paused else TaskState.UNPAUSING
-        self._operate(
-            context, payload["server_uuid"], {task}, partial(power.set_paused, self.host, context, paused=paused)
-        )
-
     def _run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
-        self._run_steps(partial(self._workflows.run, context, payload["server_uuid"], payload["operation_id"]))
+        uuid = payload["server_uuid"]
+        steps = partial(self._run_steps, uuid, partial(self._runner.run, context, uuid, payload["operation_id"]))
+        if WORKFLOWS[payload["kind"]].long:  # a disk transfer would hold a worker of the bus for hours
+            self._cleaning(partial(copy_context().run, steps))
+        else:
+            steps()
 
     def resume_workflows(self, dead_owners: Collection[str]) -> None:
-        for operation in self._workflows.pending():
-            self._run_steps(partial(self._workflows.resume, operation, dead_owners))
+        for each in self._runner.pending():
+            pool = self._cleaning if WORKFLOWS[each.kind].long else self._background
+            pool(partial(self._run_steps, each.instance_uuid, partial(self._runner.resume, each, dead_owners)))
 
-    def _run_steps(self, steps: Callable[[], None]) -> None:
-        """Run workflow steps off the bus's workers, because a disk transfer can take hours."""
-        trace = copy_context()
-
-        def run() -> None:
-            trace.run(steps)
-            self._follow_up()
-
-        self._cleaning(run)
-
-    def _operate(
-        self,
-        context: RequestContext,
-        uuid: str,
-        wanted: Collection[TaskState],
-        operation: Callable[[Server], None],
-    ) -> None:
-        """Run the operation if the server's task is among ``wanted``.
-
-        Otherwise the message is a duplicate or came too late.
-        """
-        with self.host.locks.hold(uuid):
-            server = store.server(self.host, uuid)
-            if server is None or server.task_state not in wanted or server.host != self.host.name:
-                message = f"Server {uuid} is not on host {self.host.name} any more, or its task has changed"
-                logger.info("%s", message, extra=log_fields(context, uuid))
-                self.host.database.write(
-                    lambda conn: actions.finish(conn, uuid, context.request_id, error=message, now=self.host.now())
-                )
-                return
-            operation(server)
+    def _run_steps(self, server_uuid: str, steps: Callable[[], None]) -> None:
+        steps()
         self._follow_up()
-        self._record_pending_stop(uuid)
-
-    # --- NICs ---
-
-    def _attach_interface(self, context: RequestContext, payload: payloads.AttachInterface) -> replies.AttachedPort:
-        """Attach synchronously, so that errors reach the caller."""
-        uuid, port, network = payload["server_uuid"], payload["port_id"], payload["network_id"]
-        requested = NicRequest(network, port, payload["tag"], tuple(payload["fixed_ips"])) if port or network else None
-        with self._change_nics(context, uuid, interfaces.ATTACH_EVENT):
-            nic = interfaces.attach_interface(
-                self.host, context, self._require_local(uuid, "attach_interface"), requested
-            )
-        self._follow_up()
-        self._record_pending_stop(uuid)
-        return {"port_id": nic.port_id}
-
-    def _detach_interface(self, context: RequestContext, payload: payloads.DetachInterface) -> None:
-        uuid, port = payload["server_uuid"], payload["port_id"]
-        try:
-            with self._change_nics(context, uuid, interfaces.DETACH_EVENT):
-                interfaces.detach_interface(self.host, context, self._require_local(uuid, "detach_interface"), port)
-        except JetbridgeError as error:
-            logger.error(
-                "Could not detach port %s from server %s on host %s: %s",
-                port,
-                uuid,
-                self.host.name,
-                error,
-                extra=log_fields(context, uuid),
-            )
-        self._follow_up()
-        self._record_pending_stop(uuid)
-
-    @contextmanager
-    def _change_nics(self, context: RequestContext, uuid: str, event: str) -> Iterator[None]:
-        """Lock the server and record the action event.
-
-        Raises ``Conflict`` if the message is a duplicate or its request has already ended.
-        """
-        with self.host.locks.hold(uuid):
-            with self.host.database.read() as conn:
-                if actions.is_finished(conn, uuid, context.request_id):
-                    raise Conflict(f"{event} of server {uuid} arrived after its request had ended. Retry the request.")
-            with action_event(self.host, context, uuid, event):
-                yield
-
-    def _require_local(self, uuid: str, action: str) -> Server:
-        """Return the server. Raises ``ServerInvalidState`` if it is not on this host."""
-        server = self._require_server(uuid)
-        if server.host != self.host.name:
-            raise ServerInvalidState(action=action, server=uuid, attr="host", state=str(server.host))
-        return server
+        self._record_pending_stop(server_uuid)
 
     # --- queries and host maintenance ---
 
@@ -452,7 +299,7 @@ class ComputeAgent:
             return
         if event.kind == "domain-stopped":
             with self._guard:
-                if event.name in self._deleting:
+                if event.name in self._waits.ignored:
                     return
                 self._stopped.add(event.name)
             self._waits.stopped(event.name)
@@ -486,9 +333,7 @@ class ComputeAgent:
             with self._guard:
                 self._stopped.discard(name)
         elif server.task_state is None and server.vm_state is not VmState.BUILDING:
-            self._record_pending_stop(
-                server.uuid
-            )  # for a busy server, the running operation calls _record_pending_stop when it ends
+            self._record_pending_stop(server.uuid)  # otherwise its operation does, when it ends
 
     def _record_pending_stop(self, uuid: str) -> None:
         """Record a domain stop that happened while the server was busy."""
@@ -509,7 +354,7 @@ class ComputeAgent:
                 return
             ownership.after_stop(self.host, uuid)
             info = power.info_of(self.host, server)
-            if power.record_state(self.host, server, info, task_ended=False):
+            if power.record_state(self.host, server, info):
                 logger.info(
                     "Server %s on host %s became %s without an API request",
                     uuid,

@@ -14,10 +14,10 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, request_specs, server_groups, servers, time_limits
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.errors import BuildAborted, ClaimLost, ServerNotFound
+from jetbridge.errors import BuildAborted, ClaimLost
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server, TaskState
+from jetbridge.model.server import Server
 from jetbridge.model.verdict import Selection
 
 logger = logging.getLogger(__name__)
@@ -54,7 +54,7 @@ def reserve(
         server = wanted.server
         if places:
             if not servers.place_for_build(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
-                raise _not_waiting(tx.conn, uuid)
+                raise BuildAborted(server=uuid, reason="it no longer needs a host")
             server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
         if (refusal := server_groups.claim_refusal(tx.conn, wanted.spec, host.name)) is not None:
             raise ClaimLost(reason=refusal.text)
@@ -158,18 +158,6 @@ def drop(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     for driver in reversed(host.drivers_of(claim)):
         driver.teardown(context, claim)
     release(host, context, claim)
-
-
-def _not_waiting(conn: Connection, server_uuid: str) -> BuildAborted:
-    try:
-        server = servers.get(conn, server_uuid)
-    except ServerNotFound:
-        return BuildAborted(server=server_uuid, reason="it was deleted")
-    if server.task_state is TaskState.DELETING:
-        return BuildAborted(server=server_uuid, reason="it is being deleted")
-    if server.compute_node_id is not None:
-        return BuildAborted(server=server_uuid, reason=f"it is on host {server.host} already")
-    return BuildAborted(server=server_uuid, reason=f"it is {server.vm_state} and no longer needs a host")
 
 
 def _warn_of_shared_cpus(context: RequestContext, node: ComputeNode, claim: Claim) -> None:

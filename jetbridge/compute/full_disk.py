@@ -62,7 +62,7 @@ def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:
                 logger.info("Resumed server %s: host %s has space again", uuid, host.name, extra=log_fields(None, uuid))
                 info = power.info_of(host, server)
             paused = info is not None and info.io_error
-            if power.record_state(host, server, info, task_ended=False) and paused:
+            if power.record_state(host, server, info) and paused:
                 logger.error(
                     "Server %s is paused: the disk of host %s is full", uuid, host.name, extra=log_fields(None, uuid)
                 )

@@ -26,7 +26,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps.locks import ServerLocks
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
@@ -62,7 +62,7 @@ class AgentHost:
     random: Callable[[int], bytes]
     driver_types: Sequence[Callable[[AgentHost], DeviceDriver]]
     hops: HopTracer = field(default_factory=HopTracer)
-    observe: Observer = nobody
+    observe: Observer = no_observer
     shutdown_seconds: float = 60.0
     accelerator_client: AcceleratorClient | None = None  # None: no accelerator service is configured
     events: ExternalEvents = field(default_factory=ExternalEvents)

@@ -40,7 +40,7 @@ def find(host: AgentHost) -> list[UnusedDisk]:
         return []
     with host.database.read() as conn:
         claimed = claims.folders(conn, set(owners.values()))
-        building = {each.instance_uuid for each in operations.running(conn) if each.kind == "build"}
+        building = {each.instance_uuid for each in operations.in_progress_at(conn, host.name) if each.kind == "build"}
     return [
         _describe(host, name, uuid)
         for name, uuid in owners.items()

@@ -102,7 +102,7 @@ def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending
 
     def write(conn: Connection) -> None:
         actions.start_event(conn, uuid, context.request_id, EVENT, host=host.name, now=host.now())
-        actions.finish_event(conn, uuid, context.request_id, EVENT, details=text, now=host.now())
+        actions.finish_events(conn, uuid, context.request_id, only=EVENT, details=text)
         actions.set_message(conn, uuid, context.request_id, text)
 
     host.database.write(write)

@@ -74,13 +74,13 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
     return named
 
 
-def refresh_withholds_device(host: AgentHost, error: JetbridgeError, renew: Callable[[], None]) -> bool:
-    """Return whether a new inventory stops offering a device that a failed start named."""
-    if not error.facts.get("devices"):
+def refresh_withholds_device(host: AgentHost, suspects: Collection[str], renew: Callable[[], None]) -> bool:
+    """Return whether a new inventory stops offering one of the devices that a failed start named."""
+    if not suspects:
         return False
     with suppress(JetbridgeError):  # the periodic pass reports the error
         renew()
-    return not problems(host).keys().isdisjoint(error.facts["devices"])
+    return not problems(host).keys().isdisjoint(suspects)
 
 
 def after_start(host: AgentHost, claim: Claim) -> None:

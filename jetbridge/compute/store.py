@@ -15,6 +15,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, ServerNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.server import Server
 
 T = TypeVar("T")
@@ -65,7 +66,7 @@ def current_claim(host: AgentHost, server_uuid: str) -> Claim:
 
 def is_busy(host: AgentHost, server_uuid: str) -> bool:
     with host.database.read() as conn:
-        return server_uuid in operations.busy_servers(conn)
+        return any(each.state in IN_PROGRESS for each in operations.unfinished(conn, instance_uuid=server_uuid))
 
 
 def may_hold(host: AgentHost, server_uuid: str) -> bool:

@@ -1,19 +1,21 @@
-"""Shelve the servers whose time limit has ended. A failed shelve leaves the server as it was, and is retried."""
+"""Starts the operations that are due: shelving at a time limit, and confirming a resize that nobody has decided on."""
 
 from __future__ import annotations
 
 import logging
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from uuid import uuid4
 
-from jetbridge.db import actions, claims, servers, services, time_limits
+from jetbridge.db import actions, claims, operations, servers, services, time_limits
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, ServerInvalidState
 from jetbridge.model import states
-from jetbridge.model.context import RequestContext
+from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import Timer
@@ -29,7 +31,27 @@ RETRY_AFTER = timedelta(minutes=15)
 """Each failed shelve restarts the guest, so it is not retried in every pass."""
 
 
+def confirm_overdue(database: Database, window: int, service_down_time: int) -> None:
+    """Queue the confirmation of resizes that have waited ``window`` seconds, unless the new host is down. 0: never."""
+
+    def write(conn: Connection) -> None:
+        now = utcnow()
+        for seen in operations.unfinished(conn):
+            if seen.state != "waiting" or (now - (seen.updated_at or seen.created_at)).total_seconds() < window:
+                continue
+            server, operation = workflows.load(conn, seen)
+            agents = services.computes(conn, [str(server.host)]).values()
+            if operation.state == "waiting" and any(each.is_alive(now, service_down_time) for each in agents):
+                context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{uuid4()}")
+                with suppress(ServerInvalidState):
+                    workflows.proceed(conn, context, server, states.CONFIRM)
+
+    if window:
+        database.write(write)
+
+
 def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_time: int) -> None:
+    """A failed shelve leaves the server as it was, and is retried."""
     with database.read() as conn:
         expired = [server for server, timer in time_limits.running(conn) if _is_expired(conn, server, timer, now)]
         up = services.up(conn, now, service_down_time) if expired else ()
@@ -37,16 +59,16 @@ def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_tim
         if server.host not in up:
             continue
         context = RequestContext(USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
-        about = {"request_id": context.request_id, "server": server.uuid}
+        fields = {"request_id": context.request_id, "server": server.uuid}
         try:
             operation = database.write(partial(_begin, context, server.uuid, now))
         except JetbridgeError as error:
             logger.warning(
-                "Could not shelve server %s at its deadline; will retry: %s", server.uuid, error, extra=about
+                "Could not shelve server %s at its deadline; will retry: %s", server.uuid, error, extra=fields
             )
             continue
         if operation is not None:
-            logger.info("Server %s reached its time limit: %s", server.uuid, operation.details["action"], extra=about)
+            logger.info("Server %s reached its time limit: %s", server.uuid, operation.details["action"], extra=fields)
             workflows.announce(bus, context, operation, "conductor")
 
 

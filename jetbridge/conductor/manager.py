@@ -1,46 +1,99 @@
-"""The conductor's message handlers."""
+"""The conductor's message handlers and its periodic pass."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from datetime import datetime
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+from functools import cached_property, partial
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.conductor.ledger import Ledger
-from jetbridge.conductor.operations.build import Builds
-from jetbridge.conductor.operations.delete import Deletes
+from jetbridge.conductor import deadlines, orphans
+from jetbridge.conductor.operations.build import BuildSteps
+from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.config.settings import Settings
+from jetbridge.db import operations, servers
+from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
-from jetbridge.rpc.bus import Bus, Handler
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.model.context import RequestContext
+from jetbridge.network.ports import Ports
+from jetbridge.placement.client import PlacementClient
+from jetbridge.rpc import payloads
+from jetbridge.rpc.bus import Bus
+from jetbridge.steps import workflows
+from jetbridge.steps.locks import ServerLocks
+from jetbridge.steps.observer import Observer
+from jetbridge.steps.runner import Job, Runner
 
 
-class ConductorManager:
-    """Serves the conductor's topic, one per process. ``owner`` names the process; ``now`` returns naive UTC."""
+@dataclass(frozen=True)
+class Conductor:
+    """One per process. ``owner`` names the process."""
 
-    def __init__(
-        self,
-        database: Database,
-        bus: Bus,
-        settings: Settings,
-        *,
-        owner: str,
-        now: Callable[[], datetime],
-        bindings: ServerBindings | None = None,
-        observe: Observer = nobody,
-        ledger: Ledger | None = None,
-    ) -> None:
-        bindings = bindings or ServerBindings(database, None, now)
-        shared = (database, bus, settings, owner, now, bindings, observe, ledger or Ledger(database, None))
-        builds = Builds(*shared)
-        self.build_servers = builds.build_servers
-        self.build_failed = builds.build_failed
-        self.send_again = builds.send_again
-        self.delete_server = Deletes(*shared).delete_server
+    database: Database
+    bus: Bus
+    settings: Settings
+    placement: PlacementClient
+    bindings: ServerBindings
+    snapshots: Snapshots
+    ports: Ports
+    owner: str
+    observe: Observer
 
-    def handlers(self) -> Mapping[str, Handler]:
-        return {
-            "build_servers": self.build_servers,
-            "build_failed": self.build_failed,
-            "delete_server": self.delete_server,
+    @cached_property
+    def _runner(self) -> Runner:
+        build = BuildSteps(self.settings, self.placement, self.bindings)
+        move = MoveSteps(self.settings, self.placement, self.snapshots)
+        steps: Mapping[str, Callable[[Job], None]] = {
+            "select-host": build.select_host,
+            "bind-arqs": build.bind_arqs,
+            "abandon": build.abandon,
+            "fail": build.fail,
+            "forget": self._forget,
+            "schedule": move.schedule,
+            "allocate": move.allocate,
+            "create-image": move.create_image,
+            "offload": move.offload,
+            "switch-back": move.switch_back,
+            "release": move.release,
+            "finish": move.finish,
         }
+        down_time = self.settings.service_down_time
+        return Runner(self.database, self.bus, None, self.owner, steps, ServerLocks(), down_time, self.observe)
+
+    def run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
+        self._runner.run(context, payload["server_uuid"], payload["operation_id"])
+
+    def reconcile(self, dead_owners: Collection[str], *, starting: bool = False) -> None:
+        """Continue the operations that no message will, enforce deadlines, and remove orphans."""
+        database, down_time = self.database, self.settings.service_down_time
+        self.divert()
+        deadlines.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
+        for operation in self._runner.pending():
+            self._runner.resume(operation, dead_owners)
+        orphans.delete_arqs(database, self.bindings)
+        orphans.delete_images(database, self.snapshots)
+        orphans.release_ports(database, self.ports)
+        orphans.delete_allocations(database, self.placement)
+        if not starting:
+            deadlines.shelve_expired(database, self.bus, utcnow(), down_time)
+
+    def divert(self) -> None:
+        """Redirect the operations whose server is being deleted or whose host is down."""
+        down_time = self.settings.service_down_time
+        with self.database.read() as conn:
+            loaded = (workflows.load(conn, each) for each in operations.unfinished(conn))
+            stuck = [each for server, each in loaded if workflows.detour(conn, server, each, down_time)]
+        for seen in stuck:
+            operation = self.database.write(partial(workflows.divert, seen=seen, down_time=down_time))
+            self._runner.send(RequestContext.from_message(operation.details["context"]), operation)
+
+    def _forget(self, job: Job) -> None:
+        """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""
+        uuid = job.server.uuid
+        job.commit(lambda conn: servers.soft_delete(conn, uuid))
+        if job.server.host is None:
+            self.bindings.by(orphans.SOURCE, job.context, uuid).drop(uuid)
+            orphans.delete_allocation(self.database, self.placement, job.context, uuid)
+            orphans.delete_images(self.database, self.snapshots)
+            orphans.release_ports(self.database, self.ports)

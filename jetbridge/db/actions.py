@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import LIVING, instance_actions, instance_actions_events, instances
+from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import NotFound
 
 _a = instance_actions.c
@@ -28,28 +28,14 @@ _END = _END_ALL.where(_a.request_id == sa.bindparam("request"))
 _END_EVENTS = instance_actions_events.update().where(
     _e.action_id.in_(sa.select(_a.id).where(_a.instance_uuid == sa.bindparam("server"))), _e.finish_time.is_(None)
 )
+_END_EVENTS_OF_REQUEST = instance_actions_events.update().where(
+    _e.action_id == _ACTION_ID.scalar_subquery(), _e.finish_time.is_(None)
+)
 _START_EVENT = instance_actions_events.insert().from_select(
     ["action_id", "event", "start_time", "host"],
     sa.select(sa.func.max(_a.id), sa.bindparam("of", type_=sa.String()), _AT, sa.bindparam("on", type_=sa.String()))
     .where(_a.instance_uuid == sa.bindparam("server"), _a.request_id == sa.bindparam("request"))
     .having(sa.func.max(_a.id).is_not(None)),
-)
-# MariaDB cannot update a table from a subquery on the same table, unless the subquery is a named derived table.
-_ACTION = _ACTION_ID.with_only_columns(sa.func.max(_a.id).label("action")).subquery("newest_action")
-_NEWEST_EVENT = (
-    sa.select(sa.func.max(_e.id).label("event"))
-    .where(_e.action_id == sa.select(_ACTION.c.action).scalar_subquery(), _e.event == sa.bindparam("of"))
-    .subquery("newest_event")
-)
-_END_EVENT = (
-    instance_actions_events.update()
-    .where(_e.id == sa.select(_NEWEST_EVENT.c.event).scalar_subquery())
-    .values(finish_time=_AT, result=sa.bindparam("how"), details=sa.bindparam("why"))
-)
-_FAIL = (
-    instance_actions.update()
-    .where(_a.id == sa.select(_ACTION.c.action).scalar_subquery())
-    .values(updated_at=_AT, message="Error")
 )
 # An action's update time is derived from its newest event. Storing it would double the cost of writing an event.
 _LAST_EVENT_TIME = (
@@ -119,10 +105,7 @@ def start(
 def finish(
     conn: Connection, instance_uuid: str, request_id: str, *, error: str | None = None, now: datetime | None = None
 ) -> None:
-    """Finish the request's action on a server, as failed if ``error`` is given.
-
-    A finished action is left unchanged, because the message that finishes it may be delivered twice.
-    """
+    """Finish the request's action on a server, as failed if ``error`` is given. A finished action is left unchanged."""
     at = now or utcnow()
     values: dict[str, Any] = {"finish_time": at, "updated_at": at}
     if error is not None:
@@ -149,32 +132,6 @@ def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None
     conn.execute(_END_ALL, {"server": instance_uuid, **values})
 
 
-def abandoned(
-    conn: Connection, *, compute_node_id: int | None = None, before: datetime | None = None
-) -> Mapping[str, str | None]:
-    """Return the host of each server that has an unfinished action but no task that would finish it.
-
-    ``compute_node_id`` limits the search to one host, and ``before`` to actions that started earlier.
-    """
-    at = instances.c
-    query = (
-        sa.select(at.uuid, at.host)
-        .join(instance_actions, _a.instance_uuid == at.uuid)
-        .where(LIVING, at.task_state.is_(None), _a.finish_time.is_(None))
-    )
-    if compute_node_id is not None:
-        query = query.where(at.compute_node_id == compute_node_id)
-    if before is not None:
-        query = query.where(_a.start_time < before)
-    return {row.uuid: row.host for row in conn.execute(query)}
-
-
-def is_finished(conn: Connection, instance_uuid: str, request_id: str) -> bool:
-    """Return whether the request's action on the server is recorded and finished."""
-    query = sa.select(_a.finish_time).where(_a.id == _action_id(conn, instance_uuid, request_id))
-    return conn.execute(query).scalar() is not None
-
-
 def start_event(
     conn: Connection,
     instance_uuid: str,
@@ -184,26 +141,24 @@ def start_event(
     host: str | None = None,
     now: datetime | None = None,
 ) -> None:
-    """Record the start of an event, such as ``compute_build_server``. Does nothing if the request has no action."""
+    """Record the start of an event, such as ``compute_start_instance``. Does nothing if the request has no action."""
     of = {"server": instance_uuid, "request": request_id, "at": now or utcnow()}
     conn.execute(_START_EVENT, {**of, "of": event, "on": host})
 
 
-def finish_event(
+def finish_events(
     conn: Connection,
     instance_uuid: str,
     request_id: str,
-    event: str,
     *,
-    result: Literal["Success", "Error"] = "Success",
+    only: str | None = None,
+    failed: bool = False,
     details: str | None = None,
-    now: datetime | None = None,
 ) -> None:
-    """Finish the newest event of that name. A failed event marks its action as failed."""
-    of = {"server": instance_uuid, "request": request_id, "at": now or utcnow()}
-    conn.execute(_END_EVENT, {**of, "of": event, "how": result, "why": details})
-    if result == "Error":
-        conn.execute(_FAIL, of)
+    """Finish the open events of the request's action, or those named ``only``."""
+    query = _END_EVENTS_OF_REQUEST if only is None else _END_EVENTS_OF_REQUEST.where(_e.event == only)
+    values = {"finish_time": utcnow(), "result": "Error" if failed else "Success", "details": details}
+    conn.execute(query, {"server": instance_uuid, "request": request_id, **values})
 
 
 def of_server(conn: Connection, instance_uuid: str, *, limit: int | None = None) -> tuple[Action, ...]:
@@ -230,11 +185,6 @@ def events_of(conn: Connection, action_ids: Sequence[int]) -> dict[int, tuple[Ac
         event = ActionEvent(row.event, row.start_time, row.finish_time, row.result, row.details, row.host)
         found.setdefault(row.action_id, []).append(event)
     return {action_id: tuple(events) for action_id, events in found.items()}
-
-
-def _action_id(conn: Connection, instance_uuid: str, request_id: str) -> int | None:
-    found: int | None = conn.execute(_ACTION_ID, {"server": instance_uuid, "request": request_id}).scalar()
-    return found
 
 
 def _action(row: Row[Any]) -> Action:

@@ -13,6 +13,7 @@ from jetbridge.db.batches import Rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import LIVING, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
+from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.server import TaskState
 
 _c = placement_consumers.c
@@ -71,7 +72,7 @@ def _living() -> sa.Select[Any]:
 
 
 def _building() -> sa.Select[Any]:
-    return sa.select(builds.c.instance_uuid).where(builds.c.state == "running", builds.c.kind == "build")
+    return sa.select(builds.c.instance_uuid).where(builds.c.state.in_(IN_PROGRESS), builds.c.kind == "build")
 
 
 _known = placement_consumers.alias("known").c

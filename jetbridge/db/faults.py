@@ -9,11 +9,9 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import servers
 from jetbridge.db.batches import batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import instance_faults
-from jetbridge.model.server import TaskState, VmState
 
 _t = instance_faults.c
 MAX_MESSAGE_LENGTH = 255
@@ -65,22 +63,6 @@ def add(
             created_at=now or utcnow(),
         )
     )
-
-
-def end_building(conn: Connection, instance_uuid: str, message: str, *, host: str | None, now: datetime) -> bool:
-    """Put a building server into ERROR with a fault. Return False if it is no longer building or is being deleted."""
-    ended = servers.update(
-        conn,
-        instance_uuid,
-        expected_vm_states=(VmState.BUILDING,),
-        expected_task_states=(TaskState.SCHEDULING, TaskState.SPAWNING, None),
-        vm_state=VmState.ERROR,
-        task_state=None,
-        now=now,
-    )
-    if ended:
-        add(conn, instance_uuid, SERVER_ERROR, message, host=host, now=now)
-    return ended
 
 
 def latest(conn: Connection, instance_uuids: Sequence[str]) -> dict[str, Fault]:

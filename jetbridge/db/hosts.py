@@ -14,7 +14,6 @@ from jetbridge.db import (
     compute_nodes,
     device_health,
     nvlink,
-    operations,
     pci_devices,
     servers,
     services,
@@ -23,7 +22,6 @@ from jetbridge.db import (
 )
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.db.operations import RETURNED
 from jetbridge.db.services import COMPUTE
 from jetbridge.db.tables import builds as _builds
 from jetbridge.db.tables import claims as _claims
@@ -82,14 +80,13 @@ def all_in_one(conn: Connection) -> list[str]:
     return [node.host for node in [node for node in nodes if not holds_nothing(conn, node)] or nodes]
 
 
-def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None = None) -> None:
+def forget(conn: Connection, host: str, *, now: datetime) -> None:
     """Remove a host with its compute service, devices, vGPUs and accelerators. An unknown host is ignored.
 
     Everything happens in the caller's transaction, so a crash cannot leave half a host. The host's providers become
     orphans (``providers.orphans``).
 
-    If the host's agent is alive, pass as ``unclaimed`` the step in which a build has no claim yet. Such builds do not
-    block the removal: their claim fails and they are rescheduled.
+    An operation that has yet to claim does not block the removal: its claim fails, and it is scheduled again.
 
     Raises ``HostInUse``, and changes nothing, while servers are on the host.
     """
@@ -101,13 +98,8 @@ def forget(conn: Connection, host: str, *, now: datetime, unclaimed: str | None 
     held = {server.uuid for server in servers.of_host(conn, host)}
     if node is not None:
         held |= {claim.server.uuid for claim in claims.of_node(conn, node.id) if claim.live}
-    begun = [build for build in operations.running(conn, host=host) if build.step not in (None, RETURNED, unclaimed)]
-    held |= set(servers.get_many(conn, [build.instance_uuid for build in begun]))
     if held:
         raise HostInUse(host=host, servers=some(held, MAX_NAMED))
-    for build in begun:
-        # These belong to deleted servers. The host will never roll them back, so they would keep their allocations.
-        operations.fail(conn, build.id, f"host {host} was removed", now=now)
     if node is not None:
         claims.forget_node(conn, node.id)
         accelerators.remove_host(conn, node.id)

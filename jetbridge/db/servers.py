@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cache
@@ -36,7 +36,7 @@ from jetbridge.errors import ServerNotFound
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
-from jetbridge.model.states import BUILD
+from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
 
@@ -47,9 +47,6 @@ _x = instance_extra.c
 class Changes(TypedDict, total=False):
     """The fields that ``update`` accepts."""
 
-    vm_state: VmState
-    task_state: TaskState | None
-    power_state: PowerState
     display_name: str
     display_description: str | None
     hostname: str | None
@@ -153,14 +150,6 @@ def get(conn: Connection, uuid: str, *, project_id: str | None = None, deleted_t
     return servers[0]
 
 
-def states(conn: Connection, uuid: str) -> tuple[VmState, TaskState | None]:
-    """Return a server's VM state and task state. Raises ``ServerNotFound`` if it is missing or deleted."""
-    row = conn.execute(_STATES, {"uuid": uuid}).first()
-    if row is None:
-        raise ServerNotFound(server=uuid)
-    return VmState(row.vm_state), None if row.task_state is None else TaskState(row.task_state)
-
-
 def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
     """Return the servers that exist and are not deleted. A writer holds their row locks until the transaction ends."""
     found: dict[str, Server] = {}
@@ -239,38 +228,24 @@ def counts_by_state(conn: Connection) -> dict[VmState, int]:
     return {VmState(row.vm_state): row.servers for row in conn.execute(query)}
 
 
-def update(
-    conn: Connection,
-    uuid: str,
-    *,
-    expected_task_states: Collection[TaskState | None] | None = None,
-    expected_vm_states: Collection[VmState] | None = None,
-    now: datetime | None = None,
-    **changes: Unpack[Changes],
-) -> bool:
-    """Update a server in one statement, if it is in the expected states (None: any).
+def update(conn: Connection, uuid: str, *, now: datetime | None = None, **changes: Unpack[Changes]) -> bool:
+    """Update a server's fields other than its states. Return False if it is deleted or missing."""
+    return conn.execute(_CHANGE, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
 
-    Return False if it is in another state, deleted or missing.
+
+def transition(
+    conn: Connection, uuid: str, event: Transition, *, now: datetime | None = None, **changes: Unpack[Changes]
+) -> bool:
+    """Change a server's states, together with other fields. No other function does.
+
+    Return False, and change nothing, if the server is deleted or the event does not apply to its state.
     """
-    if "vm_state" in changes:
-        changes.setdefault("admin_password", None)  # the build has ended, so the config drive is written
-    query = _change(
-        None if expected_task_states is None else frozenset(expected_task_states),
-        None if expected_vm_states is None else frozenset(expected_vm_states),
-    )
-    return conn.execute(query, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
-
-
-def set_task_state(
-    conn: Connection,
-    uuid: str,
-    expected: Collection[TaskState | None] | None,
-    new: TaskState | None,
-    *,
-    now: datetime | None = None,
-) -> bool:
-    """Compare and swap the task state. Of two concurrent callers, only one gets True."""
-    return update(conn, uuid, expected_task_states=expected, now=now, task_state=new)
+    values: dict[str, Any] = {"of": uuid, "updated_at": now or utcnow(), "task_state": event.task, **changes}
+    if event.vm_state is not None:
+        values |= {"vm_state": event.vm_state, "admin_password": None}  # the build has written the config drive
+    if event.power_state is not None:
+        values["power_state"] = event.power_state
+    return conn.execute(_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
 
 
 def place(
@@ -284,9 +259,7 @@ def place_for_build(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
     """Place a new server on a host and set it to spawning. Return False if it no longer awaits a host."""
-    location = {"host": host, "node": node, "compute_node_id": compute_node_id}
-    spawning = {"task_state": BUILD.task, "updated_at": now or utcnow()}
-    return conn.execute(_PLACE_FOR_BUILD, {"of": uuid, **location, **spawning}).rowcount == 1
+    return transition(conn, uuid, BUILD, now=now, host=host, node=node, compute_node_id=compute_node_id)
 
 
 def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool:
@@ -301,6 +274,7 @@ def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime
     False if the server was missing or already deleted.
     """
     at = now or utcnow()
+    transition(conn, uuid, DELETED, now=at)
     deleted = conn.execute(_SOFT_DELETE, {"of": uuid, "at": at})
     conn.execute(_RELEASE_CLAIMS, {"of": uuid})
     server_labels.replace_tags(conn, uuid, ())
@@ -392,7 +366,7 @@ _INSERT = instances.insert()
 _INSERT_EXTRA = instance_extra.insert()
 _CHANGE_EXTRA = instance_extra.update().where(_x.instance_uuid == sa.bindparam("of"))
 _EXTRA = sa.select(instance_extra).where(_x.instance_uuid == sa.bindparam("uuid"))
-_STATES = sa.select(_t.vm_state, _t.task_state).where(_t.uuid == sa.bindparam("uuid"), _t.deleted == 0)
+_CHANGE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
 _OF_HOST = _select().where(_t.host == sa.bindparam("on"), LIVING).order_by(_t.id)
 _WAITING = sa.select(_t.uuid).where(
@@ -400,13 +374,6 @@ _WAITING = sa.select(_t.uuid).where(
     _t.deleted == 0,
     _t.compute_node_id.is_(None),
     _t.vm_state != VmState.ERROR.value,
-)
-_PLACE_FOR_BUILD = instances.update().where(
-    _t.uuid == sa.bindparam("of"),
-    _t.deleted == 0,
-    _t.compute_node_id.is_(None),
-    _t.vm_state.in_(BUILD.vm_states),
-    in_task_states(BUILD.task_states),
 )
 _AT: sa.BindParameter[datetime] = sa.bindparam("at", type_=sa.DateTime())
 _RELEASE_CLAIMS = (
@@ -419,14 +386,10 @@ _SOFT_DELETE = (
     .where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
     .values(
         deleted=_t.id,
-        admin_password=None,
         user_data=None,
         deleted_at=_AT,
         updated_at=_AT,
         terminated_at=sa.func.coalesce(_t.terminated_at, _AT),
-        vm_state=VmState.DELETED.value,
-        task_state=None,
-        power_state=int(PowerState.NOSTATE),
     )
 )
 
@@ -437,13 +400,8 @@ def _many(*, for_update: bool) -> Select[Any]:
 
 
 @cache
-def _change(task_states: frozenset[TaskState | None] | None, vm_states: frozenset[VmState] | None) -> sa.Update:
-    query = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
-    if task_states is not None:
-        query = query.where(in_task_states(task_states))
-    if vm_states is not None:
-        query = query.where(_t.vm_state.in_(sorted(state.value for state in vm_states)))
-    return query
+def _in_states(vm_states: tuple[VmState, ...], task_states: tuple[TaskState | None, ...]) -> sa.Update:
+    return _CHANGE.where(_t.vm_state.in_([state.value for state in vm_states]), in_task_states(task_states))
 
 
 @cache

@@ -1,4 +1,4 @@
-"""The table of server state transitions."""
+"""The table of server state transitions. Only ``db.servers.transition`` applies them."""
 
 from __future__ import annotations
 
@@ -11,15 +11,17 @@ from jetbridge.model.server import PowerState, Server, TaskState, VmState
 
 @dataclass(frozen=True)
 class Transition:
-    """An action starts from one of ``vm_states`` and ``task_states`` and runs as ``task``.
+    """A change that applies to a server in one of ``vm_states`` and ``task_states``.
 
-    ``name`` appears in the server's action history. ``observed`` and ``settled`` give the state afterwards.
+    It sets ``task``, and ``vm_state`` and ``power_state`` if it has them. An action's ``name`` appears in the history.
     """
 
     name: str
     vm_states: Collection[VmState]
-    task: TaskState
+    task: TaskState | None
     task_states: Collection[TaskState | None] = (None,)
+    vm_state: VmState | None = None
+    power_state: PowerState | None = None
 
     def check(self, server: Server) -> None:
         """Raise ``ServerInvalidState`` unless the action may start."""
@@ -42,9 +44,16 @@ _ADVICE = {
     _V.SHELVED_OFFLOADED: "Unshelve it to use it again.",
 }
 
-NOT_DELETING = (None, *(task for task in TaskState if task is not _T.DELETING))
+_ANY_STATE = tuple(VmState)
+_ANY_TASK = (None, *TaskState)
+NOT_DELETING = tuple(task for task in _ANY_TASK if task is not _T.DELETING)
+_BUILD_TASKS = (None, _T.SCHEDULING, _T.SPAWNING)
 
-BUILD = Transition("create", (_V.BUILDING,), _T.SPAWNING, (None, _T.SCHEDULING, _T.SPAWNING))
+# Actions.
+CREATE = Transition("create", (_V.BUILDING,), _T.SCHEDULING, _BUILD_TASKS)
+DELETE = Transition("delete", _ANY_STATE, _T.DELETING, _ANY_TASK)
+ATTACH = Transition("attach_interface", _SETTLED, None)
+DETACH = Transition("detach_interface", _SETTLED, None)
 START = Transition("start", (_V.STOPPED,), _T.POWERING_ON)
 STOP = Transition("stop", (_V.ACTIVE, _V.ERROR), _T.POWERING_OFF)
 SOFT_REBOOT = Transition("reboot", (_V.ACTIVE,), _T.REBOOTING)
@@ -66,6 +75,16 @@ RECOVER = Transition("recoverDisk", (*_SETTLED, _V.PAUSED, _V.ERROR, _V.SHELVED_
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition("evacuate", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.REBUILDING, (None, *_POWER_TASKS))
+# After a host's boot. The caller has checked that the guest was running before.
+RESUME = Transition("start", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.POWERING_ON)
+
+# Progress and results. A server that is being deleted keeps its task until the delete ends.
+BUILD = Transition("create", (_V.BUILDING,), _T.SPAWNING, _BUILD_TASKS)
+BUILT = Transition("built", (_V.BUILDING,), None, (_T.SPAWNING,), _V.ACTIVE, PowerState.RUNNING)
+BUILD_FAILED = Transition("build failed", (_V.BUILDING,), None, _BUILD_TASKS, _V.ERROR)
+TASK_ENDED = Transition("task ended", _ANY_STATE, None, NOT_DELETING)
+DELETE_FAILED = Transition("delete failed", _ANY_STATE, None, _ANY_TASK, _V.ERROR)
+DELETED = Transition("deleted", _ANY_STATE, None, _ANY_TASK, _V.DELETED, PowerState.NOSTATE)
 
 _BY_DOMAIN_STATE = {
     "running": (_V.ACTIVE, PowerState.RUNNING),
@@ -100,3 +119,13 @@ def settled(server: Server, *, failed: bool) -> VmState:
     if failed and server.vm_state is _V.ERROR:
         return _V.ERROR
     return {PowerState.RUNNING: _V.ACTIVE, PowerState.PAUSED: _V.PAUSED}.get(server.power_state, _V.STOPPED)
+
+
+def to_state(vm_state: VmState, power_state: PowerState | None = None, *, task_ended: bool = True) -> Transition:
+    """Return the transition to a state that was observed or set. Without ``task_ended``, it skips a busy server."""
+    return Transition(str(vm_state), _ANY_STATE, None, NOT_DELETING if task_ended else (None,), vm_state, power_state)
+
+
+def to_power_state(power_state: PowerState, task: TaskState | None) -> Transition:
+    """Return the transition that records the guest's power state during a task."""
+    return Transition(power_state.name, _ANY_STATE, task, (task,), None, power_state)

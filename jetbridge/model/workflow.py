@@ -1,4 +1,4 @@
-"""The operations that span services or wait, as tables of steps.
+"""Every operation on a server, as a table of steps.
 
 Each step is idempotent and runs at one site. After a crash the recorded step runs again. A failure leads to other steps,
 which roll back. The source's disk is deleted only by ``clean``, after ``release`` has recorded that decision.
@@ -8,31 +8,43 @@ from __future__ import annotations
 
 import enum
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 
 from jetbridge.model import states
+from jetbridge.model.server import Server
 
 Allocation = Mapping[str, Mapping[str, int]]
 """Amounts by resource provider and resource class."""
 
+BuildFailure = Literal["claim_lost", "host_failed", "aborted"]
+"""``claim_lost`` schedules again, ``host_failed`` also excludes the host, and ``aborted`` ends the build."""
+
+END = "end"
+"""Not a step: the operation ends, as failed if it has an error."""
+
 
 class Site(enum.Enum):
+    """Where a step runs. A step is skipped if the operation has no such host."""
+
     CONDUCTOR = enum.auto()
-    SOURCE = enum.auto()
+    SOURCE = enum.auto()  # the server's host when the operation began
     TARGET = enum.auto()
     RELEASED = enum.auto()  # the host of the claim that was released
     DISK = enum.auto()  # the host of the folder that is being recovered
-    USER = enum.auto()
+    USER = enum.auto()  # nothing runs until the user decides
+    LEADER = enum.auto()  # nothing runs until the first build of the same request has been scheduled
 
 
 @dataclass(frozen=True)
 class WorkflowStep:
-    """``then`` follows success and ``on_error`` a failure; without ``on_error``, the periodic pass retries the step.
+    """``then`` follows success, and ``on_error`` a failure. Without ``then`` the operation ends, and without ``on_error``
+    the periodic pass retries the step.
 
     ``if_down`` follows when the host's heartbeat has timed out. With ``fenced``, the guest may be running there, so the host
-    must also be forced down.
+    must also be forced down. With ``always``, the step runs even if the server is being deleted. It is skipped unless
+    ``when`` holds.
     """
 
     site: Site
@@ -40,14 +52,27 @@ class WorkflowStep:
     on_error: str | None = None
     if_down: str | None = None
     fenced: bool = False
+    always: bool = False
+    when: Callable[[Server, Details], bool] = lambda server, details: True
 
 
 @dataclass(frozen=True)
 class Workflow:
-    """It starts with the first of ``steps``."""
+    """It starts with ``transition`` and the first of ``steps``, and goes to ``on_delete`` if its server is deleted.
+
+    ``event`` appears in the action's history. ``result`` returns the server's transition at the end, given whether the
+    operation failed; a step can override it.
+
+    A ``long`` workflow copies disks. Its steps run on their own threads, and it rolls back as soon as a host is down.
+    The others run on the bus's workers, and wait ``service_down_time`` for a host to return.
+    """
 
     transition: states.Transition
     steps: Mapping[str, WorkflowStep]
+    on_delete: str = END
+    event: str | None = None
+    result: Callable[[Server, bool], states.Transition | None] = lambda server, failed: None
+    long: bool = False
 
 
 @dataclass
@@ -82,7 +107,15 @@ class Details:
     swapped: bool = False  # a rebuild has exchanged the disks
     needs_shared_storage: bool = False
     disk_left_behind: bool = False
+    followers: list[int] = field(default_factory=list)  # the builds that are scheduled together with this one
+    binds_arqs: bool = False
+    may_run: bool = False  # the build has reached the step that starts its guest
+    failure: BuildFailure | None = None
+    suspects: list[str] = field(default_factory=list)  # the devices that a failed start named
+    nic: dict[str, Any] = field(default_factory=dict)  # the NIC that is being attached or detached
     error: str | None = None
+    error_code: str | None = None  # the class of the first error
+    fault_code: int = 500
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -95,15 +128,46 @@ class Details:
 
 _C, _S, _T, _step = Site.CONDUCTOR, Site.SOURCE, Site.TARGET, WorkflowStep
 
+SELECT_HOST = "select-host"
+FOLLOW = "follow"
+CLAIM = "claim"
+FAIL = "fail"
 RELEASE = "release"
 HALT = "halt"
 
-CLEANUP = {
-    RELEASE: _step(_C, "clean"),
-    "clean": _step(Site.RELEASED, "finish", on_error="finish", if_down="finish"),
-    "finish": _step(_C),
+_BUILD = {
+    SELECT_HOST: _step(_C, "bind-arqs", on_error=FAIL, if_down=END, always=True),
+    FOLLOW: _step(Site.LEADER, "bind-arqs", if_down=END, always=True),
+    "bind-arqs": _step(_C, CLAIM, on_error=FAIL, when=lambda server, details: details.binds_arqs),
+    # The claim and the end of its step are one transaction, so a host that goes down in this step holds nothing.
+    CLAIM: _step(_T, "prepare", on_error="roll-back", if_down=SELECT_HOST),
+    "prepare": _step(_T, "start", on_error="roll-back", if_down="abandon"),
+    "start": _step(_T, on_error="roll-back", if_down="abandon"),
+    "roll-back": _step(_T, SELECT_HOST, if_down="abandon", always=True),
+    # The guest may be running on a host that is down, so the server fails rather than move.
+    "abandon": _step(_C, "roll-back-later", always=True),
+    "roll-back-later": _step(_T, FAIL, if_down=FAIL, fenced=True, always=True),
+    FAIL: _step(_C, always=True),
 }
-"""Every workflow ends with these, even if its server is deleted."""
+_DELETE = {
+    "stop": _step(_S, "forget", on_error=END, if_down="forget", always=True),
+    "forget": _step(_C, always=True, when=lambda server, details: not server.deleted),
+}
+# Reconciliation removes a NIC that these steps could not.
+_FREE_PORT = {"free-port": _step(_S, on_error=END, if_down=END)}
+_ATTACH = {
+    "claim-port": _step(_S, "plug", on_error=END, if_down=END),
+    "plug": _step(_S, on_error="free-port", if_down=END),
+    **_FREE_PORT,
+}
+_DETACH = {"unplug": _step(_S, "free-port", on_error=END, if_down=END), **_FREE_PORT}
+
+CLEANUP = {
+    RELEASE: _step(_C, "clean", always=True),
+    "clean": _step(Site.RELEASED, "finish", on_error="finish", if_down="finish", always=True),
+    "finish": _step(_C, always=True),
+}
+"""Every long workflow ends with these."""
 
 _SCHEDULE = {"schedule": _step(_C, "reserve", on_error=RELEASE)}
 _RESTORE = {"restore": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
@@ -166,7 +230,7 @@ _REBUILD = {
     **_RESTORE,
     **CLEANUP,
 }
-# The steps of a site are skipped if there is no such host: the disk is an image, or the server is shelved.
+# There is no disk host if the disk is an image, and no source if the server is shelved.
 _RECOVER = {
     "free-disk": _step(Site.DISK, "schedule", on_error=RELEASE, if_down=RELEASE),
     **_SCHEDULE,
@@ -182,15 +246,53 @@ _RECOVER = {
     **CLEANUP,
 }
 
+
+def _power(transition: states.Transition, step: str) -> Workflow:
+    steps = {step: _step(_S, on_error=END, if_down=END)}
+    return Workflow(transition, steps, END, f"compute_{transition.name}_instance", lambda *_: states.TASK_ENDED)
+
+
+def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep]) -> Workflow:
+    return Workflow(transition, steps, RELEASE, result=_settled_result, long=True)
+
+
+def _settled_result(server: Server, failed: bool) -> states.Transition:
+    return states.to_state(states.settled(server, failed=failed))
+
+
+def _build_result(server: Server, failed: bool) -> states.Transition:
+    return states.BUILD_FAILED if failed else states.BUILT
+
+
+def _delete_result(server: Server, failed: bool) -> states.Transition | None:
+    return states.DELETE_FAILED if failed else None  # the last step has deleted the server
+
+
+POWER: Mapping[str, Workflow] = {
+    "start": _power(states.START, "power-on"),
+    "stop": _power(states.STOP, "power-off"),
+    "reboot": _power(states.SOFT_REBOOT, "reboot"),
+    "hard-reboot": _power(states.HARD_REBOOT, "power-cycle"),
+    "pause": _power(states.PAUSE, "pause"),
+    "unpause": _power(states.UNPAUSE, "unpause"),
+}
+NIC_CHANGES: Mapping[str, Workflow] = {
+    "attach": Workflow(states.ATTACH, _ATTACH),
+    "detach": Workflow(states.DETACH, _DETACH),
+}
 WORKFLOWS: Mapping[str, Workflow] = {
-    "resize": Workflow(states.RESIZE, _MOVE),
-    "migration": Workflow(states.MIGRATE, _MOVE),
-    "evacuation": Workflow(states.EVACUATE, _EVACUATE),
-    "shelve": Workflow(states.SHELVE, _SHELVE),
-    "unshelve": Workflow(states.UNSHELVE, _UNSHELVE),
-    "snapshot": Workflow(states.SNAPSHOT, _SNAPSHOT),
-    "recovery": Workflow(states.RECOVER, _RECOVER),
-    "rebuild": Workflow(states.REBUILD, _REBUILD),
+    "build": Workflow(states.CREATE, _BUILD, "roll-back", "conductor_schedule_and_build_instances", _build_result),
+    "delete": Workflow(states.DELETE, _DELETE, event="compute_terminate_instance", result=_delete_result),
+    **POWER,
+    **NIC_CHANGES,
+    "resize": _long(states.RESIZE, _MOVE),
+    "migration": _long(states.MIGRATE, _MOVE),
+    "evacuation": _long(states.EVACUATE, _EVACUATE),
+    "shelve": _long(states.SHELVE, _SHELVE),
+    "unshelve": _long(states.UNSHELVE, _UNSHELVE),
+    "snapshot": _long(states.SNAPSHOT, _SNAPSHOT),
+    "recovery": _long(states.RECOVER, _RECOVER),
+    "rebuild": _long(states.REBUILD, _REBUILD),
 }
 """By the operation's kind."""
 

@@ -6,7 +6,7 @@ Adding an optional field increments a method's minor version. Any other change i
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Literal, NotRequired
+from typing import Any, NotRequired
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
@@ -23,18 +23,6 @@ class OneServer(TypedDict):
 
 class Servers(TypedDict):
     server_uuids: list[str]
-
-
-class BuildFailed(OneServer):
-    build_id: int
-    host: str
-    generation: int
-    kind: Literal["claim_lost", "host_failed", "aborted"]
-    reason: str
-
-
-class DeleteServer(OneServer):
-    host: NotRequired[str]
 
 
 class SelectDestinations(Servers):
@@ -58,33 +46,6 @@ class DryRunRequest(TypedDict):
 class CheckImage(TypedDict):
     spec: Any
     host: str
-
-
-class HostSelection(TypedDict):
-    host: str
-    compute_node_id: int
-    generation: int
-    providers: NotRequired[dict[str, list[str]]]
-
-
-class BuildServer(OneServer):
-    build_id: int
-    selection: HostSelection
-
-
-class RebootServer(OneServer):
-    hard: bool
-
-
-class AttachInterface(OneServer):
-    port_id: str | None
-    network_id: str | None
-    fixed_ips: list[str]
-    tag: str | None
-
-
-class DetachInterface(OneServer):
-    port_id: str
 
 
 class ConsoleOutput(OneServer):
@@ -123,6 +84,7 @@ class OpenConsole(OneServer):
 
 class RunOperation(OneServer):
     operation_id: int
+    kind: str
     step: str  # for the journey; the database decides what runs
 
 
@@ -146,10 +108,7 @@ class Method:
 
 METHODS: Mapping[str, Mapping[str, Method]] = {
     "conductor": {
-        "build_servers": Method(Servers),
-        "build_failed": Method(BuildFailed),
-        "delete_server": Method(DeleteServer),
-        "run_operation": Method(RunOperation),
+        "run_operation": Method(RunOperation, version=(2, 0)),
         "retire_hosts": Method(Empty),
     },
     "scheduler": {
@@ -162,19 +121,10 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "describe_filters": Method(Empty, replies.Filters),
     },
     "compute": {
-        "build_server": Method(BuildServer),
-        "delete_server": Method(OneServer),
-        "stop_server": Method(OneServer),
-        "start_server": Method(OneServer),
-        "reboot_server": Method(RebootServer),
-        "run_operation": Method(RunOperation),
-        "pause_server": Method(OneServer),
-        "unpause_server": Method(OneServer),
+        "run_operation": Method(RunOperation, version=(2, 0)),
         "replace_devices": Method(OneServer, replies.Replacements),
         "list_consoles": Method(OneServer, replies.ConsoleKinds),
         "open_console": Method(OpenConsole, replies.ConsoleEndpoint),
-        "attach_interface": Method(AttachInterface, replies.AttachedPort),
-        "detach_interface": Method(DetachInterface),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),

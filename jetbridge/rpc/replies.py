@@ -81,10 +81,6 @@ class ConsoleEndpoint(TypedDict):
     secret: str
 
 
-class AttachedPort(TypedDict):
-    port_id: str | None
-
-
 class ConsoleLog(TypedDict):
     output: str
 

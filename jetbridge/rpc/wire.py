@@ -57,11 +57,11 @@ def decode_reply(reply: Any) -> dict[str, Any]:
     if not isinstance(reply, Mapping) or ("answer" not in reply and "error" not in reply):
         raise JetbridgeError(f"Not an answer of Jetbridge: {reply!r}")
     if "error" in reply:
-        raise _error(reply["error"])
+        raise decode_error(reply["error"])
     return dict(reply["answer"])
 
 
-def _error(encoded: Mapping[str, Any]) -> JetbridgeError:
+def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
     known = _classes().get(str(encoded["code"]), JetbridgeError)
     error = known(str(encoded["message"]))

@@ -44,7 +44,7 @@ from jetbridge.service.host_identity import host_name, hosts_of_guests, store_ho
 from jetbridge.service.ticker import Ticker
 from jetbridge.sessions import is_configured
 from jetbridge.steps.locks import ServerLocks
-from jetbridge.steps.runtime import Observer
+from jetbridge.steps.observer import Observer
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager

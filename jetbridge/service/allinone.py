@@ -29,7 +29,7 @@ from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
 from jetbridge.service.tls import Certificate
 from jetbridge.sessions import is_configured
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 
 logger = logging.getLogger(__name__)
 
@@ -54,7 +54,7 @@ class AllInOne(Process):
         placement_port: int = 0,
         spawn: Spawn = spawn_process,
         events: EventSink = no_events,
-        observe: Observer = nobody,
+        observe: Observer = no_observer,
     ) -> None:
         super().__init__(settings, fleet, state_dir, events=events, observe=observe)
         self._listen = listen
@@ -107,8 +107,6 @@ class AllInOne(Process):
         conductor = self._start_control_plane()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
         self._warn_of_unserved_hosts()
-        conductor.reconcile(starting=True)
-        self._schedule_conductor_tasks(conductor)
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
         self._start_heartbeat()
         if self.embedded:
@@ -118,6 +116,8 @@ class AllInOne(Process):
                 self._ending.set()  # stop the running host reports from retrying
                 raise
         self._settle_reports()
+        conductor.reconcile(starting=True)  # only now: a resumed build needs the hosts in Placement
+        self._schedule_conductor_tasks(conductor)
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
 
     def _keep_host_name(self) -> None:

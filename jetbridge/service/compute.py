@@ -16,7 +16,7 @@ from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.service.fleet_agents import FleetAgents
 from jetbridge.service.separate import SeparateProcess
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 
 logger = logging.getLogger(__name__)
 
@@ -37,7 +37,7 @@ class ComputeProcess(SeparateProcess):
         hosts: Sequence[str] = (),
         *,
         events: EventSink = no_events,
-        observe: Observer = nobody,
+        observe: Observer = no_observer,
     ) -> None:
         super().__init__(settings, fleet, state_dir, events=events, observe=observe)
         if hosts and fleet is None:

@@ -12,7 +12,6 @@ from pathlib import Path
 from jetbridge.accelerator.device_spec import parse_accelerator_specs
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
-from jetbridge.compute.operations.build import FIRST
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import OF_AGENTS, SETTINGS
@@ -228,7 +227,7 @@ class FleetAgents:
         def forget(conn: Connection) -> bool:
             services.withdraw(conn, owner, [name])
             try:
-                hosts.forget(conn, name, now=now, unclaimed=FIRST)
+                hosts.forget(conn, name, now=now)
             except HostInUse:
                 logger.warning("Host %s left the fleet while it has servers: it counts as down", name)
                 return False

@@ -52,7 +52,7 @@ from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.service.statedir import StateDir, writing
 from jetbridge.service.ticker import Ticker, ended_in_time
 from jetbridge.sessions import is_configured
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 
 logger = logging.getLogger(__name__)
 
@@ -96,7 +96,7 @@ class Process:
         state_dir: Path,
         *,
         events: EventSink = no_events,
-        observe: Observer = nobody,
+        observe: Observer = no_observer,
     ) -> None:
         self._base = settings
         self._fleet = fleet

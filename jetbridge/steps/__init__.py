@@ -1,1 +1,1 @@
-"""Ordered steps with undo."""
+"""The engine that runs every operation as a workflow of recorded steps."""

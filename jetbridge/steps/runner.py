@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
-from jetbridge.db import claims, operations
+from jetbridge.db import claims, operations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -17,11 +18,12 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details
+from jetbridge.model.states import Transition
+from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
-from jetbridge.steps.runtime import Moment, Observer
+from jetbridge.steps.observer import Moment, Observer
 
 logger = logging.getLogger(__name__)
 
@@ -34,12 +36,24 @@ class Interrupted(Exception):
 class Job:
     """One run of a step. ``server`` and ``claims`` are as they were when it began."""
 
-    database: Database
+    runner: Runner
     context: RequestContext
     operation: Operation
     details: Details
     server: Server
     claims: Mapping[str | None, Claim]
+    resumed: bool
+    """Whether an earlier run of this step was interrupted, and may have made some of its changes."""
+    result: Transition | None = None
+    """The server's transition if the operation ends after this step. None: the workflow's own."""
+    notes: dict[str, Any] = field(default_factory=dict)
+    """Changes to the details that are stored when the step ends, even if it fails."""
+    current_part: str | None = None
+    completed: Job | Operation | None = None
+
+    @property
+    def database(self) -> Database:
+        return self.runner.database
 
     @property
     def source(self) -> Claim:
@@ -53,11 +67,30 @@ class Job:
     def current(self) -> Claim | None:
         return next((claim for claim in self.claims.values() if claim.role is Role.CURRENT), None)
 
-    def save(self, conn: Connection, **changes: Any) -> None:
-        """Store the details with these changes. Raises ``Interrupted`` if the step may no longer change anything."""
+    @contextmanager
+    def part(self, name: str) -> Iterator[None]:
+        """Name a part of the step for its error message. A part is not recorded: after a crash the whole step runs."""
+        self.current_part = name
+        if name != self.operation.step:
+            self.runner.observe(name, Moment.RECORDED)
+        yield
+        self.runner.observe(name, Moment.CHANGED)
+
+    def check(self, conn: Connection) -> tuple[Server, Operation]:
+        """Read the server and the operation. Raises ``Interrupted`` if the step may no longer change anything."""
         server, stored = workflows.load(conn, self.operation)
-        if not self.owns(stored) or (workflows.is_deleting(server) and stored.step not in CLEANUP):
+        if not self.owns(stored) or (workflows.is_deleting(server) and not workflows.step_of(stored).always):
             raise Interrupted
+        return server, stored
+
+    def check_cancelled(self) -> None:
+        """Run ``check`` during a long wait."""
+        with self.database.read() as conn:
+            self.check(conn)
+
+    def save(self, conn: Connection, **changes: Any) -> None:
+        """Run ``check``, and store the details with these changes."""
+        _, stored = self.check(conn)
         operations.save(conn, replace(stored, details={**stored.details, **changes}))
 
     def commit(self, work: Callable[[Connection], object] = lambda conn: None, **changes: Any) -> None:
@@ -70,6 +103,12 @@ class Job:
         self.database.write(write)
         self.details = replace(self.details, **changes)
 
+    def complete(self, conn: Connection, **changes: Any) -> None:
+        """Like ``save``, and record the step's success in this transaction, which must be the step's last change."""
+        server, stored = self.check(conn)
+        stored = replace(stored, details={**stored.details, **changes})
+        self.completed = self.runner.advance(conn, self, server, stored, workflows.step_of(stored).then)
+
     def owns(self, stored: Operation) -> bool:
         mine = self.operation
         return (stored.state, stored.step, stored.host, stored.owner) == ("running", mine.step, mine.host, mine.owner)
@@ -77,7 +116,10 @@ class Job:
 
 @dataclass(frozen=True)
 class Runner:
-    """``host`` is None for the conductor. ``owner`` names the process."""
+    """``host`` is None for the conductor. ``owner`` names the process.
+
+    A host runs one operation of a server at a time. The conductor only keeps two threads out of the same operation.
+    """
 
     database: Database
     bus: Bus
@@ -91,90 +133,116 @@ class Runner:
 
     def run(self, context: RequestContext, server_uuid: str, operation_id: int) -> None:
         """Run the operation's steps until one belongs to another service. A duplicate message does nothing."""
-        with self.locks.hold(server_uuid):
-            self._run(context, operation_id, ())
+        with self.locks.hold(server_uuid if self.host else str(operation_id)):
+            self._run(context, server_uuid, operation_id, ())
 
     def pending(self) -> list[Operation]:
         with self.database.read() as conn:
-            return [each for each in operations.unfinished(conn) if each.kind in WORKFLOWS and self._is_here(each)]
+            return [each for each in operations.in_progress_at(conn, self.host) if self._is_here(each)]
 
     def resume(self, operation: Operation, dead_owners: Collection[str]) -> None:
         """Run a step whose message was lost, whose process died, or that is to be retried."""
-        with self.locks.try_hold(operation.instance_uuid) as free:
+        with self.locks.try_hold(operation.instance_uuid if self.host else str(operation.id)) as free:
             if free:
-                self._run(None, operation.id, dead_owners)
+                self._run(None, operation.instance_uuid, operation.id, dead_owners)
+
+    def send(self, context: RequestContext, operation: Operation) -> None:
+        workflows.send(
+            self.database, self.bus, context, operation, f"compute:{self.host}" if self.host else "conductor"
+        )
+
+    def advance(
+        self,
+        conn: Connection,
+        job: Job,
+        server: Server,
+        stored: Operation,
+        name: str | None,
+        cause: Exception | None = None,
+    ) -> Job | Operation:
+        """Go to the named step. If it runs here, take it in the same transaction and return its job."""
+        details = Details(**{**stored.details, **job.notes})
+        if cause is not None:
+            part = job.current_part or (stored.step if WORKFLOWS[stored.kind].long else None)
+            error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
+            details.error = ". Then: ".join(filter(None, (details.error, error)))
+            details.error_code = details.error_code or type(cause).__name__
+        after = workflows.moved_to(conn, server, stored, details, name, job.result)
+        after = workflows.diverted(conn, server, replace(after, heartbeat=utcnow()), self.service_down_time)
+        if self._is_here(after) and after.step != stored.step:
+            return self._take(conn, job.context, server, after)
+        return operations.save(conn, after)
 
     def _is_here(self, operation: Operation) -> bool:
-        return operation.state in IN_PROGRESS and operation.host == self.host
+        here = operation.state in IN_PROGRESS and operation.host == self.host
+        return here and workflows.step_of(operation).site is not Site.LEADER
 
-    def _run(self, context: RequestContext | None, operation_id: int, dead_owners: Collection[str]) -> None:
+    def _take(self, conn: Connection, context: RequestContext | None, server: Server, operation: Operation) -> Job:
+        resumed, details = operation.state == "running", Details(**operation.details)
+        operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
+        if context is None or context.request_id != details.context["request_id"]:
+            context = RequestContext.from_message(details.context)
+        held = claims.of_server(conn, server) if server.launched_at or server.host else ()
+        return Job(self, context, operation, details, server, {claim.uuid: claim for claim in held}, resumed)
+
+    def _run(self, context: RequestContext | None, uuid: str, operation_id: int, dead_owners: Collection[str]) -> None:
         def take(conn: Connection) -> Job | None:
-            server, operation = workflows.load(conn, operations.get(conn, operation_id))
-            # This thread holds the server's lock, so no other thread of this process runs the step.
-            abandoned = operation.owner in (self.owner, *dead_owners) or operation.heartbeat < utcnow() - timedelta(
-                seconds=self.service_down_time
-            )
+            server, operation = servers.get(conn, uuid, deleted_too=True), operations.get(conn, operation_id)
+            # This thread holds the lock, so no other thread of this process runs the step.
+            timed_out = operation.heartbeat < utcnow() - timedelta(seconds=self.service_down_time)
+            abandoned = operation.owner in (self.owner, *dead_owners) or timed_out
             if not self._is_here(operation) or (operation.state == "running" and not abandoned):
                 return None
-            operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
-            details = Details(**operation.details)
-            stored = RequestContext.from_message(details.context)
-            caller = context if context and context.request_id == stored.request_id else stored
-            return Job(
-                self.database,
-                caller,
-                operation,
-                details,
-                server,
-                {each.uuid: each for each in claims.of_server(conn, server)},
-            )
+            return self._take(conn, context, server, operation)
 
-        while job := self.database.write(take):
+        job = self.database.write(take)
+        while job is not None:
             after = self._run_step(job)
-            if after.step == job.operation.step:
-                return
-            if not self._is_here(after):
-                workflows.announce(self.bus, job.context, after, f"compute:{self.host}" if self.host else "conductor")
-                return
+            operation = after.operation if isinstance(after, Job) else after
+            moved = (operation.step, operation.host) != (job.operation.step, job.operation.host)
+            if moved and operation.state in IN_PROGRESS:
+                self.observe(str(operation.step), Moment.BEFORE_RECORD)
+            if operation.state in ("done", "failed"):
+                fields = {"request_id": job.context.request_id, "server": uuid}
+                logger.info("The %s of server %s has ended: %s", operation.kind, uuid, operation.state, extra=fields)
+            if moved and isinstance(after, Operation):
+                self.send(job.context, after)
+            job = after if isinstance(after, Job) else None
 
-    def _run_step(self, job: Job) -> Operation:
-        operation, name = job.operation, str(job.operation.step)
-        step = WORKFLOWS[operation.kind].steps[name]
-        about = {"request_id": job.context.request_id, "server": job.server.uuid}
+    def _run_step(self, job: Job) -> Job | Operation:
+        operation, name, step = job.operation, str(job.operation.step), workflows.step_of(job.operation)
+        fields = {"request_id": job.context.request_id, "server": job.server.uuid}
         subject = f"Step {name} of the {operation.kind} of server {job.server.uuid} on {self.host or 'the conductor'}"
-        logger.info("%s starts", subject, extra=about)
-        following, error = step.then, None
+        logger.info("%s starts", subject, extra=fields)
+        following, cause = step.then, None
         try:
-            if workflows.is_deleting(job.server) and name not in CLEANUP:
+            if workflows.is_deleting(job.server) and not step.always:
                 raise Interrupted
             self.observe(name, Moment.RECORDED)
             self.steps[name](job)
-            self.observe(name, Moment.CHANGED)
+            if job.current_part is None:
+                self.observe(name, Moment.CHANGED)
+            if job.completed is not None:
+                return job.completed
         except Interrupted:
             following = name
-        except Exception as cause:
-            # A process that is stopping closes its connections. Its successor repeats the step.
-            following = name if self.stopping() else step.on_error or name
+        except Exception as error:
+            # A process that is stopping closes its connections under a long step. Its successor repeats the step.
+            following = name if self.stopping() and WORKFLOWS[operation.kind].long else step.on_error or name
             logger.warning(
                 "%s failed; next is %s: %s",
                 subject,
                 following,
-                error_text(cause),
-                extra=about,
-                exc_info=not isinstance(cause, JetbridgeError),
+                error_text(error),
+                extra=fields,
+                exc_info=not isinstance(error, JetbridgeError),
             )
-            if following != name and name not in CLEANUP:
-                error = f"{error_text(cause)} (step {name})"
+            cause = error if following != name and name not in CLEANUP else None
 
-        def advance(conn: Connection) -> Operation:
-            _, stored = workflows.load(conn, operation)
-            if not job.owns(stored):
-                return stored
-            details = Details(**stored.details)
-            details.error = ". Then: ".join(filter(None, (details.error, error))) or None
-            return workflows.divert(conn, workflows.go_to(conn, stored, details, following), self.service_down_time)
+        def advance(conn: Connection) -> Job | Operation:
+            server, stored = workflows.load(conn, operation)
+            if job.owns(stored):
+                return self.advance(conn, job, server, stored, following, cause)
+            return job.completed if isinstance(job.completed, Job) and job.completed.owns(stored) else stored
 
-        after = self.database.write(advance)
-        if after.state == "queued":
-            self.observe(str(after.step), Moment.BEFORE_RECORD)
-        return after
+        return self.database.write(advance)

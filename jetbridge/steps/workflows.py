@@ -6,71 +6,109 @@ Every change locks the server's row first. A message only announces a queued ste
 from __future__ import annotations
 
 import logging
-from dataclasses import asdict, replace
+from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from jetbridge.db import actions, claims, faults, operations, servers, services
+from jetbridge.db import actions, claims, consumers, faults, operations, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.db.engine import Database
+from jetbridge.errors import Conflict, JetbridgeError, UnknownDestination
+from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, TaskState, VmState
-from jetbridge.model.states import NOT_DELETING, RECOVER, Transition, settled
-from jetbridge.model.workflow import CLEANUP, DECISIONS, RELEASE, WORKFLOWS, Details, Site
-from jetbridge.rpc.bus import Bus
+from jetbridge.model.states import Transition
+from jetbridge.model.workflow import (
+    DECISIONS,
+    END,
+    FOLLOW,
+    NIC_CHANGES,
+    POWER,
+    WORKFLOWS,
+    Details,
+    Site,
+    WorkflowStep,
+)
+from jetbridge.rpc.bus import Bus, Payload
 
 logger = logging.getLogger(__name__)
 
+DELETED = "The server was deleted."
+_ON_A_HOST = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
 
-def begin(conn: Connection, context: RequestContext, server: Server, kind: str, **details: Any) -> Operation:
+
+def begin(
+    conn: Connection,
+    context: RequestContext,
+    server: Server,
+    kind: str,
+    *,
+    transition: Transition | None = None,
+    step: str | None = None,
+    **details: Any,
+) -> Operation:
     """Queue a workflow for a server that this transaction has read. Call ``announce`` after the commit.
 
-    Raises ``ServerInvalidState`` or ``Conflict``.
+    ``transition`` and ``step`` replace the workflow's first ones. Raises ``ServerInvalidState`` or ``Conflict``.
     """
     workflow = WORKFLOWS[kind]
-    workflow.transition.check(server)
-    require_idle(conn, server)
-    if server.launched_at is None:
-        raise Conflict(f"Instance {server.uuid} has never run, so it has no disk. Delete it and create it again.")
-    if kind == "unshelve" and server.shelved_image is None:
-        raise Conflict(
-            f"The recovery of instance {server.uuid} failed. An administrator can repeat it with `jetbridge disks`."
-        )
-    source = claims.current(conn, server)
-    if source is not None:
-        refuse_data_loss(kind, source.spec)
+    transition = transition or workflow.transition
+    transition.check(server)
+    if kind not in ("build", "delete"):
+        require_idle(conn, server, kind)
+    if workflow.long:
+        details["source"] = _source_claim(conn, server, kind)
     start = Details(
         uuid=str(uuid4()),
         context={},
-        action=workflow.transition.name,
+        action=transition.name,
         start_guest=server.vm_state is not VmState.STOPPED,
         project_id=server.project_id,
         old_flavor_id=server.flavor.id,
-        source=source.uuid if source else None,
         source_host=server.host,
     )
-    operation = replace(operations.start(conn, server.uuid, "", kind=kind), details=asdict(replace(start, **details)))
-    return _start_action(conn, context, operation, workflow.transition, next(iter(workflow.steps)))
+    operation = replace(operations.new(server.uuid, kind), details=vars(start) | details)
+    return _start_action(conn, context, server, operation, transition, step or next(iter(workflow.steps)))
+
+
+def begin_builds(
+    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, binds_arqs: bool
+) -> list[Operation]:
+    """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does."""
+    for server in created:
+        consumers.note(conn, server.uuid)
+    followers = [begin(conn, context, each, "build", step=FOLLOW, binds_arqs=binds_arqs) for each in created[1:]]
+    ids = [each.id for each in followers]
+    return [begin(conn, context, created[0], "build", followers=ids, binds_arqs=binds_arqs), *followers]
 
 
 def proceed(conn: Connection, context: RequestContext, server: Server, transition: Transition) -> Operation:
     """Continue the workflow that waits for the user to confirm or revert."""
     transition.check(server)
-    (operation,) = operations.unfinished(conn, instance_uuid=server.uuid)
-    return _start_action(conn, context, operation, transition, DECISIONS[transition.name])
+    (operation,) = (each for each in operations.unfinished(conn, instance_uuid=server.uuid) if each.state == "waiting")
+    return _start_action(conn, context, server, operation, transition, DECISIONS[transition.name])
 
 
-def require_idle(conn: Connection, server: Server) -> None:
+def require_idle(conn: Connection, server: Server, kind: str) -> None:
+    """Raise ``Conflict`` if an unfinished operation rules out one of this kind.
+
+    A power operation is ended instead: the state table lets only the actions through that may replace one.
+    """
     for operation in operations.unfinished(conn, instance_uuid=server.uuid):
-        fix = (
-            "Confirm or revert it"
-            if operation.state == "waiting"
-            else "Wait for it. If its host is dead, force that host down"
-        )
-        raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
+        if operation.kind in POWER:
+            details = replace(Details(**operation.details), error=f"A later {kind} replaced this operation.")
+            go_to(conn, server, operation, details, END)
+        elif operation.kind not in NIC_CHANGES or kind not in (*NIC_CHANGES, *POWER):  # these queue on the host
+            fix = (
+                "Confirm or revert it"
+                if operation.state == "waiting"
+                else "Wait for it. If its host is dead, force that host down"
+            )
+            raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
 
 
 def refuse_data_loss(kind: str, spec: RequestSpec) -> None:
@@ -81,52 +119,81 @@ def refuse_data_loss(kind: str, spec: RequestSpec) -> None:
         )
 
 
+def _source_claim(conn: Connection, server: Server, kind: str) -> str | None:
+    """Return the UUID of the claim that a long workflow starts from. Raises ``Conflict`` if its disk cannot be used."""
+    if server.launched_at is None:
+        raise Conflict(f"Instance {server.uuid} has never run, so it has no disk. Delete it and create it again.")
+    if kind == "unshelve" and server.shelved_image is None:
+        raise Conflict(
+            f"The recovery of instance {server.uuid} failed. An administrator can repeat it with `jetbridge disks`."
+        )
+    source = claims.current(conn, server)
+    if source is None:
+        return None
+    refuse_data_loss(kind, source.spec)
+    return source.uuid
+
+
 def _start_action(
-    conn: Connection, context: RequestContext, operation: Operation, transition: Transition, step: str
+    conn: Connection, context: RequestContext, server: Server, operation: Operation, transition: Transition, step: str
 ) -> Operation:
-    uuid = operation.instance_uuid
-    servers.update(conn, uuid, task_state=transition.task)
+    workflow, uuid = WORKFLOWS[operation.kind], server.uuid
+    if transition.task is not None and transition is not states.CREATE:  # a new server has its task already
+        servers.transition(conn, uuid, transition)
     actions.start(conn, uuid, transition.name, context.request_id, user_id=context.user, project_id=context.project)
-    actions.start_event(conn, uuid, context.request_id, f"compute_{transition.name}")
-    details = replace(Details(**operation.details), error=None)
+    event = workflow.event or f"compute_{transition.name}"
+    actions.start_event(conn, uuid, context.request_id, event, host=None if workflow.long else server.host)
+    details = replace(Details(**operation.details), error=None, error_code=None)
     details.context, details.action = replace(context, token=None).to_message(), transition.name
-    return go_to(conn, operation, details, step)
+    return go_to(conn, server, operation, details, step)
 
 
-def go_to(conn: Connection, operation: Operation, details: Details, name: str | None) -> Operation:
-    """Queue the named step. With None, end the workflow."""
-    operation = replace(operation, details=asdict(details), reason=details.error, host=None)
-    if name is None:
-        server = servers.get(conn, operation.instance_uuid, deleted_too=True)
-        _end_action(conn, server.uuid, details, settled(server, failed=details.error is not None))
-        return operations.save(conn, replace(operation, state="failed" if details.error else "done"))
-    step = WORKFLOWS[operation.kind].steps[name]
+def go_to(conn: Connection, server: Server, operation: Operation, details: Details, name: str | None) -> Operation:
+    """Store the operation at the named step, or end it."""
+    return operations.save(conn, moved_to(conn, server, operation, details, name))
+
+
+def moved_to(
+    conn: Connection,
+    server: Server,
+    operation: Operation,
+    details: Details,
+    name: str | None,
+    result: Transition | None = None,
+) -> Operation:
+    """Like ``go_to``, but the caller stores the operation. ``result`` replaces the workflow's own if it ends."""
+    workflow, failed = WORKFLOWS[operation.kind], tuple(details.failed_hosts)
+    operation = replace(
+        operation, details=vars(details), reason=details.error, attempts=len(failed), tried_hosts=failed
+    )
+    if name is None or name == END:
+        end_action(conn, server, operation, result or workflow.result(server, details.error is not None))
+        return replace(operation, state="failed" if details.error else "done")
+    step = workflow.steps[name]
+    host = details.host_of(step.site)
+    if (step.site in _ON_A_HOST and host is None) or not step.when(server, details):
+        return moved_to(conn, server, operation, details, step.then, result)
     if step.site is Site.USER:
-        _end_action(conn, operation.instance_uuid, details, VmState.RESIZED)
-        return operations.save(conn, replace(operation, step=name, state="waiting"))
-    if step.site in (Site.RELEASED, Site.DISK, Site.SOURCE) and details.host_of(step.site) is None:
-        return go_to(conn, operation, details, step.then)
-    return operations.save(conn, replace(operation, step=name, state="queued", host=details.host_of(step.site)))
+        end_action(conn, server, operation, states.to_state(VmState.RESIZED))
+    return replace(operation, step=name, host=host, state="waiting" if step.site is Site.USER else "queued")
 
 
-def _end_action(conn: Connection, uuid: str, details: Details, vm_state: VmState) -> None:
+def end_action(conn: Connection, server: Server, operation: Operation, result: Transition | None) -> None:
+    """Give the server its final state, and finish the user's action with the operation's error, if it has one."""
+    if server.deleted:  # the delete has finished all actions
+        return
+    details, long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
-    servers.update(conn, uuid, expected_task_states=NOT_DELETING, vm_state=vm_state, task_state=None, progress=0)
+    changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
+    if result and servers.transition(conn, uuid, result, **changes) and error:
+        faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
-        note = f"Error: {error}"
-        faults.add(conn, uuid, faults.SERVER_ERROR, error)
-    elif details.disk_left_behind and details.action == RECOVER.name:
+        note = f"Error: {error}" if long else None
+    elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
     elif details.disk_left_behind:
         note = "The local disk could not follow, so the server was rebuilt from its image. The old disk stays on the old host."
-    actions.finish_event(
-        conn,
-        uuid,
-        request_id,
-        f"compute_{details.action}",
-        result="Error" if error else "Success",
-        details=error or note,
-    )
+    actions.finish_events(conn, uuid, request_id, failed=error is not None, details=error or note)
     actions.finish(conn, uuid, request_id, error=error)
     if note is not None:
         actions.set_message(conn, uuid, request_id, note)
@@ -136,45 +203,87 @@ def is_deleting(server: Server) -> bool:
     return bool(server.deleted) or server.task_state is TaskState.DELETING
 
 
+def step_of(operation: Operation) -> WorkflowStep:
+    return WORKFLOWS[operation.kind].steps[str(operation.step)]
+
+
 def load(conn: Connection, seen: Operation) -> tuple[Server, Operation]:
     """Lock the server and read the operation again."""
     return servers.get(conn, seen.instance_uuid, deleted_too=True), operations.get(conn, seen.id)
 
 
-def divert(conn: Connection, seen: Operation, service_down_time: int) -> Operation:
-    """Skip the steps that cannot run because the server is being deleted or their host is down."""
-    server, operation = load(conn, seen)
-    while operation.state in UNFINISHED:
-        details, step = Details(**operation.details), WORKFLOWS[operation.kind].steps[str(operation.step)]
-        agent = services.computes(conn, [operation.host]).get(operation.host) if operation.host else None
-        up = agent is not None and replace(agent, forced_down=False).is_alive(utcnow(), service_down_time)
-        down = operation.host is not None and not up
-        # A running step notices the delete itself, and the cleanup must come after it.
-        if is_deleting(server) and operation.step not in CLEANUP and (down or operation.state != "running"):
-            details.error = "The server was deleted."
-            operation = go_to(conn, operation, details, RELEASE)
-        elif down and step.if_down and (not step.fenced or agent is None or agent.forced_down):
-            if step.if_down != step.then:
-                details.error = details.error or f"Host {operation.host} went down in step {operation.step}."
-            operation = go_to(conn, operation, details, step.if_down)
-        else:
-            break
+def detour(conn: Connection, server: Server, operation: Operation, down_time: int) -> tuple[str, str | None] | None:
+    """Return another step and an error if the present step cannot run: the server is being deleted, or the host is down."""
+    if operation.state not in UNFINISHED:
+        return None
+    workflow, step, now = WORKFLOWS[operation.kind], step_of(operation), utcnow()
+    down = fenced = False
+    if operation.host and (workflow.long or operation.heartbeat < now - timedelta(seconds=down_time)):
+        agent = services.computes(conn, [operation.host]).get(operation.host)
+        down = agent is None or not replace(agent, forced_down=False).is_alive(now, down_time)
+        fenced = agent is None or agent.forced_down
+    # A running step notices the delete itself, and the cleanup must come after it.
+    if is_deleting(server) and not step.always and (down or operation.state != "running"):
+        return workflow.on_delete, DELETED
+    if not (down and step.if_down and (fenced or not step.fenced)):
+        return None
+    error = f"Host {operation.host} went down in step {operation.step}." if step.if_down != step.then else None
+    return step.if_down, operation.reason or error
+
+
+def diverted(conn: Connection, server: Server, operation: Operation, down_time: int) -> Operation:
+    """Follow all detours. The caller stores the operation."""
+    while found := detour(conn, server, operation, down_time):
+        details = replace(Details(**operation.details), error=found[1])
+        operation = replace(moved_to(conn, server, operation, details, found[0]), heartbeat=utcnow())
     return operation
 
 
-def announce(bus: Bus, context: RequestContext, operation: Operation, source: str) -> None:
-    """Send a queued step to the service that runs it."""
-    if operation.state != "queued":
-        return
-    payload = {"server_uuid": operation.instance_uuid, "operation_id": operation.id, "step": operation.step}
+def divert(conn: Connection, seen: Operation, down_time: int) -> Operation:
+    """Skip the steps that cannot run."""
+    server, operation = load(conn, seen)
+    after = diverted(conn, server, operation, down_time)
+    return operation if after is operation else operations.save(conn, after)
+
+
+def skip_unsent(conn: Connection, seen: Operation, error: JetbridgeError) -> Operation:
+    """Treat the service of a queued step as down, because the step could not be sent to it."""
+    server, operation = load(conn, seen)
+    step, details = step_of(operation), Details(**operation.details)
+    if (operation.state, operation.step) != ("queued", seen.step) or step.if_down is None or step.fenced:
+        return operation
+    if step.if_down != step.then:
+        details.error = details.error or error.message
+    if step.if_down == END:
+        details.fault_code = error.http_status
+    return go_to(conn, server, operation, details, step.if_down)
+
+
+def message(operation: Operation) -> Payload:
+    """Return the payload of ``run_operation``."""
+    names = {"kind": operation.kind, "step": operation.step}
+    return {"server_uuid": operation.instance_uuid, "operation_id": operation.id, **names}
+
+
+def announce(bus: Bus, context: RequestContext, operation: Operation, source: str) -> JetbridgeError | None:
+    """Send a queued step to the service that runs it. Return the error if that fails; the step then stays queued."""
+    if operation.state != "queued" or step_of(operation).site is Site.LEADER:
+        return None
+    if context.request_id != operation.details["context"]["request_id"]:
+        context = RequestContext.from_message(operation.details["context"])
+    topic = "compute" if operation.host else "conductor"
     try:
-        bus.cast(
-            context,
-            "compute" if operation.host else "conductor",
-            "run_operation",
-            payload,
-            source=source,
-            server=operation.host,
-        )
+        bus.cast(context, topic, "run_operation", message(operation), source=source, server=operation.host)
     except JetbridgeError as error:
-        logger.warning("Step %s of server %s stays queued: %s", operation.step, operation.instance_uuid, error)
+        logger.warning("Step %s of server %s was not sent: %s", operation.step, operation.instance_uuid, error)
+        return error
+    return None
+
+
+def send(database: Database, bus: Bus, context: RequestContext, operation: Operation, source: str) -> None:
+    """Like ``announce``, but a short workflow does not wait for a host that has no agent."""
+    error = announce(bus, context, operation, source)
+    if isinstance(error, UnknownDestination) and operation.host and not WORKFLOWS[operation.kind].long:
+        after = database.write(lambda conn: skip_unsent(conn, operation, error))
+        if after.step != operation.step:
+            send(database, bus, context, after, source)

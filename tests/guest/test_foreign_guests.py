@@ -5,7 +5,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from tests.system.cloud import Cloud
 from tests.system.test_restore import copy_databases
 
@@ -92,7 +92,7 @@ def test_boots_failures_and_deletes_leave_guests_with_our_names_unchanged(host, 
     for _ in (FIRST, SECOND):
         cloud.steps.clear()
         server = cloud.create()
-        steps = cloud.steps[: cloud.steps.index("start") + 1]
+        steps = cloud.steps[cloud.steps.index("folder") : cloud.steps.index("start") + 1]
         assert server["status"] == "ACTIVE", server
         assert host.run(f"virsh domname {server['id']}").strip() == server["OS-EXT-SRV-ATTR:instance_name"]
         cloud.remove(server)

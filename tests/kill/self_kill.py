@@ -10,7 +10,7 @@ from typing import Any
 from jetbridge.cli.main import main
 from jetbridge.service.process import Process
 from tests.system import points
-from tests.system.child import SENT
+from tests.system.child import SENT, sent_name
 
 
 def arm(step: str, moment: str, skip: str) -> None:
@@ -28,7 +28,7 @@ def arm(step: str, moment: str, skip: str) -> None:
     def make(self: Process, *arguments: Any, **options: Any) -> None:
         created(self, *arguments, **options)
         self._observe = observe
-        self._events = lambda event: observe(event.what, SENT)
+        self._events = lambda event: observe(sent_name(event), SENT)
 
     Process.__init__ = make  # type: ignore[method-assign]
     if moment in points.MOMENTS:

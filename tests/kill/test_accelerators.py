@@ -1,6 +1,6 @@
 """SIGKILL around each call that gives a server accelerators, from its flavor or a port.
 
-After a restart, nothing stays allocated or bound.
+After a restart the operation resumes, and its delete leaves nothing allocated or bound.
 """
 
 from __future__ import annotations
@@ -10,21 +10,21 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.conductor.accelerators import ACCELERATOR_STEPS
 from jetbridge.network.embedded import network_id
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
+from tests.kill.steps import AROUND
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.invariants import check_at_rest
 from tests.system.test_accelerators import HOSTS, Accelerators
 
-STEPS = [KillPoint(step.name, moment) for step in ACCELERATOR_STEPS for moment in Moment]
+STEPS = [KillPoint(step, moment) for step in ("create-arqs", "bind-arqs") for moment in AROUND]
 CALLS = [KillPoint(f"{method} /accelerator_requests", SENT) for method in ("POST", "PATCH", "GET", "DELETE")]
 ON_THE_HOST = [
     # The second step with this name belongs to the delete.
     KillPoint(step, moment, skip)
     for skip in (0, 1)
     for step in ("accelerators", "ports")
-    for moment in Moment
+    for moment in AROUND
 ]
 
 
@@ -66,8 +66,9 @@ def test_a_killed_build_or_delete_releases_its_accelerators(cloud: KillableCloud
     cloud.start()
     accelerators = Accelerators(cloud)
     server = cloud.only_server()
+    check_at_rest(cloud)
     if cloud.client.get(f"/servers/{server}").status_code == 200:
-        assert cloud.show(server)["status"] == "ERROR"
+        assert cloud.show(server)["status"] == "ACTIVE"
         cloud.delete(server)
         cloud.wait_gone(server)
     cloud.update_resources("h1")
@@ -82,7 +83,7 @@ def test_a_killed_build_or_delete_releases_its_accelerators(cloud: KillableCloud
     accelerators.check_nothing_left()
 
 
-@pytest.mark.parametrize("moment", list(Moment))
+@pytest.mark.parametrize("moment", AROUND)
 def test_a_card_can_be_shared_again_after_its_servers_delete_was_killed(cloud: KillableCloud, moment: Moment) -> None:
     """The card is freed in a separate step, because the accelerator service also assigns parts of it."""
     cloud.stop()

@@ -12,8 +12,8 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.compute.operations.registry import FLOWS
-from tests.kill.steps import is_done, kill_points, recorded
+from jetbridge.model.workflow import POWER, WORKFLOWS
+from tests.kill.steps import AROUND, PARTS, kill_points
 from tests.system import points
 from tests.system.allocations import check_allocations
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
@@ -22,6 +22,14 @@ from tests.system.invariants import Journals, check_always, check_at_rest
 
 FLEET = fleet(host("h1", [gpu(1), gpu(2)]))
 GPU = {"pci_passthrough:alias": "GPU:1"}
+ACTIONS = {  # the action that prepares the server, the action, its argument, and the status afterwards
+    "start": ("os-stop", "os-start", None, "ACTIVE"),
+    "stop": (None, "os-stop", None, "SHUTOFF"),
+    "reboot": (None, "reboot", {"type": "SOFT"}, "ACTIVE"),
+    "hard-reboot": (None, "reboot", {"type": "HARD"}, "ACTIVE"),
+    "pause": (None, "pause", None, "PAUSED"),
+    "unpause": ("pause", "unpause", None, "ACTIVE"),
+}
 
 
 @pytest.fixture
@@ -38,7 +46,7 @@ POINTS = [(flow, point) for flow, found in points.discovered().items() for point
 @pytest.mark.parametrize(
     ("flow", "point"), POINTS, ids=[f"{flow}-{point.name}-{point.moment}" for flow, point in POINTS]
 )
-def test_a_flow_killed_outside_its_steps_ends_and_leaks_nothing(
+def test_a_flow_killed_at_a_message_or_commit_ends_and_leaks_nothing(
     cloud: KillableCloud, flow: str, point: points.Point
 ) -> None:
     cloud.write_fleet(points.FLEET)
@@ -52,7 +60,10 @@ def test_a_flow_killed_outside_its_steps_ends_and_leaks_nothing(
     for server in cloud.client.get("/servers").json()["servers"]:
         cloud.delete(server["id"])
         cloud.wait_gone(server["id"])
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     check_at_rest(cloud)
     assert cloud.statuses() == ["available"] * 3
     journals.check()
@@ -65,11 +76,13 @@ def name(kill_point: KillPoint) -> str:
 
 def test_every_flow_has_a_kill_test() -> None:
     """A new flow needs its own kill test."""
-    assert set(FLOWS) == {"build", "delete", "attach", "detach"}  # the latter two in test_ports
+    short = {kind for kind, workflow in WORKFLOWS.items() if not workflow.long}  # test_moves has the others
+    assert short == {*PARTS, *POWER}  # attach and detach are in test_ports
+    assert set(ACTIONS) == set(POWER)
 
 
 @pytest.mark.parametrize("kill_point", kill_points("build"), ids=name)
-def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: KillableCloud, kill_point: KillPoint) -> None:
+def test_a_killed_build_resumes(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     with killed_at(cloud, kill_point):
         cloud.boot(cloud.flavor("g", GPU), config_drive=True)
@@ -78,36 +91,32 @@ def test_a_killed_build_completes_or_rolls_back_with_a_fault(cloud: KillableClou
     check_always(cloud)
     cloud.start()
     check_at_rest(cloud)
-    server = cloud.show(server_id)
-    if is_done(kill_point):
-        assert server["status"] == "ACTIVE"
-    else:
-        assert server["status"] == "ERROR"
-        assert f"stopped in step {recorded(kill_point)} " in server["fault"]["message"]
-        assert cloud.owned(server_id) == []
-        assert cloud.domains("h1") == {}
-    check_allocations(cloud, [server_id] if server["status"] == "ACTIVE" else [])
+    assert cloud.show(server_id)["status"] == "ACTIVE"
+    assert cloud.sql("SELECT state, attempts FROM builds") == [("done", 0)]
+    check_allocations(cloud, [server_id])
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     check_at_rest(cloud)
     assert cloud.statuses() == ["available", "available"]
     journals.check()
     check_allocations(cloud, ())
 
 
-@pytest.mark.parametrize("message", ["build_servers", "select_destinations", "build_server", "define_domain"])
-def test_a_build_whose_process_dies_between_services_is_ended(cloud: KillableCloud, message: str) -> None:
+@pytest.mark.parametrize("message", ["select-host", "select_destinations", "claim", "define_domain"])
+def test_a_build_whose_process_dies_between_services_resumes(cloud: KillableCloud, message: str) -> None:
     with killed_at(cloud, KillPoint(message, SENT)):
         cloud.boot(cloud.flavor("g", GPU))
     cloud.start()
     check_at_rest(cloud)
-    assert cloud.sql("SELECT vm_state FROM instances") == [("error",)]
-    assert cloud.statuses() == ["available", "available"]
-    assert cloud.domains("h1") == {}
+    assert cloud.sql("SELECT vm_state FROM instances") == [("active",)]
+    assert cloud.statuses() == ["allocated", "available"]
 
 
-@pytest.mark.parametrize("message", ["delete_server", "destroy_domain", "undefine_domain"])
+@pytest.mark.parametrize("message", ["stop", "destroy_domain", "undefine_domain"])
 def test_a_delete_whose_process_dies_between_services_is_finished(cloud: KillableCloud, message: str) -> None:
     with killed_at(cloud, KillPoint(message, SENT)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
@@ -137,18 +146,22 @@ def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, kill_po
     check_allocations(cloud, ())
 
 
-@pytest.mark.parametrize("action", ["os-stop", "reboot"])
-def test_a_killed_stop_or_reboot_is_recorded_as_failed(cloud: KillableCloud, action: str) -> None:
+@pytest.mark.parametrize("moment", AROUND)
+@pytest.mark.parametrize("kind", ACTIONS)
+def test_a_killed_power_action_completes_after_a_restart(cloud: KillableCloud, kind: str, moment: str) -> None:
+    before, action, argument, status = ACTIONS[kind]
     cloud.start()
     server_id = cloud.boot(cloud.flavor("g", GPU))
     cloud.wait(server_id, "ACTIVE")
-    cloud.arm(KillPoint("stop_server" if action == "os-stop" else "reboot_server", SENT))
+    if before:
+        cloud.act(server_id, before, None)
+        cloud.wait(server_id, "SHUTOFF", "PAUSED")
+    cloud.arm(KillPoint(next(iter(POWER[kind].steps)), moment))
     with suppress(httpx.TransportError):
-        cloud.act(server_id, action, {"type": "HARD"} if action == "reboot" else None)
+        cloud.act(server_id, action, argument)
     cloud.wait_killed()
     cloud.start()
     check_at_rest(cloud)
-    history = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"]
-    assert [(entry["action"], entry["message"]) for entry in history][:1] == [(action.removeprefix("os-"), "Error")]
-    cloud.act(server_id, "reboot", {"type": "HARD"})
-    cloud.wait(server_id, "ACTIVE")
+    newest = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"][0]
+    assert (newest["action"], newest["message"]) == (action.removeprefix("os-"), None)
+    assert cloud.show(server_id)["status"] == status

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.kill.test_services import QUICK, KillableServices
 from tests.system.child import KillPoint

@@ -8,7 +8,7 @@ import httpx
 import pytest
 
 from jetbridge.model.workflow import WORKFLOWS
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from tests.system.child import KillableCloud, KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare

@@ -9,7 +9,7 @@ from tests.system.invariants import check_at_rest
 
 
 @pytest.mark.parametrize("call", ["start_domain", "destroy_domain"])
-def test_a_restart_deactivates_the_partition(tmp_path, call, request):
+def test_a_killed_operation_leaves_no_active_partition(tmp_path, call, request):
     board, cloud = Board(tmp_path / "fabric.json"), KillableCloud(tmp_path)
     cloud.write_fleet(content("alias", {"name": "hgx", "hardware": ["h100x8"], "config": board.config}))
     with killed_at(cloud, KillPoint(call, SENT)):
@@ -19,4 +19,8 @@ def test_a_restart_deactivates_the_partition(tmp_path, call, request):
     cloud.start()
     request.addfinalizer(cloud.stop)
     check_at_rest(cloud)
+    if call == "start_domain":  # the build has resumed
+        assert len(board.active) == 1
+        cloud.delete(cloud.only_server())
+        cloud.wait_gone(cloud.only_server())
     assert (board.active, set(cloud.statuses())) == ([], {"available"})

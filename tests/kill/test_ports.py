@@ -10,17 +10,14 @@ from typing import Any
 import httpx
 import pytest
 
-from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.network.embedded import network_id
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
+from tests.kill.steps import AROUND, kill_points
 from tests.system.child import SENT, KillableCloud, KillPoint
 from tests.system.cloud import VF_CARD, VF_SPEC, host
 from tests.system.invariants import Journals, check_at_rest
 
 FLEET = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": VF_SPEC}}}
-MOMENTS = {
-    flow: [KillPoint(step.name, moment) for step in FLOWS[flow] for moment in Moment] for flow in ("attach", "detach")
-}
 
 
 @pytest.fixture
@@ -60,10 +57,10 @@ def check(cloud: KillableCloud, server_id: str, port_id: str, *, there: bool) ->
     assert len(domain["held"]) == (1 if there else 0)
     nics = cloud.client.get(f"/servers/{server_id}/os-interface").json()["interfaceAttachments"]
     assert len(nics) == (1 if there else 0)
-    assert cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)]
+    assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
 
 
-@pytest.mark.parametrize("kill_point", MOMENTS["attach"], ids=name)
+@pytest.mark.parametrize("kill_point", kill_points("attach"), ids=name)
 def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
@@ -75,7 +72,9 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     cloud.wait_killed()
     journals.killed()
     cloud.start()
-    check(cloud, server_id, port_id, there=kill_point == KillPoint("keep", Moment.CHANGED))
+    # Until it has claimed, the attach starts again. After that, it is undone unless it was complete.
+    there = kill_point in (KillPoint("claim-port", Moment.RECORDED), KillPoint("keep", Moment.CHANGED))
+    check(cloud, server_id, port_id, there=there)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     check_at_rest(cloud)
@@ -83,23 +82,7 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     journals.check()
 
 
-def test_a_detach_killed_before_it_reaches_the_host_is_recorded_as_failed(cloud: KillableCloud) -> None:
-    """Such a detach has no task state and no step record, but its request must still end."""
-    cloud.start()
-    port_id = make_port(cloud)
-    server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port_id}])
-    cloud.wait(server_id, "ACTIVE")
-    cloud.arm(KillPoint("detach_interface", SENT))
-    with suppress(httpx.TransportError):
-        cloud.client.delete(f"/servers/{server_id}/os-interface/{port_id}")
-    cloud.wait_killed()
-    cloud.start()
-    check(cloud, server_id, port_id, there=True)
-    [detach, _] = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"]
-    assert (detach["action"], detach["message"]) == ("detach_interface", "Error")
-
-
-@pytest.mark.parametrize("kill_point", MOMENTS["detach"], ids=name)
+@pytest.mark.parametrize("kill_point", [KillPoint("unplug", SENT), *kill_points("detach")], ids=name)
 def test_a_killed_detach_is_finished(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
@@ -116,16 +99,25 @@ def test_a_killed_detach_is_finished(cloud: KillableCloud, kill_point: KillPoint
     journals.check()
 
 
-@pytest.mark.parametrize("moment", list(Moment))
-def test_a_build_that_is_killed_while_it_binds_ports_releases_them(cloud: KillableCloud, moment: Moment) -> None:
+@pytest.mark.parametrize(
+    "kill_point", [*(KillPoint("ports", each) for each in AROUND), KillPoint("bind", SENT, 1)], ids=name
+)
+def test_a_build_that_is_killed_while_it_binds_ports_resumes_with_each_port_once(
+    cloud: KillableCloud, kill_point: KillPoint
+) -> None:
     cloud.start()
     flavor, port_id = cloud.flavor("f", {}), make_port(cloud)
-    cloud.arm(KillPoint("ports", moment))
+    cloud.arm(kill_point)
     with suppress(httpx.TransportError):
         cloud.boot(flavor, networks=[{"port": port_id}, {"uuid": network_id("default")}])
     cloud.wait_killed()
     cloud.start()
     check_at_rest(cloud)
+    server_id = cloud.only_server()
+    ports = cloud.client.get(f"{cloud.url}/network/v2.0/ports").json()["ports"]
+    assert [port["device_id"] for port in ports] == [server_id] * 2
+    cloud.delete(server_id)
+    cloud.wait_gone(server_id)
     assert port_of(cloud, port_id)["device_id"] == ""
     assert [port["id"] for port in cloud.client.get(f"{cloud.url}/network/v2.0/ports").json()["ports"]] == [port_id]
     assert cloud.statuses() == ["available"] * 2

@@ -17,7 +17,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
-from tests.kill.steps import is_done, kill_points
+from tests.kill.steps import kill_points
 from tests.servers.rabbitmq import RabbitNode
 from tests.system import points
 from tests.system.allocations import check_allocations
@@ -131,16 +131,16 @@ def delete_all_servers(cloud: KillableServices) -> None:
 
 
 BUILDS = [("compute", kill_point) for kill_point in kill_points("build")]
-BUILDS += [("conductor", KillPoint(message, SENT)) for message in ("select_destinations", "build_server")]
-BUILDS += [("api", KillPoint("build_servers", SENT))]
+BUILDS += [("conductor", KillPoint(message, SENT)) for message in ("select_destinations", "claim")]
+BUILDS += [("api", KillPoint("select-host", SENT))]
 DELETES = [("compute", kill_point) for kill_point in kill_points("delete")]
-DELETES += [("conductor", KillPoint("delete_server", SENT)), ("api", KillPoint("delete_server", SENT))]
+DELETES += [("api", KillPoint("stop", SENT))]
 
 
 @pytest.mark.parametrize(
     ("role", "kill_point"), BUILDS, ids=lambda value: value if isinstance(value, str) else name(value)
 )
-def test_a_build_ends_after_a_service_is_killed(
+def test_a_build_resumes_after_a_service_is_killed(
     cloud: KillableServices, journals: Journals, role: str, kill_point: KillPoint
 ) -> None:
     arguments = cloud.arm(role, kill_point)
@@ -150,10 +150,8 @@ def test_a_build_ends_after_a_service_is_killed(
     check_always(cloud)
     [server] = cloud.client.get("/servers/detail").json()["servers"]
     ended = cloud.wait(server["id"], "ACTIVE", "ERROR")
-    if role == "compute":
-        done = is_done(kill_point)
-        assert ended["status"] == ("ACTIVE" if done else "ERROR")
-        assert done or "stopped in step" in ended["fault"]["message"]
+    # The conductor gives up on a host that takes longer than service_down_time to restart.
+    assert ended["status"] == "ACTIVE" or "went down" in ended["fault"]["message"], ended["fault"]
     cloud.wait_at_rest()
     delete_all_servers(cloud)
     journals.check()
@@ -187,7 +185,7 @@ def test_every_service_is_killed() -> None:
 @pytest.mark.parametrize(
     ("flow", "point"), POINTS, ids=[f"{flow}-{point.name}-{point.moment}" for flow, point in POINTS]
 )
-def test_a_flow_ends_after_a_service_is_killed_outside_its_steps(
+def test_a_flow_ends_after_a_service_is_killed_at_a_message_or_commit(
     cloud: KillableServices, journals: Journals, flow: str, point: points.Point
 ) -> None:
     role = "compute-2" if point.role == "compute" and flow == "failed" else point.role

@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
+from tests.kill.steps import AROUND
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import host, simulated
 from tests.system.invariants import check_at_rest
@@ -28,10 +29,10 @@ HOST = host(
     },
 )
 BOTH = {"resources1:VGPU": "1", "resources2:CUSTOM_VENDOR": "1", "group_policy": "none"}
-BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for moment in Moment)] + [
+BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for moment in AROUND)] + [
     KillPoint(call, SENT) for call in ("create_mdev", "set_vgpu_type", "define_domain")
 ]
-DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in Moment), KillPoint("clear_vgpu_type", SENT)]
+DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in AROUND), KillPoint("clear_vgpu_type", SENT)]
 """``skip=1`` skips the build's step of the same name."""
 
 
@@ -67,16 +68,16 @@ def boot(cloud: KillableCloud) -> str:
 
 
 @pytest.mark.parametrize("kill_point", BUILD, ids=name)
-def test_a_killed_build_leaves_no_vgpu_assigned(cloud: KillableCloud, kill_point: KillPoint) -> None:
+def test_a_killed_build_resumes_and_leaks_no_vgpu(cloud: KillableCloud, kill_point: KillPoint) -> None:
     with killed_at(cloud, kill_point):
         boot(cloud)
     server_id = cloud.only_server()
     cloud.start()
     check_at_rest(cloud)
-    assert cloud.show(server_id)["status"] == "ERROR"
-    check_no_vgpu_is_owned(cloud)
+    assert cloud.show(server_id)["status"] == "ACTIVE"
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
+    check_no_vgpu_is_owned(cloud)
     again = cloud.boot(cloud.sql("SELECT flavorid FROM flavors WHERE name = 'g'")[0][0])
     assert cloud.wait(again, "ACTIVE", "ERROR")["status"] == "ACTIVE"
 

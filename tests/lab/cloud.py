@@ -22,7 +22,7 @@ from openstack.connection import Connection
 
 from jetbridge.cli.client import Client
 from jetbridge.service.statedir import write_clouds
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from lab.cache import PROJECT
 from lab.machine import SERVICE_PORT, Machine
 from tests.lab.console import READY, Report, read_report

@@ -9,7 +9,7 @@ import pytest
 from keystoneauth1.exceptions import ClientException
 from openstack.exceptions import SDKException
 
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest import hostdevs_of
 from lab.hardware import EDU, NIC0, NIC1, NICS
 from tests.lab.cloud import Cloud, Guest, wait_for
@@ -101,7 +101,7 @@ def test_libvirtd_restarts_under_a_guest(cloud: Cloud, boot: Boot, scenario: Sce
 def test_service_killed_during_a_build(
     cloud: Cloud, boot: Boot, arm: Arm, scenario: Scenario, step: str, flavor: str, domains: int
 ) -> None:
-    """kill -9 during a build: the restart rolls it back, and the device can be used again"""
+    """kill -9 during a build: the restart resumes it, and the device can be used again after its delete"""
     arm(step)
     with suppress(*UNANSWERED):
         cloud.create(flavor, "killed")
@@ -110,12 +110,11 @@ def test_service_killed_during_a_build(
     cloud.start()
     server_id = cloud.sdk.compute.find_server("killed", ignore_missing=False).id
     server = cloud.settled(server_id)
-    assert server.status == "ERROR"
-    assert f"The build stopped in step {step} on host l1" in server.fault["message"]
-    assert cloud.machine.run("virsh -q list --all --name").strip() == ""
-    assert {device["status"] for device in cloud.devices().values()} == {"available"}
-    scenario.evidence.append(f"{domains} guests ran after the kill, none after the restart; {server.fault['message']}")
+    assert server.status == "ACTIVE"
+    assert len(cloud.machine.run("virsh -q list --name").split()) == 1
+    scenario.evidence.append(f"{domains} guests ran after the kill, and one after the restart")
     cloud.delete(server_id)
+    assert {device["status"] for device in cloud.devices().values()} == {"available"}
     (proof,) = boot(flavor).report().proofs
     assert proof.dma
     scenario.device = proof.kind

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from jetbridge.compute.operations.registry import FLOWS
 from jetbridge.model.workflow import WORKFLOWS
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
+from tests.kill.steps import PARTS
 from tests.system.child import SENT, KillPoint
 from tests.system.cloud import gpu, host
 
@@ -25,7 +25,7 @@ ALIASES = [
     {"name": "VF", "vendor_id": "15b3", "product_id": "1018", "device_type": "type-VF"},
 ]
 LINES = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
-MESSAGES = ("build_servers", "select_destinations", "build_server", "delete_server", "define_domain", "destroy_domain")
+MESSAGES = ("select-host", "select_destinations", "claim", "stop", "define_domain", "destroy_domain")
 MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "evacuate", "pause")
 _DECISIONS = ("confirmResize", "revertResize")
 FOLLOW_UPS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
@@ -209,6 +209,6 @@ def _kill_point(rng: random.Random) -> KillPoint:
     skip = rng.randrange(4)
     if rng.random() < 0.3:
         return KillPoint(rng.choice(MESSAGES), SENT, skip)
-    steps = [step.name for flow in FLOWS.values() for step in flow]
+    steps = [name for parts in PARTS.values() for name in parts]
     steps += sorted({name for workflow in WORKFLOWS.values() for name in workflow.steps})
     return KillPoint(rng.choice(steps), rng.choice(list(Moment)), skip)

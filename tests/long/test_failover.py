@@ -59,7 +59,10 @@ def boot_during(cloud, failures):
         check_allocations(cloud, ids)
         list(pool.map(cloud.delete, ids))
         list(pool.map(cloud.wait_gone, ids))
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     check_at_rest(cloud)
     assert holdings(cloud) == before
     check_allocations(cloud, ())

@@ -83,7 +83,10 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
         list(pool.map(cloud.delete, ids))
         check_always(cloud)
         list(pool.map(cloud.wait_gone, ids))
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     check_at_rest(cloud)
     journals.check()
     assert holdings(cloud) == before

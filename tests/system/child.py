@@ -21,8 +21,9 @@ from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
-from jetbridge.steps.runtime import Moment, Observer, nobody
+from jetbridge.steps.observer import Moment, Observer, no_observer
 from jetbridge.virt.simulated.rules import Refused
 from tests.servers.placement import Fork, forks
 from tests.system import foreign, points
@@ -42,13 +43,17 @@ EXIT_SECONDS = 10.0
 class KillPoint:
     """A kill point: the process kills itself at ``moment`` of ``step``, after passing it ``skip`` times.
 
-    With the moment SENT, ``step`` is a message that was just sent or a call that just returned. With one of
+    With the moment SENT, ``step`` is a step or message that was just sent, or a call that just returned. With one of
     ``points.MOMENTS``, it is the name of a ``points.Point``.
     """
 
     step: str
     moment: Moment | str
     skip: int = 0
+
+
+def sent_name(event: HopEvent) -> str:
+    return event.essentials.get("step", event.what)
 
 
 @dataclass(frozen=True)
@@ -64,8 +69,8 @@ class KillableCloud(Cloud):
     process: Any = None
     _pipe: Connection
 
-    def start(self, observe: Observer = nobody, kill_point: KillPoint | None = None) -> None:
-        assert observe is nobody, "an observer cannot run in another process: pass a KillPoint"
+    def start(self, observe: Observer = no_observer, kill_point: KillPoint | None = None) -> None:
+        assert observe is no_observer, "an observer cannot run in another process: pass a KillPoint"
         if not self.state.exists():
             self.add_foreign_guests()
         self._pipe, theirs = _FORKS.Pipe()
@@ -174,7 +179,7 @@ def _serve(
             port=0,
             spawn=spawn,
             observe=observe,
-            events=lambda event: observe(event.what, SENT),
+            events=lambda event: observe(sent_name(event), SENT),
         )
         pipe.send(service.start())
     except JetbridgeError as error:

@@ -21,7 +21,7 @@ from jetbridge.db.url import parse
 from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.statedir import make_state_dir
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 from jetbridge.virt.simulated.state import Store
 from tests.schema import migrated
 from tests.servers.external_placement import chosen_placement
@@ -122,7 +122,7 @@ class Cloud:
         for each in load_fleet(self.fleet_file).hosts:
             self.foreign[each.name] = foreign.add_guests(self.state / "sim" / each.name)
 
-    def start(self, observe: Observer = nobody, port: int = 0) -> None:
+    def start(self, observe: Observer = no_observer, port: int = 0) -> None:
         if not self.state.exists() and self.settings.database_connection is None:
             make_state_dir(self.state)
             (self.state / "jetbridge.sqlite3").write_bytes(migrated())

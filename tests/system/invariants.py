@@ -137,9 +137,12 @@ def _is_companion(device: Row, requests: str) -> bool:
 
 
 def check_at_rest(cloud: Cloud) -> None:
-    """Check that no request or claim is pending, and that the hypervisors and Placement match the database."""
+    """Check that no request or claim is pending, and that the hypervisors and Placement match the database.
+
+    After a restart, operations resume in the background, so this first waits for them.
+    """
+    cloud.until(lambda: not tables_of(cloud).builds, "all operations have ended", lambda: tables_of(cloud).builds)
     tables = check_always(cloud)
-    assert tables.builds == []
     assert [row for row in tables.devices if row["status"] == "claimed"] == []
     assert tables.actions == [], f"requests without an answer: {_describe_unfinished(tables)}"
     faults = {row["instance_uuid"] for row in tables.faults}

@@ -1,11 +1,10 @@
-"""Kill points outside the steps: around each message handler, and each transaction of a handler or the API.
+"""Kill points around each message handler, and each transaction of a handler or the API.
 
 The points are discovered by running every flow in ``FLOWS``, so new handlers and transactions are included.
 """
 
 from __future__ import annotations
 
-import sys
 import tempfile
 import threading
 from collections.abc import Callable
@@ -13,13 +12,11 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import cache, wraps
 from pathlib import Path
-from types import FrameType
 from typing import Any
 
 from jetbridge.db.engine import Database
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.rpc.rabbit_bus import RabbitBus
-from jetbridge.steps.runtime import run_steps, undo_steps
 from tests.system.cloud import T4, T4_ALIAS, Cloud, fleet, gpu, host
 
 ARRIVED, HANDLED = "arrived", "handled"
@@ -48,16 +45,6 @@ class Point:
     role: str
     name: str
     moment: str
-
-
-def _in_step() -> bool:
-    """Return whether a step is running. Steps have their own kill points, but their undo actions do not."""
-    frame: FrameType | None = sys._getframe()
-    while frame is not None:
-        if frame.f_code in (run_steps.__code__, undo_steps.__code__):
-            return frame.f_code is run_steps.__code__
-        frame = frame.f_back
-    return False
 
 
 def watch(observe: Observe) -> Callable[[], None]:
@@ -106,13 +93,14 @@ def _serving(serve: Any, observe: Observe) -> Any:
 
 def _writing(write: Any, observe: Observe) -> Any:
     def writes(self: Any, fn: Any) -> Any:
-        package, _, function = fn.__module__.removeprefix("jetbridge.").partition(".")
+        work = getattr(fn, "func", fn)
+        package, _, function = work.__module__.removeprefix("jetbridge.").partition(".")
         of_api = package == "api" and role_of() is None
-        if not (of_api or role_of()) or _in_step():
+        if not (of_api or role_of()):
             return write(self, fn)
         if of_api:
             _here.__dict__.setdefault("roles", []).append("api")
-        name = f"{package}.{function}.{fn.__qualname__.partition('.<locals>')[0]}"
+        name = f"{package}.{function}.{work.__qualname__.partition('.<locals>')[0]}"
         try:
             observe(name, WRITES)
             response = write(self, fn)

@@ -28,7 +28,7 @@ from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.sessions import is_configured
-from jetbridge.steps.runtime import Observer, nobody
+from jetbridge.steps.observer import Observer, no_observer
 from tests.servers.placement import forks
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
@@ -59,8 +59,8 @@ class SeparateCloud(Cloud):
     def placement_url(self) -> str:
         return super().placement_url if self.placement is None else self.placement.url
 
-    def start(self, observe: Observer = nobody) -> None:
-        assert observe is nobody, "nobody can look into other processes"
+    def start(self, observe: Observer = no_observer) -> None:
+        assert observe is no_observer, "nobody can look into other processes"
         if not is_configured(self.settings, PLACEMENT):
             self.state.mkdir(mode=0o711, exist_ok=True)
             self.placement = EmbeddedPlacement(

@@ -62,7 +62,7 @@ RESOURCE_TABLES = {
     "handles": "SELECT address FROM attach_handles WHERE arq_uuid IS NOT NULL",
     "ports": "SELECT id FROM ports WHERE device_id != '' OR host IS NOT NULL",
     "NICs": "SELECT instance_uuid FROM virtual_interfaces",
-    "builds": "SELECT id FROM builds WHERE state = 'running'",
+    "builds": "SELECT id FROM builds WHERE state IN ('running', 'queued')",
 }
 
 

@@ -96,7 +96,8 @@ class Api(RuleBasedStateMachine):
         self.cloud.delete(server_id)
         self.cloud.wait_gone(server_id)
         self.cloud.until(
-            lambda: self.cloud.sql("SELECT id FROM builds WHERE state = 'running'") == [], "its delete ended"
+            lambda: self.cloud.sql("SELECT id FROM builds WHERE state IN ('running', 'queued')") == [],
+            "its delete ended",
         )
         assert {place: held for place, held in self.cloud.devices().items() if held[1] is not None} == others
         self.servers.pop(server_id, None)

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from jetbridge.errors import InvalidLibvirtMdevConfig, JetbridgeError, PciConfigInvalidSpec, PciInvalidAlias
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch, on_both_deployments
 
@@ -47,7 +47,7 @@ def test_a_spawn_that_fails_everywhere_says_so_and_leaves_nothing(launch: Launch
     assert "closed the monitor" in fault_text(server)
     assert cloud.statuses() == ["available"] * 4
     assert cloud.sql("SELECT host, compute_node_id FROM instances") == [(None, None)]
-    assert len(cloud.sql("SELECT id FROM builds WHERE state = 'failed' AND attempts = 2")) == 1
+    assert len(cloud.sql("SELECT id FROM builds WHERE state = 'failed' AND attempts = 3")) == 1
 
 
 def test_a_refused_claim_fails_the_build_and_frees_its_devices(launch: Launch) -> None:

@@ -6,15 +6,15 @@ These are a few kill points. tests/kill covers all of them.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from jetbridge.conductor.gone_hosts import answer_for_gone_hosts
-from jetbridge.db.clock import utcnow
+from jetbridge.db import operations
 from jetbridge.db.engine import Database
-from jetbridge.steps.runtime import Moment
+from jetbridge.errors import UnknownDestination
+from jetbridge.steps import workflows
+from jetbridge.steps.observer import Moment
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_at_rest
@@ -33,9 +33,10 @@ def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
 
 
 @pytest.mark.parametrize(
-    ("step", "moment"), [("claim", Moment.CHANGED), ("start", Moment.RECORDED), ("start", Moment.CHANGED)]
+    ("step", "moment"),
+    [("claim", Moment.CHANGED), ("define", Moment.CHANGED), ("start", Moment.RECORDED), ("start", Moment.CHANGED)],
 )
-def test_a_killed_build_is_rolled_back_with_a_fault(cloud: KillableCloud, step: str, moment: Moment) -> None:
+def test_a_killed_build_resumes_after_a_restart(cloud: KillableCloud, step: str, moment: Moment) -> None:
     journals = Journals(cloud)
     with killed_at(cloud, KillPoint(step, moment)):
         cloud.boot(cloud.flavor("g", GPU))
@@ -44,12 +45,9 @@ def test_a_killed_build_is_rolled_back_with_a_fault(cloud: KillableCloud, step: 
     cloud.start()
     check_at_rest(cloud)
     server = cloud.show(server_id)
-    assert server["status"] == "ERROR"
-    assert f"stopped in step {step} " in server["fault"]["message"]
-    assert cloud.statuses() == ["available", "available"]
-    assert cloud.domains("h1") == {}
-    assert cloud.sql("SELECT compute_node_id FROM instances") == [(None,)]
-    assert cloud.sql("SELECT state FROM builds") == [("failed",)]
+    assert server["status"] == "ACTIVE"
+    assert cloud.statuses() == ["allocated", "available"]
+    assert cloud.sql("SELECT state FROM builds") == [("done",)]
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     journals.check()
@@ -65,9 +63,9 @@ def test_a_build_that_is_done_is_not_undone(cloud: KillableCloud) -> None:
     assert cloud.statuses() == ["allocated", "available"]
 
 
-@pytest.mark.parametrize(("step", "moment"), [("stop", Moment.BEFORE_RECORD), ("leave", Moment.CHANGED)])
+@pytest.mark.parametrize(("step", "moment"), [("stop", Moment.RECORDED), ("leave", Moment.CHANGED)])
 def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, step: str, moment: Moment) -> None:
-    """Cover both edges: a kill before the delete's first record, and a kill after its last step."""
+    """Cover both edges: a kill before the delete's first change, and a kill after its last step."""
     with killed_at(cloud, KillPoint(step, moment)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
@@ -87,10 +85,14 @@ def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished
         cloud.delete(server_id)
     [folder] = [each for each in (cloud.state / "sim/h1/guests").iterdir() if each.name not in cloud.foreign["h1"]]
     database = Database(cloud.database_url.render_as_string(hide_password=False))
-    later = utcnow() + timedelta(hours=1)
-    assert answer_for_gone_hosts(database, now=lambda: later, service_down_time=60) == 1
+    cloud.change("UPDATE builds SET state = 'queued' WHERE kind = 'delete'")
+    host_down = UnknownDestination(topic="compute:h1")
+    skipped = database.write(lambda conn: workflows.skip_unsent(conn, operations.unfinished(conn)[0], host_down))
+    assert skipped.step == "forget"
     database.close()
     cloud.start()
+    cloud.wait_gone(server_id)
+    cloud.update_resources("h1")
     check_at_rest(cloud)
     assert not folder.exists()
     assert cloud.statuses() == ["available", "available"]
@@ -107,7 +109,7 @@ def history(cloud: KillableCloud, server_id: str) -> list[tuple[str, str | None,
     return responses
 
 
-@pytest.mark.parametrize(("point", "moment"), [("delete_server", SENT), ("stop", Moment.BEFORE_RECORD)])
+@pytest.mark.parametrize(("point", "moment"), [("stop", SENT), ("stop", Moment.RECORDED)])
 def test_a_killed_delete_that_fails_on_resume_records_its_error(
     cloud: KillableCloud, point: str, moment: Moment | str
 ) -> None:
@@ -130,14 +132,12 @@ def test_a_killed_delete_that_fails_on_resume_records_its_error(
     assert cloud.statuses() == ["available", "available"]
 
 
-def test_a_killed_request_without_a_task_state_is_recorded_as_failed(cloud: KillableCloud) -> None:
-    """This happens when a request waits behind another on the same server, and the other clears the task state."""
-    with killed_at(cloud, KillPoint("reboot_server", SENT)):
+def test_a_killed_stop_completes_after_a_restart(cloud: KillableCloud) -> None:
+    with killed_at(cloud, KillPoint("power-off", Moment.RECORDED)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
         cloud.wait(server_id, "ACTIVE")
-        cloud.act(server_id, "reboot", {"type": "HARD"})
-    cloud.change("UPDATE instances SET task_state = NULL")
+        cloud.act(server_id, "os-stop", None)
     cloud.start()
     check_at_rest(cloud)
-    assert cloud.show(server_id)["status"] == "ACTIVE"
-    assert history(cloud, server_id)[0][:2] == ("reboot", "Error")
+    assert cloud.show(server_id)["status"] == "SHUTOFF"
+    assert history(cloud, server_id)[0] == ("stop", None, ["compute_stop_instance"])

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import SimulatedConnection
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
@@ -52,18 +52,6 @@ def test_an_allocated_device_without_a_server_returns_in_one_pass(launch: Launch
     cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
     cloud.update_resources("h1")
     assert cloud.statuses() == ["available"]
-
-
-def test_one_pass_frees_an_orphaned_device_and_ends_a_lost_task(launch: Launch) -> None:
-    cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
-    server_id = boot(cloud)
-    cloud.change("UPDATE instances SET task_state = 'powering-off', updated_at = '2020-01-01 00:00:00.000000'")
-    cloud.change(
-        "UPDATE pci_devices SET status = 'allocated', instance_uuid = :id WHERE status = 'available'", id=FOREIGN
-    )
-    cloud.update_resources("h1")
-    assert cloud.show(server_id)["OS-EXT-STS:task_state"] is None
-    assert cloud.statuses() == ["allocated", "available"]
 
 
 def test_nothing_is_freed_on_a_failed_probe(launch: Launch) -> None:
@@ -200,14 +188,13 @@ class ThreadCrash(BaseException):
     """An exception that no handler catches, which simulates the death of its thread."""
 
 
-@pytest.mark.parametrize(("step", "recorded"), [("claim", "claim"), ("define", "define"), ("start", "start")])
-def test_a_build_whose_handler_dies_is_failed_by_a_periodic_pass(tmp_path: Path, step: str, recorded: str) -> None:
+@pytest.mark.parametrize("step", ["claim", "define", "start"])
+def test_a_build_whose_handler_dies_is_resumed_by_a_periodic_pass(tmp_path: Path, step: str) -> None:
     cloud = crashing_handler(tmp_path, step)
     try:
         server = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ACTIVE", "ERROR")
-        assert f"stopped in step {recorded} " in server["fault"]["message"]
         check_at_rest(cloud)
-        assert (cloud.statuses(), cloud.domains("h1")) == (["available"], {})
+        assert (server["status"], cloud.statuses()) == ("ACTIVE", ["allocated"])
     finally:
         cloud.stop()
 
@@ -218,7 +205,10 @@ def test_a_delete_whose_handler_dies_is_finished_by_a_periodic_pass(tmp_path: Pa
         server_id = boot(cloud)
         cloud.delete(server_id)
         cloud.wait_gone(server_id)
-        cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "it is over")
+        cloud.until(
+            lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+            "it is over",
+        )
         check_at_rest(cloud)
         assert cloud.statuses() == ["available"]
     finally:
@@ -255,78 +245,6 @@ def test_an_undo_that_fails_is_done_by_a_later_pass(launch: Launch) -> None:
     cloud.update_resources("h1")
     check_at_rest(cloud)
     assert cloud.domains("h1") == {}
-
-
-def test_a_half_built_domain_of_a_dead_build_is_removed_with_its_claim(launch: Launch) -> None:
-    cloud = launch(fleet(host("h1", [gpu(1)])))
-    server_id = boot(cloud)
-    name = domain_of(cloud, server_id)
-    hypervisor(cloud, "h1").destroy_domain(name)
-    cloud.until(lambda: cloud.show(server_id)["status"] == "SHUTOFF", "the stop is noticed")
-    # Simulate a process that died long ago, between define and start.
-    cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")
-    cloud.change("UPDATE pci_devices SET status = 'claimed'")
-    cloud.change(
-        "UPDATE builds SET state = 'running', step = 'define', owner = 'gone', heartbeat = '2020-01-01 00:00:00.000000'"
-    )
-    cloud.update_resources("h1")
-    assert "stopped in step define" in cloud.show(server_id)["fault"]["message"]
-    check_at_rest(cloud)
-    assert (cloud.statuses(), cloud.domains("h1")) == (["available"], {})
-
-
-@pytest.mark.parametrize("discovery", ["raise", "half", "empty"])
-def test_a_dead_build_is_left_unchanged_while_discovery_fails(launch: Launch, discovery: str) -> None:
-    cloud = launch(fleet(host("h1", [gpu(1)])))
-    server_id = boot(cloud)
-    cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")
-    cloud.change("UPDATE pci_devices SET status = 'claimed'")
-    cloud.change(
-        "UPDATE builds SET state = 'running', step = 'allocate', owner = 'gone', heartbeat = '2020-01-01 00:00:00.000000'"
-    )
-    cloud.reload(fleet(host("h1", [gpu(1)], simulate={"discovery": discovery})))
-    cloud.update_resources("h1")
-    assert (cloud.statuses(), cloud.owned(server_id)) == (["claimed"], ["0000:01:00.0"])
-    assert len(cloud.domains("h1")) == 1
-    cloud.reload(fleet(host("h1", [gpu(1)])))
-    cloud.update_resources("h1")
-    assert (cloud.statuses(), cloud.domains("h1")) == (["available"], {})
-    check_at_rest(cloud)
-
-
-def test_a_dead_build_fails_even_if_the_domains_cannot_be_listed(launch: Launch) -> None:
-    cloud = launch(fleet(host("h1", [gpu(1)])))
-    server_id = boot(cloud)
-    cloud.change("UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL")
-    cloud.change(
-        "UPDATE builds SET state = 'running', step = 'start', owner = 'gone', heartbeat = '2020-01-01 00:00:00.000000'"
-    )
-    cloud.reload(fleet(host("h1", [gpu(1)], simulate={"fail": {"domains": {"error": "is stuck"}}})))
-    cloud.update_resources("h1")
-    assert "stopped in step start" in cloud.wait(server_id, "ERROR")["fault"]["message"]
-
-
-@pytest.mark.parametrize("stops", [True, False], ids=["its guest can be stopped", "its guest runs on"])
-def test_a_build_without_a_record_frees_its_device_only_if_its_guest_stops(launch: Launch, stops: bool) -> None:
-    cloud = launch(fleet(host("h1", [gpu(1)])))
-    server_id = boot(cloud)
-    if not stops:
-        cloud.reload(fleet(host("h1", [gpu(1)], simulate={"fail": {"destroy_domain": {"error": "is stuck"}}})))
-    cloud.change("DELETE FROM builds")
-    cloud.change(
-        "UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL,"
-        " updated_at = '2020-01-01 00:00:00.000000'"
-    )
-    cloud.update_resources("h1")
-    cloud.wait(server_id, "ERROR")
-    assert "was lost" in cloud.show(server_id)["fault"]["message"]
-    running = [domain["state"] for domain in cloud.domains("h1").values()]
-    owned = cloud.owned(server_id)
-    assert (running, len(owned)) == (([], 0) if stops else (["running"], 1))
-    cloud.reload(fleet(host("h1", [gpu(1)])))
-    cloud.delete(server_id)
-    cloud.wait_gone(server_id)
-    assert (cloud.statuses(), cloud.domains("h1")) == (["available"], {})
 
 
 def test_a_server_whose_domain_is_gone_is_stopped_not_deleted(launch: Launch) -> None:

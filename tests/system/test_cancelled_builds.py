@@ -1,4 +1,4 @@
-"""A host does not build a server that was deleted or abandoned while its build message was in transit."""
+"""A host does not build a server that was deleted while its build message was in transit."""
 
 from __future__ import annotations
 
@@ -9,39 +9,31 @@ import pytest
 from tests.system import points
 from tests.system.allocations import check_allocations
 from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.invariants import check_at_rest
 
 pytestmark = pytest.mark.all_in_one
 
 
-@pytest.mark.parametrize(
-    ("vm_state", "task_state", "reason"),
-    [("building", "deleting", "it is being deleted"), ("error", None, "the build was abandoned")],
-    ids=["deleting", "abandoned"],
-)
-def test_a_cancelled_build_ends_without_a_step_and_keeps_the_servers_state(
-    tmp_path: Path, request: pytest.FixtureRequest, vm_state: str, task_state: str | None, reason: str
-) -> None:
-    """Resetting the task state to scheduling would lose the delete, or leave a server in ERROR busy for ever."""
+def test_a_server_deleted_on_the_way_to_its_host_claims_nothing(tmp_path: Path, request: pytest.FixtureRequest) -> None:
     steps: list[str] = []
+    deleted: list[str] = []
 
-    def cancel(point: str, moment: str) -> None:
-        if (point, moment) == ("compute.build_server", points.ARRIVED):
-            cloud.change("UPDATE instances SET vm_state = :vm, task_state = :task", vm=vm_state, task=task_state)
+    def delete(point: str, moment: str) -> None:
+        if (point, moment) == ("compute.run_operation", points.ARRIVED) and not deleted:
+            deleted.extend(uuid for (uuid,) in cloud.sql("SELECT uuid FROM instances"))
+            cloud.delete(deleted[0])
+            cloud.wait_gone(deleted[0])
 
     cloud = Cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
-    request.addfinalizer(points.watch(cancel))
+    request.addfinalizer(points.watch(delete))
     request.addfinalizer(cloud.stop)
     cloud.start(lambda step, moment: steps.append(step))
 
-    server_id = cloud.boot(cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}))
-    cloud.until(lambda: cloud.sql("SELECT id FROM builds WHERE state != 'running'"), "the build has ended")
-    server = cloud.show(server_id)
-    assert (server["OS-EXT-STS:vm_state"], server["OS-EXT-STS:task_state"]) == (vm_state, task_state)
-    assert server["OS-EXT-SRV-ATTR:host"] is None
-    assert (steps, cloud.domains("h1"), cloud.statuses()) == ([], {}, ["available"])
-    assert f"aborted: {reason}" in cloud.log()
-
-    cloud.delete(server_id)
-    cloud.wait_gone(server_id)
+    cloud.boot(cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}))
+    ended = [("build", "failed"), ("delete", "done")]
+    cloud.until(lambda: cloud.sql("SELECT kind, state FROM builds ORDER BY id") == ended, "both operations have ended")
+    assert "prepare" not in steps
+    assert (cloud.domains("h1"), cloud.statuses()) == ({}, ["available"])
+    check_at_rest(cloud)
     check_allocations(cloud, ())

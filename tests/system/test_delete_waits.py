@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from tests.system.allocations import client_of, consumers
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
@@ -43,7 +43,7 @@ def test_resources_allocated_after_a_delete_are_released_at_once(tmp_path: Path)
     deleted = []
 
     def observe(step: str, moment: Moment) -> None:
-        if (step, moment) == ("create-arqs", Moment.BEFORE_RECORD) and not deleted:
+        if (step, moment) == ("create-arqs", Moment.RECORDED) and not deleted:
             ((server_id,),) = cloud.sql("SELECT uuid FROM instances WHERE deleted = 0")
             chosen = client_of(cloud).allocations(server_id)
             cloud.delete(server_id)
@@ -62,7 +62,9 @@ def test_resources_allocated_after_a_delete_are_released_at_once(tmp_path: Path)
         flavor = cloud.flavor("acc", {"accel:device_profile": "one"})
         server_id = cloud.boot(flavor)
         cloud.until(lambda: deleted == [server_id], "it is deleted before its accelerators are bound")
-        cloud.until(lambda: not cloud.sql("SELECT 1 FROM builds WHERE state = 'running'"), "its build is over")
+        cloud.until(
+            lambda: not cloud.sql("SELECT 1 FROM builds WHERE state IN ('running', 'queued')"), "its build is over"
+        )
         cloud.until(lambda: not cloud.sql("SELECT 1 FROM accelerator_requests"), "its accelerator is nobody's")
         cloud.until(lambda: not consumers(cloud), "its allocation is gone")
         cloud.wait(cloud.boot(flavor), "ACTIVE")

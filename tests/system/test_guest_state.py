@@ -305,7 +305,8 @@ def test_a_database_restored_from_the_middle_of_a_build_does_not_delete_the_gues
         "UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL WHERE uuid = :id",
         id=guest.id,
     )
-    cloud.update_resources("h1")
+    cloud.stop()
+    cloud.start()
     assert "left alone" in cloud.wait(guest.id, "ERROR")["fault"]["message"]
     cloud.update_resources("h1")
     assert (guest.running_on, guest.read()) == (["h1"], guest.id)

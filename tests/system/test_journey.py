@@ -46,14 +46,18 @@ def wait_for_spans(cloud: Cloud, server: str, *awaited: str) -> Spans:
     return found
 
 
+def name_of(span: Mapping[str, Any]) -> str:
+    return str(span["essentials"].get("step", span["what"]))
+
+
 def parents(spans: Spans) -> dict[str, str | None]:
     """Return each span's parent, both by name."""
-    names = {span["span_id"]: span["what"] for span in spans}
-    return {span["what"]: names.get(span["parent_id"]) for span in spans}
+    names = {span["span_id"]: name_of(span) for span in spans}
+    return {name_of(span): names.get(span["parent_id"]) for span in spans}
 
 
 def shown(span: Mapping[str, Any]) -> tuple[str, str, str, str]:
-    return span["seam"], span["from"], span["to"], span["what"]
+    return span["seam"], span["from"], span["to"], name_of(span)
 
 
 @on_both_deployments
@@ -66,26 +70,26 @@ def test_a_boot_is_one_trace_from_the_api_to_the_hypervisor(launch: Launch) -> N
     assert len({span["trace_id"] for span in spans}) == 1
     assert [shown(span) for span in spans if span["seam"] != "LIBRARY"] == [
         ("REST", "client", "api", "POST /compute/v2.1/servers"),
-        ("CAST", "api", "conductor", "build_servers"),
+        ("CAST", "api", "conductor", "select-host"),
         ("CALL", "conductor", "scheduler", "select_destinations"),
         ("REST", "scheduler", "placement", f"PUT /allocations/{server}"),
-        ("CAST", "conductor", "compute:h1", "build_server"),
+        ("CAST", "conductor", "compute:h1", "claim"),
     ]
     led = parents(spans)
     assert led["POST /compute/v2.1/servers"] is None
-    assert led["build_servers"] == "POST /compute/v2.1/servers"
-    assert led["select_destinations"] == led["build_server"] == "build_servers"
+    assert led["select-host"] == "POST /compute/v2.1/servers"
+    assert led["select_destinations"] == led["claim"] == "select-host"
     assert led[f"PUT /allocations/{server}"] == "select_destinations"
     library = [span for span in spans if span["seam"] == "LIBRARY"]
     assert {"define_domain", "start_domain"} <= {span["what"] for span in library}
-    assert {led[span["what"]] for span in library} == {"build_server"}
+    assert {led[span["what"]] for span in library} == {"claim"}
     assert all(span["essentials"]["host"] == "h1" and span["seconds"] > 0 for span in library)
 
     cloud.delete(server)
     cloud.wait_gone(server)
     spans = wait_for_spans(cloud, server, "undefine_domain")
     assert shown(spans[0]) == ("REST", "client", "api", "DELETE /compute/v2.1/servers/{server_id}")
-    assert parents(spans)["undefine_domain"] == "delete_server"
+    assert parents(spans)["undefine_domain"] == "stop"
     assert len(requests_of(cloud, server)) == 2
     assert requests_of(cloud, server)[0]["spans"][0]["what"] == "POST /compute/v2.1/servers"
 
@@ -100,7 +104,7 @@ def test_every_server_of_one_request_has_its_own_journey(launch: Launch) -> None
     assert set(hosts.values()) == {"h1", "h2"}
     for server in ids:
         spans = wait_for_spans(cloud, server, "start_domain")
-        assert [span["to"] for span in spans if span["what"] == "build_server"] == [f"compute:{hosts[server]}"]
+        assert [span["to"] for span in spans if name_of(span) == "claim"] == [f"compute:{hosts[server]}"]
         assert {span["server"] for span in spans if span["seam"] == "LIBRARY"} == {server}
 
 
@@ -175,7 +179,7 @@ def test_pending_spans_are_stored_at_shutdown(launch: Launch) -> None:
     cloud.wait(server, "ACTIVE")
     cloud.stop()
     stored = {row[0] for row in cloud.sql("SELECT what FROM spans WHERE request_id IS NOT NULL")}
-    assert {"POST /compute/v2.1/servers", "build_servers", "build_server", "start_domain"} <= stored
+    assert {"POST /compute/v2.1/servers", "run_operation", "start_domain"} <= stored
 
 
 @pytest.mark.slow
@@ -198,7 +202,7 @@ def test_the_journey_command_prints_a_tree(launch: Launch) -> None:
     assert output.returncode == 0, output.stderr
     lines = output.stdout.splitlines()
     assert lines[0] == f"mine ({server})"
-    assert any("CAST         conductor -> compute:h1" in line and "build_server" in line for line in lines)
+    assert any("CAST         conductor -> compute:h1" in line and "step=claim" in line for line in lines)
     assert any(
         "LIBRARY        compute:h1 -> libvirt" in line and "start_domain" in line and " ms" in line for line in lines
     )

@@ -8,7 +8,7 @@ import pytest
 
 from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, every_kind, flavor, force_down, post, prepare

@@ -19,7 +19,10 @@ FLEET = {"hosts": HOSTS, "config": {"pci": {"device_spec": VF_SPEC}}}
 
 def check_at_rest(cloud: Cloud) -> None:
     """Wait for running operations first, because a server leaves the API shortly before its host finishes the delete."""
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     at_rest(cloud)
 
 

@@ -77,7 +77,10 @@ def leaves_nothing(cloud: Cloud) -> Iterator[None]:
     for (server_id,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
         cloud.delete(server_id)
         cloud.wait_gone(server_id)
-    cloud.until(lambda: cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)], "all builds ended")
+    cloud.until(
+        lambda: cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)],
+        "all builds ended",
+    )
     check_at_rest(cloud)
     assert set(cloud.statuses()) == {"available"}
     for (port_id,) in cloud.sql("SELECT id FROM ports"):

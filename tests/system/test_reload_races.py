@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.steps.runtime import Moment
+from jetbridge.steps.observer import Moment
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 
@@ -83,7 +83,7 @@ def test_a_host_leaves_before_a_build_claims_on_it(tmp_path: Path) -> None:
     left = []
 
     def observe(step: str, moment: Moment) -> None:
-        if (step, moment) == ("claim", Moment.BEFORE_RECORD) and not left:
+        if (step, moment) == ("claim", Moment.RECORDED) and not left:
             left.append(cloud.reload(fleet(other))["removed"])
 
     cloud.write_fleet(fleet(host("h1", [gpu(1)]), other))

@@ -76,7 +76,7 @@ def test_forty_boots_at_once_with_two_of_everything_are_ten_active(begin: Begin)
         assert "goes to host" in (cloud.state / f"{role}.log").read_text(), log[-2000:]
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 10
-    assert cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)]
+    assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
     assert cloud.sql("SELECT count(*) FROM instances WHERE compute_node_id IS NOT NULL AND deleted = 0") == [(0,)]
 
 
@@ -124,7 +124,7 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: R
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 16
     assert cloud.domains("h1") == cloud.domains("h2") == {}
-    assert cloud.sql("SELECT count(*) FROM builds WHERE state = 'running'") == [(0,)]
+    assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
 
 
 @pytest.mark.timeout(600)
@@ -143,13 +143,13 @@ def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(begin: Be
         cloud.begin(conductor + "-again", cloud.kill(conductor))
         cloud.ready(conductor + "-again")
     server = cloud.wait(on_h1, "ERROR")  # without waiting for its host to return
-    assert "stopped in step start on host h1" in server["fault"]["message"]
+    assert "Host h1 went down in step start" in server["fault"]["message"]
     assert cloud.statuses("h1") == ["claimed"], "nothing is freed before the host can tell what runs there"
     cloud.delete(on_h1)
     cloud.wait_gone(on_h1)
     cloud.begin("compute", command)
     cloud.ready("compute")
-    assert cloud.statuses("h1") == ["available"]
+    cloud.until(lambda: cloud.statuses("h1") == ["available"], "the build is rolled back")
     assert cloud.domains("h1") == {}
     assert cloud.show(other)["status"] == "ACTIVE"
 
@@ -214,7 +214,7 @@ def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Beg
     assert len(accelerators.xml(good, "h2").hostdevs) == 1
     bad = accelerators.boot("one")
     step = "SELECT step FROM builds WHERE host = 'h1' AND state = 'running'"
-    cloud.until(lambda: cloud.sql(step) == [("folder",)], "h1 builds")
+    cloud.until(lambda: cloud.sql(step) == [("prepare",)], "h1 builds")
     again = cloud.kill("api")
     cloud.until(
         lambda: cloud.sql("SELECT vm_state FROM instances WHERE uuid = :id", id=bad) == [("error",)], "it fails"

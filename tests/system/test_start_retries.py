@@ -83,15 +83,15 @@ def test_a_hard_reboot_retries_the_start_once_if_the_iommu_group_is_busy(launch:
 def test_the_end_of_a_stop_start_and_reboot_is_in_the_log(launch: Launch) -> None:
     cloud = launch(content())
     server_id = boot(cloud)
-    for action, argument, event in (
-        ("os-stop", None, "compute_stop_instance"),
-        ("os-start", None, "compute_start_instance"),
-        ("reboot", HARD, "compute_reboot_instance"),
+    for action, argument, kind in (
+        ("os-stop", None, "stop"),
+        ("os-start", None, "start"),
+        ("reboot", HARD, "hard-reboot"),
     ):
         after(cloud, server_id, action, argument)
         path = f"/servers/{server_id}/os-instance-actions"
         request_id = cloud.client.get(path).json()["instanceActions"][0]["request_id"]
-        line = f"[{request_id}] [instance: {server_id}] {event} of server {server_id} on host h1 is done"
+        line = f"[{request_id}] [instance: {server_id}] The {kind} of server {server_id} has ended: done"
         cloud.until(lambda line=line: line in cloud.log(), line)  # type: ignore[misc]
 
 

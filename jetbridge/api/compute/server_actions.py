@@ -16,7 +16,7 @@ from pydantic import BeforeValidator, Field, StringConstraints
 
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
-from jetbridge.api.agents import call_agent, cast_agent
+from jetbridge.api.agents import call_agent, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
@@ -40,8 +40,9 @@ from jetbridge.errors import (
     JetbridgeError,
     ServiceUnavailable,
 )
+from jetbridge.model import states
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.model.states import HARD_REBOOT, PAUSE, SOFT_REBOOT, START, STOP, UNPAUSE, Transition
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.steps import workflows
 
@@ -79,65 +80,26 @@ class ResetState(fields.Body):
     state: Literal["active", "error"]
 
 
-def _begin(call: Call, server_id: str, transition: Transition) -> Server:
-    def write(conn: Connection) -> Server:
+def _power(call: Call, server_id: str, kind: str) -> Response:
+    def write(conn: Connection) -> Operation:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
         if server.host is None and server.vm_state is VmState.ERROR:
             raise Conflict(f"Instance {server.uuid} was never placed on a host: it can only be deleted.")
-        transition.check(server)
-        if transition not in (STOP, UNPAUSE):
+        operation = workflows.begin(conn, call.context, server, kind)
+        if kind not in ("stop", "unpause"):
             refuse_overdue(call, conn, server)
-        db.update(conn, server.uuid, task_state=transition.task)
-        actions.start(
-            conn,
-            server.uuid,
-            transition.name,
-            call.context.request_id,
-            user_id=call.context.user,
-            project_id=call.context.project,
-        )
-        return server
+        return operation
 
-    return call.services.database.write(write)
-
-
-def _run(call: Call, server_id: str, transition: Transition, **payload: Any) -> Response:
-    server = _begin(call, server_id, transition)
-    assert server.host is not None
-    logger.info("[%s] server %s: %s accepted", call.context.request_id, server.uuid, transition.name)
-    try:
-        cast_agent(call, server, f"{transition.name}_server", {"server_uuid": server.uuid, **payload})
-    except ServiceUnavailable as error:
-        message = error.message
-
-        def give_up(conn: Connection) -> None:
-            db.set_task_state(conn, server.uuid, {transition.task}, server.task_state)
-            actions.finish(conn, server.uuid, call.context.request_id, error=message)
-
-        call.services.database.write(give_up)
-        raise
+    operation = call.services.database.write(write)
+    logger.info("[%s] server %s: %s accepted", call.context.request_id, operation.instance_uuid, kind)
+    send_operations(call, [operation])
     return Response(status_code=202)
 
 
-def _start(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("os-start", argument)
-    return _run(call, server_id, START)
-
-
-def _stop(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("os-stop", argument)
-    return _run(call, server_id, STOP)
-
-
-def _pause(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("pause", argument)
-    return _run(call, server_id, PAUSE)
-
-
-def _unpause(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("unpause", argument)
-    return _run(call, server_id, UNPAUSE)
+def _without_argument(action: str, call: Call, server_id: str, argument: Any) -> Response:
+    no_argument(action, argument)
+    return _power(call, server_id, action.removeprefix("os-"))
 
 
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
@@ -152,10 +114,10 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
 
     def write(conn: Connection) -> None:
         server = find(call, server_id, conn)
-        workflows.require_idle(conn, server)
+        workflows.require_idle(conn, server, "reset")
         if server.vm_state is VmState.SHELVED_OFFLOADED or (server.host is None and state is VmState.ACTIVE):
             raise Conflict(f"Instance {server.uuid} is on no host, so it cannot become {state}. Unshelve or delete it.")
-        db.update(conn, server.uuid, vm_state=state, task_state=None)
+        db.transition(conn, server.uuid, states.to_state(state))
         message = f"An administrator reset the server's state to {state}."
         actions.finish_all(conn, server.uuid, error=message)
         if state is VmState.ERROR:
@@ -167,7 +129,7 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
 
 def _reboot(call: Call, server_id: str, argument: Any) -> Response:
     hard = parse_argument(Reboot, "reboot", argument).type == "HARD"
-    return _run(call, server_id, HARD_REBOOT if hard else SOFT_REBOOT, hard=hard)
+    return _power(call, server_id, "hard-reboot" if hard else "reboot")
 
 
 def _console_output(call: Call, server_id: str, argument: Any) -> Response:
@@ -223,16 +185,16 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     # action: policy rule, handler
     "addSecurityGroup": ("os_compute_api:os-security-groups:add", partial(_security_group, member=True)),
     "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
-    "os-start": ("os_compute_api:servers:start", _start),
-    "os-stop": ("os_compute_api:servers:stop", _stop),
+    "os-start": ("os_compute_api:servers:start", partial(_without_argument, "os-start")),
+    "os-stop": ("os_compute_api:servers:stop", partial(_without_argument, "os-stop")),
     "reboot": ("os_compute_api:servers:reboot", _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),
     "os-getVNCConsole": (remote_consoles.RULE, partial(remote_consoles.action, "vnc")),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
-    "pause": ("os_compute_api:os-pause-server:pause", _pause),
-    "unpause": ("os_compute_api:os-pause-server:unpause", _unpause),
+    "pause": ("os_compute_api:os-pause-server:pause", partial(_without_argument, "pause")),
+    "unpause": ("os_compute_api:os-pause-server:unpause", partial(_without_argument, "unpause")),
     "forceDelete": ("os_compute_api:os-deferred-delete:force", _force_delete),
     "os-resetState": ("os_compute_api:os-admin-actions:reset_state", _reset_state),
     "createImage": ("os_compute_api:servers:create_image", server_rebuild.create_image),

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
@@ -29,7 +30,7 @@ from jetbridge.api.compute.server_requests import (
     image_id,
 )
 from jetbridge.api.compute.zones import require_zone
-from jetbridge.db import actions, compute_nodes, keypairs, request_specs, servers
+from jetbridge.db import compute_nodes, keypairs, request_specs, servers
 from jetbridge.db import ports as port_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -38,6 +39,7 @@ from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
+from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
@@ -58,6 +60,7 @@ from jetbridge.placement.host_traits import (
 )
 from jetbridge.quota import objects
 from jetbridge.quota.resources import METADATA_ITEMS
+from jetbridge.steps import workflows
 
 
 @dataclass(frozen=True)
@@ -134,15 +137,15 @@ def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Seque
     return traits.union(trait for trait, is_needed in needed.items() if is_needed)
 
 
-def create(call: Call, planned: Plan) -> tuple[Server, ...]:
-    """Store as many servers as the quota allows, in one transaction and in launch order. Nothing is scheduled yet.
+def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operation]]:
+    """Store as many servers as the quota allows, with their queued builds, in one transaction and in launch order.
 
     Raises ``Invalid`` for an undefined alias, ``Forbidden`` if the image contradicts the flavor, and ``OverQuota``.
     """
     quotas = call.services.quotas
     _, sample = _draft(call, planned, 0, 1)
 
-    def write(conn: Connection) -> tuple[Server, ...]:
+    def write(conn: Connection) -> tuple[tuple[Server, ...], list[Operation]]:
         minimum, maximum = counts(planned.new)
         maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
@@ -150,11 +153,12 @@ def create(call: Call, planned: Plan) -> tuple[Server, ...]:
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
-        return tuple(_store(call, conn, planned, *draft) for draft in drafts)
+        stored = tuple(_store(conn, planned, *draft) for draft in drafts)
+        return stored, workflows.begin_builds(conn, call.context, stored, binds_arqs=bool(requested_profiles(sample)))
 
-    created = call.services.database.write(write)
+    created, builds = call.services.database.write(write)
     warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, created[0].uuid)
-    return created
+    return created, builds
 
 
 def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:
@@ -182,20 +186,11 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
     )
 
 
-def _store(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+def _store(conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
     server = servers.create(
         conn, draft, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
     )
     request_specs.create(conn, spec, now=planned.now)
-    actions.start(
-        conn,
-        server.uuid,
-        "create",
-        call.context.request_id,
-        user_id=call.context.user,
-        project_id=call.context.project,
-        now=planned.now,
-    )
     return server
 
 

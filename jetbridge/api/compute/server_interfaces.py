@@ -9,28 +9,32 @@ from fastapi import APIRouter, Response
 from pydantic import Field
 
 from jetbridge import limits
-from jetbridge.api.agents import call_agent, cast_agent
+from jetbridge.api.agents import call_agent, cancel_unsent, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.overdue import refuse_overdue
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
+from jetbridge.api.host_names import hiding
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
-from jetbridge.db import actions
+from jetbridge.db import operations
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
+    Conflict,
     ForbiddenPortsWithAccelerator,
     Invalid,
-    JetbridgeError,
     NotFound,
-    ServerInvalidState,
     ServiceUnavailable,
 )
-from jetbridge.model.server import NetworkRequest, Server, VmState
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import NetworkRequest, Server
+from jetbridge.model.workflow import Details
 from jetbridge.network.nics import NicRequest, choose, request_of
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.pci.request import PciRequest
+from jetbridge.rpc.wire import decode_error
+from jetbridge.steps import workflows
 
 router = APIRouter(tags=["servers"])
 
@@ -96,21 +100,33 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
     if wanted.fixed_ips and not wanted.net_id:
         raise Invalid("Invalid input for field/attribute fixed_ips: they belong to a net_id. Give the network, too.")
     limits.NICS.check((*find(call, server_id).networks, wanted))
-    server = _begin(call, server_id, "attach_interface", _device_request(call, server_id, wanted.port_id))
-    payload = {
-        "server_uuid": server.uuid,
+    nic = {
         "port_id": wanted.port_id,
         "network_id": wanted.net_id,
         "fixed_ips": [fixed.ip_address for fixed in wanted.fixed_ips],
         "tag": wanted.tag,
     }
+    server, operation = _begin(call, server_id, "attach", nic, _device_request(call, server_id, wanted.port_id))
+    details = _run_to_end(call, server, operation)
+    attached = [each for each in find(call, server_id).networks if each.id == details.nic["id"]]
+    if not attached:
+        raise Conflict(f"Another request has detached the NIC from instance {server.uuid} again.")
+    return {"interfaceAttachment": interface_view(call, attached[0])}
+
+
+def _run_to_end(call: Call, server: Server, operation: Operation) -> Details:
+    """Have the host run the operation now. Raises the operation's error."""
     try:
-        reply = call_agent(call, server, "attach_interface", payload, timeout=ATTACH_SECONDS)
+        call_agent(call, server, "run_operation", workflows.message(operation), timeout=ATTACH_SECONDS)
     except ServiceUnavailable as error:
-        _record_failure(call, server, error)
+        cancel_unsent(call, [operation], error)
         raise
-    port_id = reply["port_id"]
-    return {"interfaceAttachment": interface_view(call, _nic(find(call, server_id), port_id))}
+    with call.services.database.read() as conn:
+        details = Details(**operations.get(conn, operation.id).details)
+    if details.error is not None:
+        with hiding(call.context, server.host):
+            raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
+    return details
 
 
 @router.delete(
@@ -124,13 +140,8 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
         raise ForbiddenPortsWithAccelerator(
             action="detach_interface", server=server_id, port=port_id, fix="delete the server to release the port"
         )
-    server = _begin(call, server_id, "detach_interface")
-    payload = {"server_uuid": server.uuid, "port_id": port_id}
-    try:
-        cast_agent(call, server, "detach_interface", payload)
-    except ServiceUnavailable as error:
-        _record_failure(call, server, error)
-        raise
+    _, operation = _begin(call, server_id, "detach", {"port_id": port_id})
+    send_operations(call, [operation])
     return Response(status_code=202)
 
 
@@ -149,28 +160,16 @@ def _device_request(call: Call, server_id: str, port_id: str | None) -> PciReque
     return request_of(nic, None, call.services.new_id)
 
 
-def _begin(call: Call, server_id: str, action: str, device: PciRequest | None = None) -> Server:
-    def write(conn: Connection) -> Server:
+def _begin(
+    call: Call, server_id: str, kind: str, nic: dict[str, Any], device: PciRequest | None = None
+) -> tuple[Server, Operation]:
+    def write(conn: Connection) -> tuple[Server, Operation]:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
         refuse_overdue(call, conn, server)
-        if server.vm_state not in (VmState.ACTIVE, VmState.STOPPED) or server.host is None:
-            raise ServerInvalidState(action=action, server=server.uuid, attr="vm_state", state=str(server.vm_state))
-        if server.task_state is not None:
-            raise ServerInvalidState(action=action, server=server.uuid, attr="task_state", state=str(server.task_state))
-        context = call.context
-        actions.start(conn, server.uuid, action, context.request_id, user_id=context.user, project_id=context.project)
+        operation = workflows.begin(conn, call.context, server, kind, nic=nic)
         if device is not None:
-            call.services.quotas.reserve_port(conn, server, device, context.request_id)
-        return server
+            call.services.quotas.reserve_port(conn, server, device, call.context.request_id)
+        return server, operation
 
     return call.services.database.write(write)
-
-
-def _record_failure(call: Call, server: Server, error: JetbridgeError) -> None:
-    message = error.message
-
-    def write(conn: Connection) -> None:
-        actions.finish(conn, server.uuid, call.context.request_id, error=message)
-
-    call.services.database.write(write)

@@ -10,6 +10,8 @@ from fastapi import APIRouter, Request, Response
 from fastapi.responses import JSONResponse
 from pydantic import Field
 
+from jetbridge.api.agents import SOURCE as SOURCE
+from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_create, server_views
 from jetbridge.api.compute.server_queries import Filters, server_filter, server_page
@@ -18,16 +20,16 @@ from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import cut, next_link
 from jetbridge.api.policy import needs
-from jetbridge.db import actions, faults
+from jetbridge.db import actions, operations
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Invalid, ServiceUnavailable
-from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server
+from jetbridge.steps import workflows
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
-
-SOURCE = "api"
 
 
 class ServerChange(AccessFields):
@@ -61,7 +63,7 @@ def refuse_locked(call: Call, server: Server) -> None:
 )
 def create(body: CreateServer, call: ComputeCall) -> Response:
     planned = server_create.plan(call, body)
-    created = server_create.create(call, planned)
+    created, builds = server_create.create(call, planned)
     for server in created:
         logger.info(
             "[%s] server %s (%s) accepted: flavor %s, image %s",
@@ -71,29 +73,12 @@ def create(body: CreateServer, call: ComputeCall) -> Response:
             planned.flavor.name,
             planned.image.id,
         )
-    _schedule(call, [server.uuid for server in created])
+    send_operations(call, builds)
     if planned.new.return_reservation_id:
         return JSONResponse({"reservation_id": planned.reservation_id}, 202)
     response = JSONResponse({"server": server_views.created(call, created[0])}, 202)
     response.headers["Location"] = f"{call.url}/servers/{created[0].uuid}"
     return response
-
-
-def _schedule(call: Call, uuids: list[str]) -> None:
-    try:
-        call.services.bus.cast(call.context, "conductor", "build_servers", {"server_uuids": uuids}, source=SOURCE)
-    except ServiceUnavailable as error:
-        # The servers are already stored but will never be built, so record a fault on each.
-        message = error.message
-
-        def give_up(conn: Connection) -> None:
-            for uuid in uuids:
-                db.update(conn, uuid, vm_state=VmState.ERROR, task_state=None)
-                faults.add(conn, uuid, 503, message)
-                actions.finish(conn, uuid, call.context.request_id, error=message)
-
-        call.services.database.write(give_up)
-        raise
 
 
 @router.get("/servers", dependencies=[needs("os_compute_api:servers:index")])
@@ -169,24 +154,28 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
 
 @router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])
 def delete(server_id: str, call: ComputeCall) -> Response:
-    """Delete a server. Repeating the request restarts the deletion, in case the earlier attempt was lost."""
+    """Delete a server. Repeating the request sends the unfinished delete again."""
+    database, context = call.services.database, call.context
 
-    def mark(conn: Connection) -> Server:
+    def write(conn: Connection) -> list[Operation]:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
-        db.set_task_state(conn, server.uuid, None, TaskState.DELETING)
-        actions.start(
-            conn,
-            server.uuid,
-            "delete",
-            call.context.request_id,
-            user_id=call.context.user,
-            project_id=call.context.project,
-        )
-        return server
+        earlier = operations.unfinished(conn, instance_uuid=server.uuid)
+        if unfinished := [each for each in earlier if each.kind == "delete"]:
+            actions.start(
+                conn, server.uuid, "delete", context.request_id, user_id=context.user, project_id=context.project
+            )
+            actions.finish(conn, server.uuid, context.request_id)
+            return unfinished
+        operation = workflows.begin(conn, context, server, "delete")
+        return [
+            *(workflows.divert(conn, each, call.services.settings.service_down_time) for each in earlier),
+            operation,
+        ]
 
-    server = call.services.database.write(mark)
-    logger.info("[%s] server %s: delete accepted", call.context.request_id, server.uuid)
-    payload = {"server_uuid": server.uuid} | ({"host": server.host} if server.host else {})
-    call.services.bus.cast(call.context, "conductor", "delete_server", payload, source=SOURCE)
+    *earlier, operation = database.write(write)
+    logger.info("[%s] server %s: delete accepted", context.request_id, operation.instance_uuid)
+    for each in earlier:
+        workflows.announce(call.services.bus, context, each, SOURCE)
+    workflows.send(database, call.services.bus, context, operation, SOURCE)
     return Response(status_code=204)

@@ -49,7 +49,7 @@ def _api(span: Span, facts: Facts) -> Iterator[Check]:
 
 
 def _conductor(span: Span, facts: Facts) -> Iterator[Check]:
-    if facts.spec and span.what == "build_servers":
+    if facts.spec and span.source == "api" and span.essentials.get("kind") == "build":
         aliases = [f'"alias_name":"{each.alias_name}"' for each in facts.spec.pci_requests if each.alias_name]
         classes = [name for group in facts.spec.groups for name in group.resources]
         command = _sql("spec", "nova_api.request_specs", facts)

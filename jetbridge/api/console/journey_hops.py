@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.api.console.journey_texts import HOPS, WORKFLOW_STEPS
+from jetbridge.api.console.journey_texts import HOPS, RETURNED_BUILD, WORKFLOW_STEPS
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.holdings import VGPU, Holding
 from jetbridge.db.verdicts import StoredVerdict
@@ -15,6 +15,7 @@ from jetbridge.journey.tree import Step
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.span import Span
+from jetbridge.model.workflow import SELECT_HOST
 from jetbridge.placement.groups import groups_of
 
 DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
@@ -49,12 +50,18 @@ def operation_of(what: str) -> str:
 def describe(span: Span) -> tuple[str, str]:
     """Return a title and an explanation."""
     service = service_of(span.target)
+    if _returns_build(span):
+        return RETURNED_BUILD
     known = (
         WORKFLOW_STEPS.get(span.essentials.get("step", ""))
         or HOPS.get(f"{service} {operation_of(span.what)}")
         or HOPS.get(service)
     )
     return known or (span.what[:1].upper() + span.what[1:].replace("_", " "), "")
+
+
+def _returns_build(span: Span) -> bool:
+    return span.essentials.get("step") == SELECT_HOST and service_of(span.source) == "compute"
 
 
 def carried(span: Span, facts: Facts) -> list[dict[str, str]]:
@@ -109,7 +116,7 @@ def device_models(facts: Facts) -> list[str]:
 
 def cause_of(trace: Sequence[Step]) -> int | None:
     """Return the index of the hop at which a failed request first went wrong."""
-    failed = [at for at, step in enumerate(trace) if step.span.error or step.span.what == "build_failed"]
+    failed = [at for at, step in enumerate(trace) if step.span.error or _returns_build(step.span)]
     if not failed:
         # The error arose between two calls, so the last hop before the rollback is the closest.
         rollback = (

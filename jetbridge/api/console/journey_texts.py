@@ -2,8 +2,6 @@
 
 HOPS = {
     "api": ("Accept the request", "The API checks the caller and the request, stores it, and responds before the work is done."),
-    "conductor build_servers": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
-    "conductor build_failed": ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed."),
     "scheduler select_destinations": ("Choose a host", "The scheduler filters the hosts by their free devices and ranks those that pass. Filtering consumes no device."),
     "scheduler select_move": ("Choose a host", "The scheduler finds a host with free devices. The server keeps its present devices meanwhile."),
     "placement GET /resource_providers": ("Find resource providers", "Placement reports which providers have the free resources and the traits that the request needs."),
@@ -16,9 +14,6 @@ HOPS = {
     "accelerator PATCH /accelerator_requests": ("Bind the accelerator requests", "The accelerator service assigns a device of the chosen provider to each request."),
     "accelerator GET /accelerator_requests": ("Read the accelerator requests", "A bound request has an attach handle: the address of its device."),
     "accelerator DELETE /accelerator_requests": ("Delete the accelerator requests", "The accelerator service frees their devices."),
-    "compute build_server": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
-    "compute delete_server": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
-    "compute stop_server": ("Stop the server on its host", "A stopped server keeps its devices."),
     "network bind": ("Bind the port", "The network service records the port's host and, for SR-IOV, its virtual function."),
     "network release": ("Release the port", "The port is unbound, or deleted if it was created for this server."),
     "libvirt node_devices": ("Inspect the host's devices", "The agent verifies that the hardware still matches its records."),
@@ -36,6 +31,10 @@ HOPS = {
 """Keyed by service and operation."""
 
 WORKFLOW_STEPS = {
+    "select-host": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
+    "claim": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
+    "stop": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
+    "power-off": ("Stop the server on its host", "A stopped server keeps its devices."),
     "schedule": ("Schedule the move", "The conductor asks the scheduler for a destination."),
     "reserve": ("Claim devices on the destination", "The destination assigns its devices before the guest is interrupted."),
     "shut-down": ("Stop the guest on the source", "A stopped guest leaves its disks in a consistent state."),
@@ -61,3 +60,5 @@ WORKFLOW_STEPS = {
     "finish": ("Finish the operation", "The conductor settles the allocation and the server's status."),
 }  # fmt: skip
 """Keyed by the step of ``model.workflow`` that a message starts."""
+
+RETURNED_BUILD = ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed.")  # fmt: skip

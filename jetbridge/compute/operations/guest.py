@@ -129,4 +129,5 @@ def clean(host: AgentHost, job: Job) -> None:
 def _record_power_state(host: AgentHost, job: Job) -> None:
     info = power.info_of(host, job.server)
     _, power_state = states.observed(job.server, info.state if info else None, task_ended=False)
-    job.commit(lambda conn: servers.update(conn, job.server.uuid, power_state=power_state))
+    event = states.to_power_state(power_state, job.server.task_state)
+    job.commit(lambda conn: servers.transition(conn, job.server.uuid, event))

@@ -1,25 +1,25 @@
-"""Stops, starts, pauses and reboots a server. It keeps its devices throughout."""
+"""The steps that stop, start, pause and reboot a server. It keeps its devices throughout."""
 
 from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 
 from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations.regenerate import regenerate_and_start
-from jetbridge.compute.record import action_event, operation_failed
 from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import DeviceIdentityMismatch, HypervisorError
+from jetbridge.errors import DeviceIdentityMismatch, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
+from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
 
 logger = logging.getLogger(__name__)
@@ -34,6 +34,16 @@ class StopWaits:
     def __init__(self) -> None:
         self._guard = threading.Lock()
         self._waits: dict[str, threading.Event] = {}
+        self.ignored: set[str] = set()
+
+    @contextmanager
+    def ignoring(self, name: str) -> Iterator[None]:
+        """Have the agent ignore the domain's stop, because its server is being deleted."""
+        self.ignored.add(name)
+        try:
+            yield
+        finally:
+            self.ignored.discard(name)
 
     def expect(self, name: str) -> threading.Event:
         with self._guard:
@@ -50,45 +60,36 @@ class StopWaits:
             wait.set()
 
 
-def stop_server(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
+def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
     """Shut the guest down, and power it off after a timeout."""
-
-    def stop() -> None:
-        manual_edits.report_losses(host, context, store.current_claim(host, server.uuid), manual_edits.Scope.RUN)
-        shut_down(host, context, server, waits)
-        firmware.back_up(host, server.uuid)
-
-    _run(host, context, server, "compute_stop_instance", stop)
+    with _following_domain(host, job) as claim:
+        manual_edits.report_losses(host, job.context, claim, manual_edits.Scope.RUN)
+        shut_down(host, job.context, job.server, waits)
+        firmware.back_up(host, job.server.uuid)
 
 
-def start_server(host: AgentHost, context: RequestContext, server: Server) -> None:
+def power_on(host: AgentHost, job: Job) -> None:
     """Verify the server's devices and start its guest."""
-
-    def start() -> None:
-        if _state_of(host, server) != "running":
-            claim = store.current_claim(host, server.uuid)
-            _check_definition(host, context, claim)
-            domain.start_domain(host, context, claim, tries=START_TRIES)
-
-    _run(host, context, server, "compute_start_instance", start)
+    with _following_domain(host, job) as claim:
+        if _state_of(host, job.server) != "running":
+            _check_definition(host, job.context, claim)
+            domain.start_domain(host, job.context, claim, tries=START_TRIES)
 
 
-def set_paused(host: AgentHost, context: RequestContext, server: Server, *, paused: bool) -> None:
+def set_paused(host: AgentHost, job: Job, *, paused: bool) -> None:
     """Pause or resume the guest's CPUs. It keeps its memory and devices."""
-
-    def change() -> None:
-        name = ownership.own_domain(host, server)
-        with host.hypervisor_span(context, "pause_domain" if paused else "resume_domain", server.uuid, domain=name):
+    with _following_domain(host, job):
+        name, call = ownership.own_domain(host, job.server), "pause_domain" if paused else "resume_domain"
+        if job.resumed and _state_of(host, job.server) == ("paused" if paused else "running"):
+            return
+        with host.hypervisor_span(job.context, call, job.server.uuid, domain=name):
             (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
 
-    _run(host, context, server, "compute_pause_instance" if paused else "compute_unpause_instance", change)
 
-
-def reboot_server(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits, *, hard: bool) -> None:
+def reboot(host: AgentHost, job: Job, *, hard: bool) -> None:
     """Ask the guest to reboot. With ``hard``, or if it is not running, power it off and start it."""
-
-    def reboot() -> None:
-        claim = store.current_claim(host, server.uuid)
+    context, server = job.context, job.server
+    with _following_domain(host, job) as claim:
         _check_definition(host, context, claim)
         if not hard and _state_of(host, server) == "running":
             with host.hypervisor_span(context, "reboot_domain", server.uuid, domain=server.domain_name):
@@ -99,7 +100,26 @@ def reboot_server(host: AgentHost, context: RequestContext, server: Server, wait
         ownership.destroy_domain(host, context, server.uuid)
         regenerate_and_start(host, context, claim, tries=START_TRIES)
 
-    _run(host, context, server, "compute_reboot_instance", reboot)
+
+@contextmanager
+def _following_domain(host: AgentHost, job: Job) -> Iterator[Claim]:
+    """Yield the server's claim. Afterwards, the domain's state gives the operation's result, even after a failure."""
+    mismatch = False
+    try:
+        yield job.current or store.current_claim(host, job.server.uuid)
+    except JetbridgeError as error:
+        job.notes["fault_code"], mismatch = error.http_status, isinstance(error, DeviceIdentityMismatch)
+        raise
+    finally:
+        with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
+            info = info_of(host, job.server)
+            job.result = _observed(job.server, info, task_ended=True)
+            if job.server.paused_on_full_disk != (full_disk := info is not None and info.io_error):
+                host.database.write(lambda conn: servers.update(conn, job.server.uuid, paused_on_full_disk=full_disk))
+        # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
+        # only a delete or a hard reboot.
+        if mismatch:
+            job.result = states.to_state(VmState.ERROR, job.result.power_state if job.result else None)
 
 
 def define_from_claim(
@@ -143,58 +163,30 @@ def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> Non
     )
 
 
-def state_changes(server: Server, info: DomainInfo | None, *, task_ended: bool) -> servers.Changes:
-    """Return the columns to write so that the server agrees with its domain. Empty if it already does."""
+def _observed(server: Server, info: DomainInfo | None, *, task_ended: bool) -> states.Transition:
     full_disk = info is not None and info.io_error
-    vm_state, power_state = states.observed(
-        server, info.state if info else None, task_ended=task_ended, full_disk=full_disk
-    )
-    changes: servers.Changes = {"vm_state": vm_state, "power_state": power_state, "paused_on_full_disk": full_disk}
-    if task_ended and server.task_state:
-        changes["task_state"] = None
-    return changes if any(getattr(server, name) != value for name, value in changes.items()) else {}
+    found = states.observed(server, info.state if info else None, task_ended=task_ended, full_disk=full_disk)
+    return states.to_state(*found, task_ended=task_ended)
 
 
-def record_state(host: AgentHost, server: Server, info: DomainInfo | None, *, task_ended: bool) -> bool:
-    """Store the states that follow from the domain, and return whether they changed.
+def differs(server: Server, info: DomainInfo | None) -> bool:
+    """Return whether the server's record disagrees with its domain."""
+    event = _observed(server, info, task_ended=False)
+    found = (event.vm_state, event.power_state, info is not None and info.io_error)
+    return found != (server.vm_state, server.power_state, server.paused_on_full_disk)
 
-    A server with a task is changed only if ``task_ended`` is set. One that is being deleted is never changed.
-    """
-    changes = state_changes(server, info, task_ended=task_ended)
-    tasks = states.NOT_DELETING if task_ended else (None,)
-    return bool(changes) and host.database.write(
-        lambda conn: servers.update(conn, server.uuid, expected_task_states=tasks, now=host.now(), **changes)
+
+def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bool:
+    """Store the states that follow from the domain, unless the server has a task. Return whether they changed."""
+    event, full_disk = _observed(server, info, task_ended=False), info is not None and info.io_error
+    return differs(server, info) and host.database.write(
+        lambda conn: servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
     )
 
 
 def info_of(host: AgentHost, server: Server) -> DomainInfo | None:
     """Return the server's domain, or None."""
     return host.connection.domain_by_uuid(server.uuid)
-
-
-def _run(host: AgentHost, context: RequestContext, server: Server, event: str, operation: Callable[[], None]) -> None:
-    logger.info("%s of server %s on host %s", event, server.uuid, host.name, extra=log_fields(context, server.uuid))
-    try:
-        with action_event(host, context, server.uuid, event):
-            operation()
-    except Exception as error:  # noqa: BLE001 - any failure must end the task and record a fault
-        with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
-            _settle(host, server)
-        # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
-        # only a delete or a hard reboot.
-        operation_failed(host, context, server.uuid, error, to_error=isinstance(error, DeviceIdentityMismatch))
-        return
-    _settle(host, server)
-    logger.info(
-        "%s of server %s on host %s is done", event, server.uuid, host.name, extra=log_fields(context, server.uuid)
-    )
-
-
-def _settle(host: AgentHost, server: Server) -> None:
-    with host.database.read() as conn:
-        now = servers.get_many(conn, [server.uuid]).get(server.uuid)
-    if now is not None:
-        record_state(host, now, info_of(host, server), task_ended=True)
 
 
 def shut_down(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:

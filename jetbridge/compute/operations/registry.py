@@ -1,42 +1,35 @@
-"""Lists the host's operations: the step sequences with undo, their crash recovery, and the workflow steps."""
+"""Lists the function of each step that runs on a host."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Any
 
-from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import build, delete, guest, interface, move, power, rebuild, recovery, shelve
-from jetbridge.model.operation import Operation
+from jetbridge.compute.reporting.outdated import Renew
 from jetbridge.steps.runner import Job, Runner
-from jetbridge.steps.runtime import Step
-
-_DEVICE_STEPS = [driver.step for driver in DRIVERS]
-
-FLOWS: Mapping[str, Sequence[Step[Any]]] = {
-    "build": build.build_steps(_DEVICE_STEPS),
-    "delete": delete.delete_steps(_DEVICE_STEPS),
-    "attach": interface.ATTACH_STEPS,
-    "detach": interface.DETACH_STEPS,
-}
-
-RECOVERY: Mapping[str, Callable[[AgentHost, Operation], None]] = {
-    "build": build.recover,
-    "delete": delete.recover,
-    "attach": interface.recover,
-    "detach": interface.recover,
-}
-"""Called under the server's lock for an operation whose process died."""
-
-REPAIRS: Sequence[Callable[[AgentHost, HostView], bool]] = (interface.finish_interrupted,)
-"""Called in every reconciliation pass. Each returns whether it changed anything."""
 
 
-def workflow_runner(host: AgentHost, waits: power.StopWaits) -> Runner:
+def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, report: Callable[[], None]) -> Runner:
+    """``report`` updates the host's providers in Placement, and ``renew`` takes inventory before that."""
     steps: Mapping[str, Callable[[AgentHost, Job], None]] = {
+        "claim": build.claim,
+        "prepare": build.prepare,
+        "start": build.start,
+        "roll-back": partial(build.roll_back, renew=renew),
+        "roll-back-later": partial(build.roll_back, renew=renew),
+        "stop": partial(delete.delete, waits=waits, report=report),
+        "power-on": power.power_on,
+        "power-off": partial(power.power_off, waits=waits),
+        "reboot": partial(power.reboot, hard=False),
+        "power-cycle": partial(power.reboot, hard=True),
+        "pause": partial(power.set_paused, paused=True),
+        "unpause": partial(power.set_paused, paused=False),
+        "claim-port": interface.claim_port,
+        "plug": interface.plug,
+        "unplug": interface.unplug,
+        "free-port": interface.free_ports,
         "reserve": move.reserve,
         "shut-down": partial(guest.shut_down, waits=waits),
         "copy-disks": move.copy_disks,

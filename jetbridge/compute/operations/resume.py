@@ -3,30 +3,31 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from functools import partial
 
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.compute.operations import power
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.model import states
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import VmState
+from jetbridge.steps import workflows
+from jetbridge.steps.runner import Runner
 
 logger = logging.getLogger(__name__)
 
 RETRY_SECONDS = (2.0, 4.0, 8.0, 16.0, 30.0, *(60.0,) * 9)
 """The pauses between attempts, ten minutes in all. Fabric Manager, VFs and networks can appear after the agent."""
 
-_INTERRUPTED_TASKS = (None, TaskState.POWERING_ON, TaskState.REBOOTING, TaskState.REBOOTING_HARD)
-
 Failed = Mapping[str, str]
 """Maps each server that failed to resume to the request ID of its last attempt."""
 
 
-def resume_guests(host: AgentHost) -> Failed:
+def resume_guests(host: AgentHost, runner: Runner) -> Failed:
     """Start the active servers whose guests are off. Call before reconciliation, which would record them as stopped."""
     if not host.settings.resume_guests_state_on_host_boot:
         return {}
@@ -37,51 +38,42 @@ def resume_guests(host: AgentHost) -> Failed:
     except HypervisorError as error:
         logger.error("Could not resume the guests of host %s. Use `openstack server start`: %s", host.name, error)
         return {}
-    attempts = {server.uuid: _attempt(host, server.uuid, None) for server in placed if server.uuid in stopped}
+    attempts = {server.uuid: _attempt(host, runner, server.uuid, None) for server in placed if server.uuid in stopped}
     return {uuid: request for uuid, request in attempts.items() if request}
 
 
-def retry(host: AgentHost, failed: Failed) -> Failed:
+def retry(host: AgentHost, runner: Runner, failed: Failed) -> Failed:
     """Retry the failed servers, except those that have had another action since."""
-    attempts = {uuid: _attempt(host, uuid, request) for uuid, request in failed.items()}
+    attempts = {uuid: _attempt(host, runner, uuid, request) for uuid, request in failed.items()}
     return {uuid: request for uuid, request in attempts.items() if request}
 
 
-def _attempt(host: AgentHost, uuid: str, previous: str | None) -> str | None:
+def _attempt(host: AgentHost, runner: Runner, uuid: str, previous: str | None) -> str | None:
     """Try to start the server. Return the ID of the last request if it still has to be resumed."""
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{host.new_id()}")
-    with host.locks.hold(uuid):
-        try:
-            server = host.database.write(partial(_begin, host.name, context, uuid, previous))
-            if server is None:
-                return None
-            previous = context.request_id
-            logger.info("Resuming server %s on host %s", uuid, host.name, extra=log_fields(context, uuid))
-            power.start_server(host, context, server)
-            info = power.info_of(host, server)
-        except JetbridgeError as error:
-            logger.error(
-                "Could not resume server %s on host %s: %s", uuid, host.name, error, extra=log_fields(context, uuid)
-            )
-            return previous
+    try:
+        operation = host.database.write(partial(_begin, host.name, context, uuid, previous))
+        if operation is None:
+            return None
+        previous = context.request_id
+        logger.info("Resuming server %s on host %s", uuid, host.name, extra=log_fields(context, uuid))
+        runner.run(context, uuid, operation.id)
+        info = host.connection.domain_by_uuid(uuid)
+    except JetbridgeError as error:
+        logger.error(
+            "Could not resume server %s on host %s: %s", uuid, host.name, error, extra=log_fields(context, uuid)
+        )
+        return previous
     return None if info is None or info.state in RUNNING else previous
 
 
-def _begin(host: str, context: RequestContext, uuid: str, previous: str | None, conn: Connection) -> Server | None:
+def _begin(host: str, context: RequestContext, uuid: str, previous: str | None, conn: Connection) -> Operation | None:
     server = servers.get_many(conn, [uuid]).get(uuid)
-    if server is None or server.host != host:
+    if server is None or server.host != host or server.task_state is not None:  # an unfinished operation decides
         return None
-    vm_states: Collection[VmState]
-    tasks: Collection[TaskState | None]
     if previous is None:
-        vm_states, tasks = (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE,), _INTERRUPTED_TASKS
-    elif [action.request_id for action in actions.of_server(conn, uuid, limit=1)] == [previous]:
-        vm_states, tasks = (VmState.STOPPED, VmState.ERROR), (None,)  # ERROR: a device was missing
-    else:
-        return None
-    if not servers.update(
-        conn, uuid, expected_vm_states=vm_states, expected_task_states=tasks, task_state=TaskState.POWERING_ON
-    ):
-        return None
-    actions.start(conn, uuid, "start", context.request_id, user_id=context.user, project_id=context.project)
-    return server
+        wanted = server.vm_state is (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE)
+    else:  # ERROR: a device was missing
+        is_last = [action.request_id for action in actions.of_server(conn, uuid, limit=1)] == [previous]
+        wanted = is_last and server.vm_state in (VmState.STOPPED, VmState.ERROR)
+    return workflows.begin(conn, context, server, "start", transition=states.RESUME) if wanted else None

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.tables import metadata
 
-HEAD = "0030"
+HEAD = "0031"
 """The last of ``versions/``."""
 
 VERSION_TABLE = "alembic_version"

@@ -95,6 +95,8 @@ def bind_port(
         raise PciDeviceNotFound(
             f"Server {server.uuid} has no device for port {nic.port_id} (request {nic.request_id or 'to an accelerator service'})."
         )
+    if nic.host == host.name and nic.port_id is None:  # a crash may have kept the new port's ID from being recorded
+        nic = replace(nic, port_id=_find_unrecorded_port(host, server.uuid, nic))
     host.database.write(
         lambda conn: interfaces.update(conn, nic.id, host=host.name, claim_uuid=nic.claim_uuid, now=host.now())
     )

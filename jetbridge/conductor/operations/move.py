@@ -3,146 +3,40 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from functools import cached_property, partial
+from dataclasses import dataclass, replace
 from uuid import uuid4
 
-from jetbridge.conductor.operations.base import TOPIC
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
-from jetbridge.conductor.outcome import context_of
+from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, compute_nodes, consumers, interfaces, operations, servers, services, shelved_firmware
-from jetbridge.db.clock import utcnow
+from jetbridge.db import claims, compute_nodes, consumers, servers
 from jetbridge.db.connection import Connection
-from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, ServerInvalidState
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
-from jetbridge.model.context import RequestContext
-from jetbridge.model.workflow import WORKFLOWS, Allocation, surplus
-from jetbridge.network.ports import Ports
+from jetbridge.model.workflow import Allocation, surplus
 from jetbridge.placement.client import PlacementClient
-from jetbridge.rpc import payloads
-from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
-from jetbridge.steps.locks import ServerLocks
-from jetbridge.steps.runner import Job, Runner
-from jetbridge.steps.runtime import Observer
+from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
-class Workflows:
-    database: Database
-    bus: Bus
+class MoveSteps:
     settings: Settings
     placement: PlacementClient
     snapshots: Snapshots
-    ports: Ports
-    owner: str
-    observe: Observer
-    locks: ServerLocks = field(default_factory=ServerLocks)
 
-    @cached_property
-    def _runner(self) -> Runner:
-        steps = {
-            "schedule": self._schedule,
-            "allocate": self._allocate,
-            "create-image": self._create_image,
-            "offload": self._offload,
-            "switch-back": self._switch_back,
-            "release": self._release,
-            "finish": self._finish,
-        }
-        return Runner(
-            self.database, self.bus, None, self.owner, steps, self.locks, self.settings.service_down_time, self.observe
-        )
-
-    def run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
-        self._runner.run(context, payload["server_uuid"], payload["operation_id"])
-
-    def reconcile(self, dead_owners: Collection[str]) -> None:
-        self.divert()
-        if self.settings.resize_confirm_window:
-            self.database.write(self._confirm_overdue)
-        for operation in self._runner.pending():
-            self._runner.resume(operation, dead_owners)
-        self.remove_leftovers()
-
-    def _confirm_overdue(self, conn: Connection) -> None:
-        """Queue the confirmation of resizes that have waited too long, unless the new host is down."""
-        now = utcnow()
-        for seen in operations.unfinished(conn):
-            waited = (now - (seen.updated_at or seen.created_at)).total_seconds()
-            if seen.state != "waiting" or waited < self.settings.resize_confirm_window:
-                continue
-            server, operation = workflows.load(conn, seen)
-            agents = services.computes(conn, [str(server.host)]).values()
-            if operation.state == "waiting" and any(
-                each.is_alive(now, self.settings.service_down_time) for each in agents
-            ):
-                with suppress(ServerInvalidState):
-                    workflows.proceed(
-                        conn, replace(context_of(server), request_id=f"req-{uuid4()}"), server, states.CONFIRM
-                    )
-
-    def divert(self, server_uuid: str | None = None) -> None:
-        """Redirect the workflows whose server is being deleted or whose host is down."""
-        with self.database.read() as conn:
-            found = [each for each in operations.unfinished(conn, instance_uuid=server_uuid) if each.kind in WORKFLOWS]
-        for seen in found:
-            operation = self.database.write(
-                partial(workflows.divert, seen=seen, service_down_time=self.settings.service_down_time)
-            )
-            if operation.step != seen.step:
-                workflows.announce(
-                    self.bus, RequestContext.from_message(operation.details["context"]), operation, TOPIC
-                )
-
-    def remove_leftovers(self) -> None:
-        """Delete the shelve images that no server needs, and release the unbound ports of deleted servers."""
-        with self.database.read() as conn:
-            images = servers.unneeded_shelved_images(conn)
-            keys = shelved_firmware.images_of_deleted_servers(conn)
-            unbound = interfaces.of_host(conn, interfaces.UNBOUND)
-            deleted = unbound.keys() - servers.get_many(conn, unbound).keys()
-        for image_id in keys:
-            self.database.write(partial(shelved_firmware.delete, image_id=image_id))
-        for image_id in images:
-            self._delete_image(None, image_id)
-        for uuid in deleted:
-            for nic in unbound[uuid]:
-                try:
-                    if nic.port_id is not None:
-                        self.ports.release(nic.port_id, uuid, delete=nic.made)
-                    self.database.write(partial(interfaces.delete, nic_id=nic.id))
-                except JetbridgeError as error:
-                    logger.warning(
-                        "Could not release port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error
-                    )
-
-    def _delete_image(self, context: RequestContext | None, image_id: str) -> None:
-        try:
-            self.snapshots.delete(context, image_id)
-            self.database.write(partial(shelved_firmware.delete, image_id=image_id))
-            self.database.write(lambda conn: servers.forget_shelved_image(conn, image_id))
-        except JetbridgeError as error:
-            logger.warning("Could not delete the unneeded snapshot %s: %s", image_id, error)
-
-    # --- steps ---
-
-    def _schedule(self, job: Job) -> None:
+    def schedule(self, job: Job) -> None:
         """Select a host and allocate for a new claim. Runs again when the host refuses the claim."""
         details, uuid = job.details, job.server.uuid
         if len(details.failed_hosts) >= self.settings.max_attempts or details.attempts >= MAX_LOST_CLAIMS:
             raise NoValidHost(reason=f"Gave up after {details.attempts} attempts")
-        client, target = self.placement.by(TOPIC, job.context, uuid), str(uuid4())
+        client, target = self.placement.by(SOURCE, job.context, uuid), str(uuid4())
         if details.target is not None:
-            self._release(job)
+            self.release(job)
             client.delete_allocations(details.target)
         held = client.allocations(uuid).by_provider if details.source else {}
 
@@ -162,7 +56,7 @@ class Workflows:
             "exclude_hosts": details.failed_hosts + leaves,
         }
         try:
-            chosen = self.bus.call(job.context, "scheduler", "select_move", request, source=TOPIC)
+            chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
         except NoValidHost as error:
             if job.operation.kind != "resize" or not details.spec["force_hosts"]:
                 raise
@@ -176,7 +70,7 @@ class Workflows:
             error=None,
         )
 
-    def _allocate(self, job: Job) -> None:
+    def allocate(self, job: Job) -> None:
         """Allocate the current claim's resources to the server.
 
         An outgoing claim keeps only what it needs beyond those.
@@ -191,7 +85,7 @@ class Workflows:
                 if claim.role is Role.OUTGOING:
                     wanted[claim.uuid] = surplus(full[claim.uuid], full[current.uuid])
         try:
-            self.placement.by(TOPIC, job.context, server.uuid).set_allocations(
+            self.placement.by(SOURCE, job.context, server.uuid).set_allocations(
                 wanted, server.project_id, server.user_id
             )
         except PlacementConflict as error:
@@ -199,21 +93,21 @@ class Workflows:
                 "Placement refused the allocations of server %s; its hosts will repair them: %s", server.uuid, error
             )
 
-    def _create_image(self, job: Job) -> None:
+    def create_image(self, job: Job) -> None:
         """Create the image for a shelved disk. It is protected, because it will be the only copy."""
         server, image_id = job.server, job.details.uuid
         job.commit(lambda conn: servers.update(conn, server.uuid, shelved_image=image_id), image_id=image_id)
         image = describe(image_id, f"{server.display_name}-shelved", server, job.source.spec.image_properties, {})
         self.snapshots.create(job.context, replace(image, protected=True))
 
-    def _offload(self, job: Job) -> None:
+    def offload(self, job: Job) -> None:
         job.commit(lambda conn: claims.switch(conn, job.current, None))
 
-    def _switch_back(self, job: Job) -> None:
+    def switch_back(self, job: Job) -> None:
         if job.current is job.target:
             job.commit(lambda conn: claims.switch(conn, job.target, job.claims.get(job.details.source)))
 
-    def _release(self, job: Job) -> None:
+    def release(self, job: Job) -> None:
         """Mark the workflow's spare claim, the one that the server does not run on, as released."""
         details = job.details
         spare = [
@@ -236,10 +130,10 @@ class Workflows:
 
         job.commit(write, released_host=claim.host)
 
-    def _finish(self, job: Job) -> None:
+    def finish(self, job: Job) -> None:
         details, server = job.details, job.server
         if details.attempts or job.current is None:
-            self._allocate(job)
+            self.allocate(job)
         if job.operation.kind == "recovery":
             self._finish_recovery(job)
         elif job.operation.kind == "snapshot" and details.error is not None:
@@ -247,12 +141,12 @@ class Workflows:
         elif server.shelved_image is not None and job.operation.kind == "shelve" and server.host is not None:
             self._delete_unused_copy(job, server.shelved_image)
         elif server.shelved_image is not None and (server.host is not None or server.deleted):
-            self._delete_image(job.context, server.shelved_image)
+            self._delete_image(job, server.shelved_image)
 
     def _delete_unused_copy(self, job: Job, image_id: str) -> None:
         """Delete the image of a failed upload. Data from elsewhere is kept: after a restore it may be the only disk."""
         if job.details.upload_started:
-            self._delete_image(job.context, image_id)
+            self._delete_image(job, image_id)
         else:
             self._delete_if_empty(job, image_id)
 
@@ -264,7 +158,7 @@ class Workflows:
         if keep:
             job.commit(lambda conn: servers.forget_shelved_image(conn, image_id))
         else:
-            self._delete_image(job.context, image_id)
+            self._delete_image(job, image_id)
 
     def _finish_recovery(self, job: Job) -> None:
         """Delete the shelve image that was recovered. An older one stays, and is listed as an unused disk."""
@@ -272,4 +166,7 @@ class Workflows:
         if server.shelved_image is not None and server.host is not None:
             self._delete_if_empty(job, server.shelved_image)
         if details.image_id is not None and details.error is None and not details.keep_image:
-            self._delete_image(job.context, details.image_id)
+            self._delete_image(job, details.image_id)
+
+    def _delete_image(self, job: Job, image_id: str) -> None:
+        delete_image(job.database, self.snapshots, job.context, image_id)

@@ -1,0 +1,123 @@
+"""Removes what servers have left in other services: allocations, accelerator requests, images and ports."""
+
+from __future__ import annotations
+
+import logging
+from functools import partial
+
+from jetbridge.accelerator.bindings import ServerBindings
+from jetbridge.db import compute_nodes, consumers, interfaces, operations, server_arqs, servers, shelved_firmware
+from jetbridge.db.engine import Database
+from jetbridge.errors import JetbridgeError
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.model.context import RequestContext
+from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.network.ports import Ports
+from jetbridge.placement.client import PlacementClient
+
+logger = logging.getLogger(__name__)
+
+SOURCE = "conductor"
+
+
+def delete_allocation(
+    database: Database,
+    placement: PlacementClient,
+    context: RequestContext | None,
+    consumer: str,
+    *,
+    by_its_build: bool = False,
+) -> bool:
+    """Delete a recorded consumer's allocation. Return False if Placement fails; a later pass retries.
+
+    The record is kept during a build, even of a deleted server: the scheduler may still write an allocation. With
+    ``by_its_build``, the caller is that build and will allocate nothing more.
+    """
+    try:
+        placement.by(SOURCE, context, consumer).delete_allocations(consumer)
+    except JetbridgeError as error:
+        fields = {"request_id": context.request_id if context else None, "server": consumer}
+        logger.warning("Could not delete the allocation of server %s; will retry: %s", consumer, error, extra=fields)
+        return False
+    forget = consumers.forget if by_its_build else consumers.forget_unless_building
+    database.write(lambda conn: forget(conn, consumer))
+    return True
+
+
+def delete_allocations(database: Database, placement: PlacementClient) -> int:
+    """Delete all orphaned allocations and return their number. Stop at the first Placement failure."""
+    with database.read() as conn:
+        # A move allocates before its claim exists, and removes its own allocations.
+        in_use = {
+            uuid
+            for each in operations.unfinished(conn)
+            if WORKFLOWS[each.kind].long
+            for uuid in (each.instance_uuid, each.details["source"], each.details["target"])
+        }
+        found = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]
+    for number, consumer in enumerate(found):
+        if not delete_allocation(database, placement, None, consumer):
+            return number
+    return len(found)
+
+
+def delete_arqs(database: Database, bindings: ServerBindings) -> int:
+    """Delete the ARQs of servers that have no operation and no host. Return the number of such servers.
+
+    ARQs bound to a host that still exists are left to that host, because its guest may already use them.
+    """
+    with database.read() as conn:
+        rows = server_arqs.everything(conn)
+        if not rows:
+            return 0
+        busy = operations.busy_servers(conn)
+        placed = servers.get_many(conn, {row.instance_uuid for row in rows})
+        hosts = {node.hypervisor_hostname for node in compute_nodes.listing(conn)}
+    orphans = {row.instance_uuid for row in rows} - busy
+    for row in rows:
+        server = placed.get(row.instance_uuid)
+        on_a_host = server is not None and server.compute_node_id is not None
+        if on_a_host or (row.hostname is not None and row.hostname in hosts):
+            orphans.discard(row.instance_uuid)
+    for server_uuid in sorted(orphans):
+        logger.warning("Deleting the orphaned accelerator requests of server %s", server_uuid)
+        bindings.guest_gone(server_uuid)
+        bindings.drop(server_uuid)
+    return len(orphans)
+
+
+def delete_images(database: Database, snapshots: Snapshots) -> None:
+    """Delete the shelve images that no server needs."""
+    with database.read() as conn:
+        images = servers.unneeded_shelved_images(conn)
+        keys = shelved_firmware.images_of_deleted_servers(conn)
+    for image_id in keys:
+        database.write(partial(shelved_firmware.delete, image_id=image_id))
+    for image_id in images:
+        delete_image(database, snapshots, None, image_id)
+
+
+def delete_image(database: Database, snapshots: Snapshots, context: RequestContext | None, image_id: str) -> None:
+    try:
+        snapshots.delete(context, image_id)
+        database.write(partial(shelved_firmware.delete, image_id=image_id))
+        database.write(lambda conn: servers.forget_shelved_image(conn, image_id))
+    except JetbridgeError as error:
+        logger.warning("Could not delete the unneeded snapshot %s: %s", image_id, error)
+
+
+def release_ports(database: Database, ports: Ports) -> None:
+    """Release the unbound ports of deleted servers."""
+    with database.read() as conn:
+        unbound = interfaces.of_host(conn, interfaces.UNBOUND)
+        deleted = unbound.keys() - servers.get_many(conn, unbound).keys()
+    for uuid in deleted:
+        for nic in unbound[uuid]:
+            try:
+                if nic.port_id is not None:
+                    ports.release(nic.port_id, uuid, delete=nic.made)
+                database.write(partial(interfaces.delete, nic_id=nic.id))
+            except JetbridgeError as error:
+                logger.warning(
+                    "Could not release port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error
+                )
