@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -31,9 +32,15 @@ class RunningPlacement:
 
 @pytest.fixture
 def placement(tmp_path: Path) -> Iterator[RunningPlacement]:
+    with running_placement(tmp_path) as running:
+        yield running
+
+
+@contextmanager
+def running_placement(folder: Path) -> Iterator[RunningPlacement]:
     """Start an empty Placement."""
-    database = tmp_path / "placement.sqlite3"
-    server = EmbeddedPlacement(Authenticator(), database, tmp_path / "placement.log", "127.0.0.1", 0, forks())
+    database = folder / "placement.sqlite3"
+    server = EmbeddedPlacement(Authenticator(), database, folder / "placement.log", "127.0.0.1", 0, forks())
     server.start()
     events: list[HopEvent] = []
     adapter = placement_adapter(Settings(), Endpoint(server.url, server.own_token))

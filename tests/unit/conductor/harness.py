@@ -1,128 +1,271 @@
-"""A real conductor with a scripted scheduler and scripted hosts."""
+"""A real conductor, scheduler and agents on simulated hosts. One thread runs them, and the test delivers their messages."""
 
 from __future__ import annotations
 
-import uuid
-from collections.abc import Callable, Mapping, Sequence
+import os
+from collections import deque
+from collections.abc import Callable
 from concurrent.futures import Executor, Future
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
 from typing import Any
 
-from jetbridge.conductor.manager import ConductorManager
+import yaml
+
+from jetbridge.accelerator.bindings import ServerBindings
+from jetbridge.compute.agent import ComputeAgent
+from jetbridge.compute.devices.registry import DRIVERS
+from jetbridge.compute.host import AgentHost
+from jetbridge.conductor.manager import Conductor
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, faults, operations, request_specs, servers
+from jetbridge.db import actions, compute_nodes, faults, operations, pci_devices, request_specs, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import NoValidHost
+from jetbridge.db.tables import builds
+from jetbridge.image.files import FolderImages
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import PowerState, Server, TaskState, VmState
-from jetbridge.model.verdict import Selection
+from jetbridge.model.server import Server
+from jetbridge.network.embedded import EmbeddedPorts
+from jetbridge.placement.client import PlacementClient
+from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import InProcessBus
+from jetbridge.scheduler.manager import SchedulerManager
+from jetbridge.steps import workflows
+from jetbridge.steps.observer import Moment
+from jetbridge.virt.simulated import open_fleet_host
+from tests.contract.db import rows
+from tests.unit.compute.conftest import T4, request
 
-CONTEXT = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-1")
-FLAVOR = Flavor(1, "f", "f", 1, 512, 1)
+HOSTS = ("a", "b", "c", "d")
+CONDUCTOR = "conductor"
+FLAVOR = rows.flavor(vcpus=1, memory_mb=512, root_gb=0)
+LONG_AGO = utcnow() - timedelta(hours=1)
 
 
-class InlineExecutor(Executor):
-    """Runs a cast before it returns, so that a test sees its effect."""
+class Killed(BaseException):
+    """Ends a step as the death of its process would: no error handler runs."""
+
+
+class Queue(Executor):
+    """Holds messages and background work until the test delivers them."""
+
+    def __init__(self) -> None:
+        self.waiting: deque[Callable[[], Any]] = deque()
 
     def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
-        done: Future[Any] = Future()
-        done.set_result(fn(*args, **kwargs))
-        return done
+        self.waiting.append(partial(fn, *args, **kwargs))
+        return Future()
 
 
 class Harness:
-    """A conductor and the scripts of its peers.
+    """Each host has one GPU, and each server requests one. A process's name is that of its host, or ``CONDUCTOR``.
 
-    ``answers`` has the scheduler's responses in order: hosts, best first, or an empty list for no valid host.
-    ``outcomes`` has the result of each build in order: "ok" or a failure kind.
+    Only the conductor uses Placement. ``seen`` has the process and name of every step and part that began.
     """
 
-    def __init__(self, database: Database, answers: Sequence[Sequence[str]], outcomes: Sequence[str]) -> None:
-        self.database = database
-        self.answers, self.outcomes = list(answers), list(outcomes)
-        self.built: list[str] = []
-        self.excluded: list[list[str]] = []
-        self.deleted: list[str] = []
-        self.bus = InProcessBus(InlineExecutor())
-        self.conductor = ConductorManager(database, self.bus, Settings(max_attempts=3), owner="me", now=utcnow)
-        self.bus.serve("conductor", self.conductor.handlers())
-        self.bus.serve("scheduler", {"select_destinations": self._select})
-        for host in ("a", "b", "c", "d"):
-            handlers = {"build_server": self._build(host), "delete_server": self._delete(host)}
-            self.bus.serve("compute", handlers, server=host)
-
-    def _select(self, context: RequestContext, payload: Mapping[str, Any]) -> dict[str, Any]:
-        self.excluded.append(payload["exclude_hosts"])
-        hosts = self.answers.pop(0)
-        if not hosts:
-            raise NoValidHost(reason="3 hosts considered: 3 refused by PciPassthroughFilter")
-        selections = [Selection(host, 1, 7).to_message() for host in hosts]
-        return {"selections": [selections for _ in payload["server_uuids"]]}
-
-    def _build(self, host: str) -> Callable[[RequestContext, Mapping[str, Any]], None]:
-        def build(context: RequestContext, payload: Mapping[str, Any]) -> None:
-            self.built.append(host)
-            outcome = self.outcomes.pop(0)
-            if outcome != "ok":
-                failure = {
-                    "server_uuid": payload["server_uuid"],
-                    "build_id": payload["build_id"],
-                    "host": host,
-                    "generation": payload["selection"]["generation"],
-                    "kind": outcome,
-                    "reason": f"{host} said {outcome}",
-                }
-                self.database.write(lambda conn: operations.return_build(conn, payload["build_id"], host))
-                self.bus.cast(context, "conductor", "build_failed", failure, source="test")
-
-        return build
-
-    def _delete(self, host: str) -> Callable[[RequestContext, Mapping[str, Any]], None]:
-        def delete(context: RequestContext, payload: Mapping[str, Any]) -> None:
-            self.deleted.append(host)
-
-        return delete
-
-    def server(self) -> str:
-        made = Server(
-            id=0,
-            uuid=str(uuid.uuid4()),
-            display_name="s",
-            project_id=ADMIN_ID,
-            user_id=ADMIN_ID,
-            vm_state=VmState.BUILDING,
-            task_state=TaskState.SCHEDULING,
-            power_state=PowerState.NOSTATE,
-            flavor=FLAVOR,
-            image_ref=None,
-            created_at=utcnow(),
-            request_id="req-1",
+    def __init__(self, database: Database, placement: PlacementClient, folder: Path) -> None:
+        self.database, self.placement, self.queue = database, placement, Queue()
+        self.settings = apply_overrides(Settings(), {"pci": {"device_spec": [T4]}}, "test")
+        self.bus = CheckedBus(InProcessBus(self.queue))
+        self.seen: list[tuple[str, str]] = []
+        self._hooks: dict[tuple[str, Moment], deque[Any]] = {}
+        images = ImageDirectory(database, folder / "images")
+        self.conductor = Conductor(
+            database,
+            self.bus,
+            self.settings,
+            placement,
+            ServerBindings(database, None, utcnow),
+            Snapshots(self.settings, images),
+            EmbeddedPorts(database),
+            CONDUCTOR,
+            partial(self._observe, CONDUCTOR),
         )
+        self.bus.serve("conductor", {"run_operation": self.conductor.run_operation})
+        self.bus.serve("scheduler", SchedulerManager(database, self.settings, installed={}).handlers())
+        hardware = {"vcpus": 8, "memory_mb": 8192, "devices": [{"address": "0000:01:00.0", **T4}]}
+        (folder / "fleet.yaml").write_text(yaml.safe_dump({"hosts": [{"name": name, **hardware} for name in HOSTS]}))
+        self.agents: dict[str, ComputeAgent] = {}
+        for entry in load_fleet(folder / "fleet.yaml").hosts:
+            connection, files = open_fleet_host(entry, folder / "hosts")
+            host = AgentHost(
+                name=entry.name,
+                connection=connection,
+                files=files,
+                settings=self.settings,
+                database=database,
+                bus=self.bus,
+                image_files=FolderImages(images),
+                owner=entry.name,
+                now=utcnow,
+                new_id=rows.new_id,
+                disk_gb=entry.disk_gb,
+                driver_types=DRIVERS,
+                random=os.urandom,
+                observe=partial(self._observe, entry.name),
+            )
+            self._start_agent(host)
+        self.deliver()
 
-        def write(conn: Connection) -> None:
-            servers.create(conn, made)
-            request_specs.create(conn, RequestSpec(made.uuid, ADMIN_ID, FLAVOR, None))
-            actions.start(conn, made.uuid, "create", "req-1")
+    def _start_agent(self, host: AgentHost, dead_owners: tuple[str, ...] = ()) -> None:
+        self.write(services.register, [host.name], services.COMPUTE, "compute", host.owner, rows.new_id)
+        agent = self.agents[host.name] = ComputeAgent(host, self.queue.submit)
+        agent.start(dead_owners)
+        agent.resume_workflows(dead_owners)
 
-        self.database.write(write)
-        return made.uuid
+    def _observe(self, process: str, name: str, moment: Moment) -> None:
+        if moment is Moment.RECORDED:
+            self.seen.append((process, name))
+        if hooks := self._hooks.get((name, moment)):
+            hook = hooks.popleft()
+            if isinstance(hook, BaseException):
+                raise hook
+            hook()
 
-    def build(self, *uuids: str) -> None:
-        self.bus.cast(CONTEXT, "conductor", "build_servers", {"server_uuids": list(uuids)}, source="test")
+    # --- events ---
+
+    def at(self, name: str, *hooks: BaseException | Callable[[], Any], moment: Moment = Moment.RECORDED) -> None:
+        """Raise or call one of ``hooks`` in each of the next runs of this step or part."""
+        self._hooks[name, moment] = deque(hooks)
+
+    def deliver(self, *, limit: int = 1000, twice: bool = False) -> None:
+        """Handle waiting messages, and those that they cause. With ``twice``, a copy of each arrives later."""
+        copies = []
+        for _ in range(limit):
+            if not self.queue.waiting:
+                return
+            work = self.queue.waiting.popleft()
+            with suppress(Killed):
+                work()
+            if twice and work not in copies:
+                copies.append(work)
+                self.queue.waiting.append(work)
+
+    def lose_messages(self) -> None:
+        assert self.queue.waiting
+        self.queue.waiting.clear()
+
+    def go_down(self, host: str) -> None:
+        """Let the host's heartbeat time out. Its messages are accepted and never handled, as with a broker."""
+        self.agents[host].hand_over()
+        self.bus.serve("compute", {"run_operation": lambda context, payload: None}, server=host)
+        self.write(services.heartbeat, self.agents[host].host.owner, now=LONG_AGO)
+
+    def age_operations(self) -> None:
+        self.database.write(lambda conn: conn.execute(builds.update().values(heartbeat=LONG_AGO)))
+
+    def restart(self, host: str) -> None:
+        """Start the host's agent in a new process."""
+        old = self.agents[host]
+        old.retire()
+        self._start_agent(replace(old.host, owner=rows.new_id()), (old.host.owner,))
+        self.deliver()
+
+    def reconcile(self, *dead_owners: str) -> None:
+        self.conductor.reconcile(dead_owners)
+        self.deliver()
+
+    # --- requests, which wait for ``deliver`` ---
+
+    def create(self, count: int = 1) -> list[str]:
+        context = _new_context()
+
+        def create(conn: Connection) -> Server:
+            row, gpu = rows.server(flavor=FLAVOR), (request(),)
+            request_specs.create(conn, RequestSpec(row.uuid, row.project_id, FLAVOR, None, pci_requests=gpu))
+            return servers.create(conn, row, pci_requests=gpu)
+
+        created = tuple(self.database.write(create) for _ in range(count))
+        first, *_ = self.write(workflows.begin_builds, context, created, binds_arqs=False)
+        workflows.announce(self.bus, context, first, "test")
+        return [server.uuid for server in created]
+
+    def begin(self, server: str, kind: str, **details: Any) -> None:
+        context = _new_context()
+        operation = self.write(workflows.begin, context, self.get(server), kind, **details)
+        workflows.send(self.database, self.bus, context, operation, "test")
+
+    def delete(self, server: str) -> None:
+        self.begin(server, "delete")
+        self.conductor.divert()
+
+    def boot(self) -> str:
+        """Create a server and deliver all messages."""
+        (server,) = self.create()
+        self.deliver()
+        return server
+
+    # --- results ---
+
+    def write(self, function: Callable[..., Any], *arguments: Any, **values: Any) -> Any:
+        return self.database.write(lambda conn: function(conn, *arguments, **values))
 
     def get(self, server: str) -> Server:
         with self.database.read() as conn:
-            return servers.get(conn, server)
+            return servers.get(conn, server, deleted_too=True)
+
+    def status(self, server: str) -> tuple[str, str | None]:
+        found = self.get(server)
+        return found.vm_state, found.task_state
 
     def fault(self, server: str) -> faults.Fault:
         with self.database.read() as conn:
             return faults.latest(conn, [server])[server]
 
-    def builds(self, server: str) -> list[Operation]:
+    def operations(self, server: str) -> tuple[Operation, ...]:
         with self.database.read() as conn:
-            return list(operations.of_server(conn, server))
+            return operations.of_server(conn, server)
+
+    def history(self, server: str) -> list[tuple[str, str | None]]:
+        """Return the server's actions, oldest first, each with its message, or "open" if it is unfinished."""
+        with self.database.read() as conn:
+            found = actions.of_server(conn, server)
+        return [(each.action, each.message if each.finish_time else "open") for each in reversed(found)]
+
+    def ran(self, name: str) -> list[str]:
+        """Return the processes that began this step or part, in order."""
+        return [process for process, each in self.seen if each == name]
+
+    def guests(self) -> dict[str, str]:
+        """Return the state of each host's domain."""
+        return {name: each.state for name, agent in self.agents.items() for each in agent.host.connection.domains()}
+
+    def used_gpus(self) -> dict[str, str]:
+        """Return the server of each host whose GPU is in use."""
+        with self.database.read() as conn:
+            return {
+                name: device.instance_uuid
+                for name in HOSTS
+                for device in pci_devices.of_host(conn, compute_nodes.of_host(conn, name).id)
+                if device.instance_uuid
+            }
+
+    def assert_runs(self, server: str) -> None:
+        """Check that the server is active, that nothing else is on any host, and that all operations have ended."""
+        host = self.get(server).host
+        assert self.status(server) == ("active", None)
+        assert (self.guests(), self.used_gpus()) == ({host: "running"}, {host: server})
+        self._assert_idle()
+
+    def assert_empty(self) -> None:
+        """Check that nothing is on any host, and that all operations have ended."""
+        assert (self.guests(), self.used_gpus()) == ({}, {})
+        self._assert_idle()
+
+    def _assert_idle(self) -> None:
+        with self.database.read() as conn:
+            assert [(each.kind, each.step, each.state) for each in operations.unfinished(conn)] == []
+
+
+def _new_context() -> RequestContext:
+    return RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{rows.new_id()}")
