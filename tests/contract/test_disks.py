@@ -10,7 +10,6 @@ from functools import partial
 import pytest
 
 from jetbridge.compute import disks, space
-from jetbridge.db import operations
 from jetbridge.errors import HypervisorError
 from jetbridge.image.files import FolderImages
 from jetbridge.image.store import TINY_ID, ImageDirectory
@@ -22,6 +21,7 @@ from jetbridge.virt.disks import GIB
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
 from jetbridge.virt.transfer import TransferFailed, copy_verified
+from tests.records import running_operation
 from tests.servers.ssh import ssh_command
 from tests.unit.compute.conftest import CONTEXT, bench
 
@@ -214,8 +214,7 @@ def test_a_disk_above_the_image_size_limit_is_shelved_and_restored(hosts):
     hosts.images.create(Image(image_id, "project", ImageStatus.QUEUED, host.now()))
 
     def start_shelve(conn):
-        operation = operations.start(conn, hosts.server.uuid, "", kind="shelve")
-        operations.save(conn, replace(operation, details={"image_id": image_id, "source": claim}))
+        running_operation(conn, hosts.server.uuid, "", "shelve", details={"image_id": image_id, "source": claim})
 
     host.database.write(start_shelve)
     disks.snapshot(host, CONTEXT, hosts.server, "old", image_id, claim=claim)

@@ -1,174 +1,102 @@
+"""The stored operations."""
+
 from __future__ import annotations
 
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
 import pytest
 
 from jetbridge.db import operations, servers
+from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.errors import NotFound
+from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
-from jetbridge.model.server import TaskState, VmState
-from jetbridge.model.verdict import Selection
-from tests.contract.db.rows import NOW
-from tests.contract.db.rows import server as row
+from jetbridge.model.server import VmState
+from jetbridge.rpc.inprocess import InProcessBus
+from jetbridge.steps import workflows
+from jetbridge.steps.locks import ServerLocks
+from jetbridge.steps.observer import no_observer
+from jetbridge.steps.runner import Runner
+from tests.contract.db import rows
 
-ALTERNATE = Selection("gpu002", 2, 7, {"r1": ("provider-a", "provider-a")})
+CONTEXT = RequestContext("u", "p", frozenset(), "req-1")
 
 
-def started(database: Database, server: str = "s1", owner: str = "process-1", **arguments: Any) -> Operation:
-    return database.write(lambda conn: operations.start(conn, server, owner, now=NOW, **arguments))
+def stored(database: Database, server: str = "s1", kind: str = "build", **fields: Any) -> Operation:
+    return database.write(lambda conn: operations.save(conn, replace(operations.new(server, kind), **fields)))
 
 
-def load(database: Database, build_id: int) -> Operation:
+def load(database: Database, operation_id: int) -> Operation:
     with database.read() as conn:
-        return operations.get(conn, build_id)
+        return operations.get(conn, operation_id)
 
 
-def dead(database: Database, seconds: int, **arguments: Any) -> list[str]:
+def test_an_operation_is_read_as_it_was_saved(database: Database) -> None:
+    first = {"host": "gpu001", "step": "claim", "state": "running", "owner": "process-1", "details": {"a": [1]}}
+    second = {"host": None, "step": "fail", "state": "failed", "attempts": 1, "tried_hosts": ("gpu001",), "reason": "x"}
+    build = stored(database, **first)
+    assert {name: getattr(load(database, build.id), name) for name in first} == first
+    database.write(lambda conn: operations.save(conn, replace(build, **second)))
+    assert {name: getattr(load(database, build.id), name) for name in second} == second
     with database.read() as conn:
-        at = NOW + timedelta(seconds=seconds)
-        return [each.instance_uuid for each in operations.dead(conn, now=at, service_down_time=60, **arguments)]
-
-
-def test_a_build_comes_back_as_it_was_started(database: Database) -> None:
-    build = started(database, host="gpu001", attempts=1, tried_hosts=["gpu003"], alternates=[ALTERNATE])
-    assert load(database, build.id) == build
-    assert (build.state, build.heartbeat, build.alternates, build.tried_hosts) == (
-        "running",
-        NOW,
-        (ALTERNATE,),
-        ("gpu003",),
-    )
-    with database.read() as conn:
-        assert operations.of_server(conn, "s1") == (build,)
-        assert operations.running(conn, instance_uuid="s1", host="gpu001") == (build,)
-        assert operations.running(conn, host="gpu002") == ()
+        assert [each.id for each in operations.of_server(conn, "s1")] == [build.id]
     with pytest.raises(NotFound):
         load(database, build.id + 1)
 
 
-@pytest.mark.parametrize(
-    ("states", "wanted"),
-    [
-        ({"task_state": TaskState.SPAWNING}, True),
-        ({"task_state": None}, True),
-        ({"task_state": TaskState.DELETING}, False),
-        ({"vm_state": VmState.ERROR, "task_state": None}, False),
-    ],
-)
-def test_a_build_continues_unless_its_server_is_deleting_or_in_error(
-    database: Database, states: servers.Changes, wanted: bool
-) -> None:
-    server = database.write(lambda conn: servers.create(conn, row()))
-    build = started(database, server.uuid, step="claim")
-    database.write(lambda conn: servers.update(conn, server.uuid, **states))
-    assert database.write(lambda conn: operations.advance(conn, build.id, "define", now=NOW)) is wanted
-    assert load(database, build.id).step == ("define" if wanted else "claim")
+def test_operations_are_listed_by_state_and_site(database: Database) -> None:
+    for state in ("queued", "running", "waiting", "done", "failed"):
+        stored(database, state, state=state, host="gpu001")
+    stored(database, "conductor's")
 
+    def names(found: tuple[Operation, ...]) -> list[str]:
+        return [each.instance_uuid for each in found]
 
-@pytest.mark.parametrize("ended", ["build", "server"])
-def test_a_build_does_not_go_on_when_it_or_its_server_is_gone(database: Database, ended: str) -> None:
-    server = database.write(lambda conn: servers.create(conn, row()))
-    build = started(database, server.uuid, step="claim")
-    if ended == "build":
-        database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
-    else:
-        database.write(lambda conn: servers.soft_delete(conn, server.uuid))
-    assert not database.write(lambda conn: operations.advance(conn, build.id, "define"))
-    assert load(database, build.id).step == "claim"
-
-
-def test_a_build_goes_to_the_next_host(database: Database) -> None:
-    build = started(database, host="gpu001", alternates=[ALTERNATE])
-    database.write(lambda conn: operations.set_step(conn, build.id, "spawn"))
-    assert load(database, build.id).step == "spawn"
-    database.write(
-        lambda conn: operations.move(conn, build.id, host="gpu002", alternates=[], attempts=1, tried_hosts=["gpu001"])
-    )
-    moved = load(database, build.id)
-    assert (moved.host, moved.step, moved.alternates, moved.attempts) == ("gpu002", None, (), 1)
-    assert (moved.tried_hosts, moved.owner) == (("gpu001",), "process-1")
-
-
-@pytest.mark.parametrize("end", ["finish", "fail"])
-def test_a_build_that_ended_changes_no_more(database: Database, end: str) -> None:
-    build = started(database)
-    if end == "finish":
-        assert database.write(lambda conn: operations.finish(conn, build.id))
-    else:
-        assert database.write(lambda conn: operations.fail(conn, build.id, "its process is gone"))
-        assert load(database, build.id).reason == "its process is gone"
-    late = (
-        lambda conn: operations.fail(conn, build.id, "late"),
-        lambda conn: operations.finish(conn, build.id),
-        lambda conn: operations.set_step(conn, build.id, "spawn"),
-        lambda conn: operations.begin(conn, build.id, "gpu001", "other", "claim"),
-        lambda conn: operations.return_build(conn, build.id, "gpu001"),
-        lambda conn: operations.move(conn, build.id, host="x", alternates=[], attempts=0, tried_hosts=[]),
-    )
-    before = load(database, build.id)
-    assert [database.write(change) for change in late] == [False] * 6
-    assert load(database, build.id) == before
-
-
-def test_a_late_host_and_a_timed_out_conductor_never_both_get_a_build(
-    database: Database,
-) -> None:
-    """Otherwise a late host could build a server that the next host is building, and return that host's build."""
-    later = NOW + timedelta(seconds=90)
-
-    def begin(build_id: int, host: str) -> bool:
-        return database.write(lambda conn: operations.begin(conn, build_id, host, "agent", "claim", now=later))
-
-    def take_unbegun(build_id: int) -> Operation | None:
-        return database.write(
-            lambda conn: operations.withdraw_unstarted(conn, build_id, "process-1", quiet_since=later, now=later)
-        )
-
-    begun, taken = started(database, "s1", host="gpu001"), started(database, "s2", host="gpu001")
-    assert begin(begun.id, "gpu001")
-    assert take_unbegun(begun.id) is None
-    assert not begin(begun.id, "gpu001"), "a message that comes twice"
-    assert take_unbegun(taken.id) == taken
-    assert not begin(taken.id, "gpu001"), "it is on no host"
-    database.write(
-        lambda conn: operations.move(
-            conn, taken.id, host="gpu002", alternates=[], attempts=0, tried_hosts=[], now=later
-        )
-    )
-    assert not begin(taken.id, "gpu001")
-    assert not database.write(lambda conn: operations.return_build(conn, taken.id, "gpu001", now=later))
-    assert begin(taken.id, "gpu002")
-    assert load(database, taken.id).step == "claim"
-
-
-def test_builds_with_an_old_heartbeat_or_a_dead_owner_are_dead(database: Database) -> None:
-    started(database, "silent", "process-1")
-    started(database, "gone", "process-2")
-    beating = started(database, "beating", "process-3", host="gpu001")
-    database.write(lambda conn: operations.finish(conn, started_in(conn, "done"), now=NOW))
-    assert dead(database, 60) == []
-    assert dead(database, 0, dead_owners={"process-2"}) == ["gone"]
-    count = database.write(lambda conn: operations.heartbeat(conn, "process-3", now=NOW + timedelta(seconds=30)))
-    assert count == 1
-    assert dead(database, 61) == ["silent", "gone"]
-    assert load(database, beating.id).heartbeat == NOW + timedelta(seconds=30)
-    late = NOW + timedelta(seconds=90)
-    assert database.write(lambda conn: operations.begin(conn, beating.id, "gpu001", "process-4", "claim", now=late))
-    assert dead(database, 100, dead_owners={"process-3"}) == ["silent", "gone"]
-
-
-def started_in(conn: Any, server: str) -> int:
-    return operations.start(conn, server, "process-1", now=NOW).id
-
-
-def test_old_builds_are_forgotten_but_never_running_ones(database: Database) -> None:
-    started(database, "running")
-    ended = started(database, "ended")
-    database.write(lambda conn: operations.finish(conn, ended.id, now=NOW))
-    assert database.write(lambda conn: operations.purge(conn, NOW)) == 0
-    assert database.write(lambda conn: operations.purge(conn, NOW + timedelta(seconds=1))) == 1
     with database.read() as conn:
-        assert [each.instance_uuid for each in operations.running(conn)] == ["running"]
+        assert names(operations.running(conn)) == ["running"]
+        assert names(operations.in_progress_at(conn, "gpu001")) == ["queued", "running"]
+        assert names(operations.in_progress_at(conn, None)) == ["conductor's"]
+        assert names(operations.in_progress_at(conn, "gpu002")) == []
+        assert names(operations.unfinished(conn)) == ["queued", "running", "waiting", "conductor's"]
+        assert names(operations.unfinished(conn, instance_uuid="waiting")) == ["waiting"]
+        assert operations.busy_servers(conn) == {"queued", "running", "conductor's"}
+
+
+def test_a_heartbeat_reaches_only_the_running_operations_of_its_process(database: Database) -> None:
+    mine = stored(database, state="running", owner="process-1")
+    stored(database, state="running", owner="process-2")
+    stored(database, state="done", owner="process-1")
+    assert database.write(lambda conn: operations.heartbeat(conn, "process-1", now=rows.NOW)) == 1
+    assert load(database, mine.id).heartbeat == rows.NOW
+
+
+def test_of_two_processes_that_get_the_same_message_one_runs_the_step(database: Database) -> None:
+    server = database.write(lambda conn: servers.create(conn, rows.server(vm_state=VmState.ERROR, task_state=None)))
+    delete = database.write(lambda conn: workflows.begin(conn, CONTEXT, server, "delete"))
+    together, runs = threading.Barrier(2), []
+
+    def run(owner: str) -> None:
+        steps = {"forget": lambda job: runs.append(owner)}
+        runner = Runner(database, InProcessBus(pool), None, owner, steps, ServerLocks(), 60, no_observer)
+        together.wait(10)
+        runner.run(CONTEXT, server.uuid, delete.id)
+
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(run, ("process-1", "process-2")))
+    ended = load(database, delete.id)
+    assert (ended.state, [ended.owner]) == ("done", runs)
+
+
+def test_old_operations_are_purged_unless_they_are_unfinished_or_migrations(database: Database) -> None:
+    for state in ("queued", "running", "waiting", "done", "failed"):
+        stored(database, state=state)
+    stored(database, kind="resize", state="done")
+    assert database.write(lambda conn: operations.purge(conn, utcnow() - timedelta(hours=1))) == 0
+    assert database.write(lambda conn: operations.purge(conn, utcnow() + timedelta(hours=1))) == 2
+    with database.read() as conn:
+        assert [each.state for each in operations.of_server(conn, "s1")] == ["queued", "running", "waiting", "done"]

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from jetbridge.db import compute_nodes, hosts, operations, pci_devices, server_arqs, servers, vgpus
+from jetbridge.db import compute_nodes, hosts, pci_devices, server_arqs, servers, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -15,6 +15,7 @@ from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.device import Condition, Status
 from tests.contract.db.rows import NOW, device, new_id, node, server
+from tests.records import end_operation, running_operation
 
 Fill = Callable[[Connection, ComputeNode], None]
 
@@ -47,11 +48,11 @@ def a_nic_of_a_server_that_is_gone(conn: Connection, on: ComputeNode) -> None:
 
 
 def a_build(conn: Connection, on: ComputeNode) -> None:
-    operations.start(conn, "s1", "process-1", host=on.host, now=NOW)
+    running_operation(conn, "s1", "process-1", host=on.host)
 
 
 def a_build_that_ended(conn: Connection, on: ComputeNode) -> None:
-    operations.finish(conn, operations.start(conn, "s1", "process-1", host=on.host, now=NOW).id, now=NOW)
+    end_operation(conn, running_operation(conn, "s1", "process-1", host=on.host))
 
 
 def a_free_vgpu(conn: Connection, on: ComputeNode) -> None:

@@ -17,6 +17,7 @@ from jetbridge.model.server import TaskState
 from jetbridge.pci.device import Status
 from tests.contract.db.rows import device, flavor, node, server
 from tests.placed import place
+from tests.records import set_states
 
 SECONDS = 30
 
@@ -135,7 +136,7 @@ def test_a_concurrent_claim_and_delete_are_serialised(database: Database) -> Non
 
         def delete(conn: Any, uuid: str = uuid) -> bool:
             found = servers.get(conn, uuid)
-            servers.set_task_state(conn, uuid, None, TaskState.DELETING)
+            set_states(conn, uuid, task_state=TaskState.DELETING)
             return found.compute_node_id is None
 
         def run(fn: Any, together: threading.Barrier = together) -> bool:

@@ -17,7 +17,6 @@ from jetbridge.errors import Conflict, NotFound, ServerNotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import TaskState
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.numa.topology import GuestCell, GuestTopology
 from jetbridge.pci.request import PciRequest
@@ -105,13 +104,13 @@ def test_actions_and_their_events(database: Database) -> None:
     def act(conn: Any) -> None:
         actions.start(conn, "s1", "create", "req-1", user_id="u", project_id="p", now=NOW)
         actions.start_event(conn, "s1", "req-1", "compute_build_server", host="gpu001", now=NOW)
-        actions.finish_event(conn, "s1", "req-1", "compute_build_server", result="Error", details="no", now=NOW)
+        actions.finish_events(conn, "s1", "req-1", failed=True, details="no")
         actions.start_event(conn, "s1", "req-1", "compute_build_server", host="gpu002", now=NOW)
-        actions.finish_event(conn, "s1", "req-1", "compute_build_server", now=NOW)
-        actions.finish(conn, "s1", "req-1", now=NOW)
+        actions.finish_events(conn, "s1", "req-1")
+        actions.finish(conn, "s1", "req-1", error="no", now=NOW)
         actions.start(conn, "s1", "stop", "req-2", now=NOW)
         actions.start_event(conn, "s1", "req-other", "nothing", now=NOW)  # an unrecorded action
-        actions.finish_event(conn, "s1", "req-other", "nothing", now=NOW)
+        actions.finish_events(conn, "s1", "req-other")
 
     database.write(act)
     with database.read() as conn:
@@ -131,7 +130,7 @@ def test_actions_and_their_events(database: Database) -> None:
 
 
 def test_an_action_is_as_new_as_its_newest_event(database: Database) -> None:
-    began, ended = NOW + timedelta(seconds=1), NOW + timedelta(seconds=2)
+    began = NOW + timedelta(seconds=1)
 
     def updated(request: str) -> datetime | None:
         with database.read() as conn:
@@ -142,32 +141,11 @@ def test_an_action_is_as_new_as_its_newest_event(database: Database) -> None:
     database.write(lambda conn: [actions.start(conn, "s1", "create", name, now=NOW) for name in ("req-1", "req-2")])
     database.write(lambda conn: actions.start_event(conn, "s1", "req-1", "compute_build_server", now=began))
     assert (updated("req-1"), updated("req-2")) == (began, NOW)
-    database.write(lambda conn: actions.finish_event(conn, "s1", "req-1", "compute_build_server", now=ended))
-    assert (updated("req-1"), updated("req-2")) == (ended, NOW)
-
-
-def test_unfinished_actions_of_idle_servers_are_found(database: Database) -> None:
-    later = NOW + timedelta(hours=1)
-    idle, busy, elsewhere, gone = (server(name, task_state=None) for name in ("idle", "busy", "elsewhere", "gone"))
-
-    def write_records(conn: Any) -> None:
-        for each, node_id in ((idle, 1), (busy, 1), (elsewhere, 2), (gone, 1)):
-            servers.create(conn, each)
-            servers.place(conn, each.uuid, f"gpu{node_id}", f"gpu{node_id}", node_id)
-        servers.soft_delete(conn, gone.uuid)
-        servers.set_task_state(conn, busy.uuid, None, TaskState.REBOOTING)
-        for each in (idle, busy, elsewhere, gone):
-            actions.start(conn, each.uuid, "create", "req-1", now=NOW)
-            actions.start(conn, each.uuid, "stop", "req-2", now=NOW)
-            actions.finish(conn, each.uuid, "req-1", now=NOW)
-
-    database.write(write_records)
+    database.write(lambda conn: actions.finish_events(conn, "s1", "req-1"))
     with database.read() as conn:
-        assert actions.abandoned(conn) == {idle.uuid: "gpu1", elsewhere.uuid: "gpu2"}
-        assert actions.abandoned(conn, compute_node_id=1) == {idle.uuid: "gpu1"}
-        assert actions.abandoned(conn, compute_node_id=1, before=NOW) == {}
-        assert actions.abandoned(conn, compute_node_id=1, before=later) == {idle.uuid: "gpu1"}
-        assert [actions.is_finished(conn, idle.uuid, f"req-{number}") for number in (1, 2, 3)] == [True, False, False]
+        _, (event,) = actions.get(conn, "s1", "req-1")
+    assert event.finish_time not in (None, began)
+    assert (updated("req-1"), updated("req-2")) == (event.finish_time, NOW)
 
 
 def test_keys_belong_to_users(database: Database) -> None:

@@ -13,6 +13,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.paging import Page
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Invalid, ServerNotFound
+from jetbridge.model import states
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology
 from jetbridge.pci.request import NumaPolicy, PciRequest
@@ -79,31 +80,23 @@ def test_one_of_two_concurrent_task_state_changes_wins(database: Database) -> No
 
     def stop(_: int) -> bool:
         together.wait(10)
-        return database.write(lambda conn: servers.set_task_state(conn, guest.uuid, {None}, TaskState.POWERING_OFF))
+        return database.write(lambda conn: servers.transition(conn, guest.uuid, states.STOP))
 
     with ThreadPoolExecutor(2) as pool:
         assert sorted(pool.map(stop, range(2))) == [False, True]
     assert load(database, guest.uuid).task_state is TaskState.POWERING_OFF
 
 
-def test_a_change_needs_the_expected_states(database: Database) -> None:
+def test_a_transition_applies_only_in_its_states(database: Database) -> None:
     guest = created(database, server(task_state=TaskState.SPAWNING))
 
-    def change(**arguments: Any) -> bool:
-        return database.write(lambda conn: servers.update(conn, guest.uuid, **arguments))
+    def change(event: states.Transition) -> bool:
+        return database.write(lambda conn: servers.transition(conn, guest.uuid, event, launched_at=NOW, now=NOW))
 
-    assert not change(expected_task_states={None, TaskState.DELETING}, task_state=None)
-    assert not change(expected_vm_states={VmState.ACTIVE}, task_state=None)
-    assert load(database, guest.uuid).task_state is TaskState.SPAWNING
-    assert change(
-        expected_task_states={TaskState.SPAWNING},
-        expected_vm_states={VmState.BUILDING},
-        vm_state=VmState.ACTIVE,
-        task_state=None,
-        power_state=PowerState.RUNNING,
-        launched_at=NOW,
-        now=NOW,
-    )
+    assert not change(replace(states.BUILT, task_states=(None, TaskState.DELETING)))
+    assert not change(replace(states.BUILT, vm_states=(VmState.ACTIVE,)))
+    assert load(database, guest.uuid) == guest
+    assert change(states.BUILT)
     after = load(database, guest.uuid)
     assert (after.vm_state, after.task_state, after.power_state) == (VmState.ACTIVE, None, PowerState.RUNNING)
     assert (after.launched_at, after.updated_at) == (NOW, NOW)
@@ -160,7 +153,7 @@ def test_a_deleted_server_is_returned_only_on_request(database: Database) -> Non
     assert found(database) == []
     assert found(database, deleted=True) == ["s1"]
     assert found(database, deleted=None) == ["s1"]
-    assert not database.write(lambda conn: servers.update(conn, guest.uuid, vm_state=VmState.ACTIVE))
+    assert not database.write(lambda conn: servers.transition(conn, guest.uuid, states.to_state(VmState.ACTIVE)))
 
 
 def test_a_project_sees_only_its_own_servers(database: Database) -> None:

@@ -8,13 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.conductor.ledger import Ledger
+from jetbridge.conductor import orphans
 from jetbridge.db import consumers, operations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.placement.client import PlacementClient
 from tests.contract.db import rows
 from tests.contract.placement.conftest import RunningPlacement
+from tests.records import end_operation, running_operation
 from tests.schema import new_database
 
 
@@ -23,14 +24,13 @@ class Harness:
 
     def __init__(self, database: Database, client: PlacementClient) -> None:
         self.database, self.client = database, client
-        self.cleanup = Ledger(database, client)
         self.provider = client.create_provider(rows.new_id(), "h1")
         client.set_inventories(self.provider.uuid, self.provider.generation, {"VCPU": {"total": 8}})
 
     def schedule(self) -> tuple[str, int]:
         """Create a server with a running build and an allocation. Return its UUID and the build's id."""
         server = self.database.write(lambda conn: servers.create(conn, rows.server())).uuid
-        build = self.database.write(lambda conn: operations.start(conn, server, "conductor", now=utcnow()))
+        build = self.database.write(lambda conn: running_operation(conn, server, "conductor"))
         self.database.write(lambda conn: consumers.note(conn, server))
         self.allocate(server)
         return server, build.id
@@ -42,7 +42,7 @@ class Harness:
         self.database.write(lambda conn: servers.soft_delete(conn, server, now=utcnow()))
 
     def fail(self, build_id: int) -> None:
-        self.database.write(lambda conn: operations.fail(conn, build_id, "its process died", now=utcnow()))
+        self.database.write(lambda conn: end_operation(conn, operations.get(conn, build_id), "failed"))
 
     def allocated(self) -> set[str]:
         return set(self.client.provider_allocations(self.provider.uuid))
@@ -57,26 +57,26 @@ def harness(tmp_path: Path, placement: RunningPlacement) -> Iterator[Harness]:
 def test_an_allocation_written_after_the_delete_is_removed_until_the_build_has_ended(harness: Harness) -> None:
     server, build_id = harness.schedule()
     harness.delete(server)
-    harness.cleanup.give_back(None, server)
+    orphans.delete_allocation(harness.database, harness.client, None, server)
     assert harness.allocated() == set()
 
     harness.allocate(server)
-    harness.cleanup.give_back_abandoned()
+    orphans.delete_allocations(harness.database, harness.client)
     assert harness.allocated() == set()
 
     harness.allocate(server)
     harness.fail(build_id)
-    harness.cleanup.give_back_abandoned()
+    orphans.delete_allocations(harness.database, harness.client)
     assert harness.allocated() == set()
-    assert harness.cleanup.give_back_abandoned() == 0, "later passes have nothing to check"
+    assert orphans.delete_allocations(harness.database, harness.client) == 0, "later passes have nothing to check"
 
 
 def test_a_build_that_releases_its_own_allocation_leaves_nothing_for_the_periodic_pass(harness: Harness) -> None:
     server, _ = harness.schedule()
-    harness.cleanup.give_back(None, server, by_its_build=True)
+    orphans.delete_allocation(harness.database, harness.client, None, server, by_its_build=True)
     assert harness.allocated() == set()
     harness.delete(server)
-    assert harness.cleanup.give_back_abandoned() == 0
+    assert orphans.delete_allocations(harness.database, harness.client) == 0
 
 
 def test_the_periodic_pass_keeps_the_allocations_of_running_builds_and_other_systems(harness: Harness) -> None:
@@ -85,5 +85,5 @@ def test_the_periodic_pass_keeps_the_allocations_of_running_builds_and_other_sys
     harness.fail(failed_build)
     foreign = rows.new_id()
     harness.allocate(foreign)
-    harness.cleanup.give_back_abandoned()
+    orphans.delete_allocations(harness.database, harness.client)
     assert harness.allocated() == {building, foreign}

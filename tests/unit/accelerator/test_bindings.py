@@ -16,9 +16,9 @@ from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_accelerator_app
 from jetbridge.api.middleware.auth import Authenticator
-from jetbridge.conductor.accelerators import drop_orphaned_arqs
+from jetbridge.conductor import orphans
 from jetbridge.config.settings import Settings
-from jetbridge.db import accelerators, compute_nodes, operations, server_arqs, servers
+from jetbridge.db import accelerators, compute_nodes, server_arqs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -29,6 +29,7 @@ from jetbridge.service.accelerators import LoopbackServer
 from jetbridge.service.http import HttpServer
 from tests.contract.db.rows import node
 from tests.contract.db.rows import server as server_row
+from tests.records import running_operation
 from tests.schema import new_database
 from tests.unit.accelerator.hosts import T4, report, specs
 from tests.unit.api.app import PasswordFile
@@ -258,8 +259,8 @@ def test_only_requests_without_a_build_or_host_are_dropped_as_orphans(harness: H
     def write(conn: Connection) -> None:
         created = servers.create(conn, replace(server_row("s1"), uuid=placed))
         servers.place(conn, created.uuid, "gpu1", "gpu1", compute_nodes.of_host(conn, "gpu1").id)
-        operations.start(conn, built, "conductor", now=utcnow())
+        running_operation(conn, built, "conductor")
 
     harness.database.write(write)
-    assert drop_orphaned_arqs(harness.database, harness.bindings) == 1
+    assert orphans.delete_arqs(harness.database, harness.bindings) == 1
     assert {row.instance_uuid for row in harness.rows()} == {built, placed, on_host}

@@ -22,6 +22,7 @@ from jetbridge.model.server import TaskState
 from jetbridge.pci import device as device_states
 from jetbridge.pci.device import Condition, Status
 from tests.contract.db.rows import device, node, server
+from tests.records import set_states
 from tests.schema import new_database
 from tests.unit.accelerator.hosts import T4, report, specs
 
@@ -261,7 +262,7 @@ def attached_arq(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
     def boot(conn: Connection) -> str:
         created = servers.create(conn, server("s1"))
         servers.place(conn, created.uuid, "gpu1", "gpu1", harness.node_id)
-        servers.update(conn, created.uuid, task_state=task)
+        set_states(conn, created.uuid, task_state=task)
         server_arqs.insert(conn, [ServerArq(created.uuid, 1, "infer", "physics", "device_profile_0", None, arq.uuid)])
         return created.uuid
 

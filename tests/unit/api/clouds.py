@@ -17,12 +17,12 @@ from httpx import Response
 from jetbridge.api.app import create_app
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
-from jetbridge.db import compute_nodes, images, networks, servers
+from jetbridge.db import compute_nodes, images, networks, operations, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.networks import HostNetwork
-from jetbridge.db.servers import Changes
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
@@ -31,6 +31,7 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.inprocess import InProcessBus
 from tests.placed import place
+from tests.records import end_operation, set_states
 from tests.schema import empty, new_database
 
 URL = "http://127.0.0.1:8774"
@@ -84,6 +85,14 @@ class Cloud:
             self.workers.submit(all_workers.wait, 30)
         all_workers.wait(30)
         return self.inbox.messages
+
+    def sent_steps(self, kind: str) -> list[tuple[str, str, str]]:
+        """Return the recipient, server and step of each ``run_operation`` message of this kind."""
+        return [
+            (topic, payload["server_uuid"], payload["step"])
+            for topic, method, payload, _ in self.handled_messages()
+            if method == "run_operation" and payload["kind"] == kind
+        ]
 
     def as_new(self) -> None:
         """Reset to the state after ``open_cloud``. Building the routes again would take longer than most tests."""
@@ -143,9 +152,14 @@ class Cloud:
         return str(response.json()["server"]["id"])
 
     def update_server(self, server_id: str, **changes: Any) -> None:
-        """Update the server's row, as its agent would."""
-        typed: Changes = {**changes}  # type: ignore[typeddict-item]
-        assert self.database.write(lambda conn: servers.update(conn, server_id, **typed))
+        """End the server's operations and update its row, as its agent would."""
+
+        def write(conn: Connection) -> bool:
+            for operation in operations.unfinished(conn, instance_uuid=server_id):
+                end_operation(conn, operation)
+            return set_states(conn, server_id, **changes)
+
+        assert self.database.write(write)
 
     def active(self, server_id: str, host: str = "gpu001") -> None:
         with self.database.read() as conn:
@@ -202,9 +216,9 @@ def open_cloud(
 
 
 def _serve(bus: Bus, inbox: Inbox, hosts: Sequence[str]) -> None:
-    methods = ("build_servers", "delete_server", "retire_hosts")
+    methods = ("run_operation", "retire_hosts")
     bus.serve("conductor", {name: inbox.handler("conductor", name) for name in methods})
-    agent = ("external_event", "start_server", "stop_server", "reboot_server", "console_output")
+    agent = ("external_event", "run_operation", "console_output")
     for host in hosts:
         bus.serve("compute", {name: inbox.handler(host, name) for name in agent}, server=host)
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import actions, servers
+from jetbridge.db import actions, operations, servers
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import TaskState, VmState
@@ -27,24 +27,23 @@ def running(cloud: Cloud) -> str:
 
 
 @pytest.mark.parametrize(
-    ("body", "before", "method", "task", "payload"),
+    ("body", "before", "kind", "task", "step"),
     [
-        ({"os-stop": None}, VmState.ACTIVE, "stop_server", "powering-off", {}),
-        ({"os-stop": {}}, VmState.ERROR, "stop_server", "powering-off", {}),
-        ({"os-start": None}, VmState.STOPPED, "start_server", "powering-on", {}),
-        ({"reboot": {"type": "SOFT"}}, VmState.ACTIVE, "reboot_server", "rebooting", {"hard": False}),
-        ({"reboot": {"type": "hard"}}, VmState.ACTIVE, "reboot_server", "rebooting_hard", {"hard": True}),
-        ({"reboot": {"type": "HARD"}}, VmState.STOPPED, "reboot_server", "rebooting_hard", {"hard": True}),
+        ({"os-stop": None}, VmState.ACTIVE, "stop", "powering-off", "power-off"),
+        ({"os-stop": {}}, VmState.ERROR, "stop", "powering-off", "power-off"),
+        ({"os-start": None}, VmState.STOPPED, "start", "powering-on", "power-on"),
+        ({"reboot": {"type": "SOFT"}}, VmState.ACTIVE, "reboot", "rebooting", "reboot"),
+        ({"reboot": {"type": "hard"}}, VmState.ACTIVE, "hard-reboot", "rebooting_hard", "power-cycle"),
+        ({"reboot": {"type": "HARD"}}, VmState.STOPPED, "hard-reboot", "rebooting_hard", "power-cycle"),
     ],
 )
 def test_an_action_sets_the_task_and_is_cast_to_the_host(
-    cloud: Cloud, running: str, body: Any, before: VmState, method: str, task: str, payload: dict[str, Any]
+    cloud: Cloud, running: str, body: Any, before: VmState, kind: str, task: str, step: str
 ) -> None:
     cloud.update_server(running, vm_state=before)
     response = act(cloud, running, body)
     assert (response.status_code, response.content) == (202, b"")
-    assert cloud.inbox.wait(method) == [{"server_uuid": running, **payload}]
-    assert [topic for topic, name, *_ in cloud.handled_messages() if name == method] == ["gpu001"]
+    assert cloud.sent_steps(kind) == [("gpu001", running, step)]
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] == task
     history = cloud.get(f"/servers/{running}/os-instance-actions").json()["instanceActions"]
     assert history[0]["request_id"] == response.headers["x-openstack-request-id"]
@@ -75,8 +74,11 @@ def test_an_action_in_the_wrong_state_is_409(
 
 
 def test_a_hard_reboot_is_allowed_during_a_soft_reboot(cloud: Cloud, running: str) -> None:
-    cloud.update_server(running, task_state=TaskState.REBOOTING)
+    assert act(cloud, running, {"reboot": {"type": "SOFT"}}).status_code == 202
     assert act(cloud, running, {"reboot": {"type": "HARD"}}).status_code == 202
+    assert cloud.get(f"/servers/{running}").json()["server"]["status"] == "HARD_REBOOT"
+    with cloud.database.read() as conn:
+        assert [each.kind for each in operations.unfinished(conn)] == ["hard-reboot"]
 
 
 def test_a_server_that_never_had_a_host_can_only_be_deleted(cloud: Cloud) -> None:
@@ -171,12 +173,7 @@ def test_locks(tmp_path: Path) -> None:
 
 def test_history_by_version(cloud: Cloud, running: str) -> None:
     request = act(cloud, running, {"os-stop": None}).headers["x-openstack-request-id"]
-
-    def write(conn: Any) -> None:
-        actions.start_event(conn, running, request, "compute_stop_instance", host="gpu001")
-        actions.finish_event(conn, running, request, "compute_stop_instance", result="Error", details="why")
-
-    cloud.database.write(write)
+    cloud.database.write(lambda conn: actions.finish_events(conn, running, request, failed=True, details="why"))
     path = f"/servers/{running}/os-instance-actions"
 
     def event(version: str) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from jetbridge.api.compute.server_create import hostname_of
-from jetbridge.db import actions, flavors, request_specs, servers
+from jetbridge.db import actions, flavors, operations, request_specs, servers
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.embedded import network_id
 from jetbridge.pci.request import NumaPolicy
@@ -24,7 +24,7 @@ def test_the_request_spec_is_stored_before_scheduling(cloud: Cloud) -> None:
     response = cloud.boot("gpu", metadata={"k": "v"}, tags=["t"], description="d")
     server_id = response.json()["server"]["id"]
     assert response.headers["location"].endswith(f"/compute/v2.1/servers/{server_id}")
-    assert cloud.inbox.wait("build_servers") == [{"server_uuids": [server_id]}]
+    assert cloud.sent_steps("build") == [("conductor", server_id, "select-host")]
 
     with cloud.database.read() as conn:
         server = servers.get(conn, server_id)
@@ -92,9 +92,10 @@ def test_many_servers_of_one_request(cloud: Cloud) -> None:
     cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
     response = cloud.boot("gpu", min_count=2, max_count=3, return_reservation_id=True)
     reservation = response.json()["reservation_id"]
-    (payload,) = cloud.inbox.wait("build_servers")
-    uuids = payload["server_uuids"]
+    (payload,) = cloud.inbox.wait("run_operation")
     with cloud.database.read() as conn:
+        first = operations.get(conn, payload["operation_id"])
+        uuids = [operations.get(conn, each).instance_uuid for each in (first.id, *first.details["followers"])]
         created = [servers.get(conn, uuid) for uuid in uuids]
         ids = {request.request_id for uuid in uuids for request in servers.pci_requests(conn, uuid)}
     assert [server.display_name for server in created] == ["web-1", "web-2", "web-3"]

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.db import actions, faults, servers
+from jetbridge.db import actions, faults, operations, servers
 from jetbridge.db import services as service_rows
 from jetbridge.model.server import TaskState, VmState
 from tests.unit.api.app import PasswordFile
@@ -326,10 +326,11 @@ def test_delete_is_cast_once_accepted_and_may_be_repeated(cloud: Cloud) -> None:
     server_id = cloud.booted()
     for _ in range(2):
         assert cloud.request("DELETE", f"/servers/{server_id}").status_code == 204
-    assert cloud.inbox.wait("delete_server", 2) == [{"server_uuid": server_id}] * 2
+    assert cloud.sent_steps("delete") == [("conductor", server_id, "forget")] * 2
     with cloud.database.read() as conn:
         assert servers.get(conn, server_id).task_state is TaskState.DELETING
         assert actions.of_server(conn, server_id)[0].action == "delete"
+        assert [each.kind for each in operations.of_server(conn, server_id)] == ["build", "delete"]
     assert cloud.request("DELETE", "/servers/nope").status_code == 404
 
 

@@ -32,7 +32,7 @@ def api(recorder: Recorder) -> TestClient:
 
     @routes.post("/servers", status_code=202)
     def create() -> Any:
-        with recorder.hops.span(HopKind.CAST, "api", "conductor", "build_servers", request_id="req-1"):
+        with recorder.hops.span(HopKind.CAST, "api", "conductor", "run_operation", request_id="req-1"):
             return {}
 
     @routes.delete("/servers/{server_id}")

@@ -9,20 +9,21 @@ from typing import Any
 
 import pytest
 
+from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.devices.port.binding import bind_port, function_of, log_changed_ports, release_ports
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations.interface import attach_interface
 from jetbridge.config.settings import Settings
-from jetbridge.db import interfaces, servers
+from jetbridge.db import interfaces, operations, servers
 from jetbridge.errors import InterfaceAttachPciClaimFailed
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.network import Network, Port
 from jetbridge.model.server import NetworkRequest, Server, VmState
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.nics import NicRequest
 from jetbridge.pci.port import VnicType
+from jetbridge.steps import workflows
 from tests.placed import place
+from tests.records import set_states
 from tests.servers.neutron import Neutron, neutron
 from tests.unit.compute.conftest import CONTEXT, MakeBench
 
@@ -69,16 +70,21 @@ def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: 
     harness = bench(devices=[], device_spec=[])
     host, waiting, ports = harness.host, harness.server(), EmbeddedPorts(harness.host.database)
     active = {"vm_state": VmState.ACTIVE, "task_state": None, "host": "h1", "compute_node_id": harness.node_id}
-    host.database.write(lambda conn: servers.update(conn, waiting.uuid, **active))
+    host.database.write(lambda conn: set_states(conn, waiting.uuid, **active))
     host.database.write(lambda conn: place(conn, waiting.uuid, "h1", harness.node_id))
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
-    with pytest.raises(InterfaceAttachPciClaimFailed, match=f"attached to server {waiting.uuid}") as refusal:
-        attach_interface(host, CONTEXT, harness.get(waiting), NicRequest(port="p1"))
-    assert refusal.value.http_status == 400
+    wanted = {"port_id": "p1", "network_id": None, "fixed_ips": [], "tag": None}
+    attach = host.database.write(
+        lambda conn: workflows.begin(conn, CONTEXT, servers.get(conn, waiting.uuid), "attach", nic=wanted)
+    )
+    ComputeAgent(host, lambda work: None).handlers()["run_operation"](CONTEXT, workflows.message(attach))
     assert ports.port("p1").device_id == ""
     with host.database.read() as conn:
         assert interfaces.of_server(conn, waiting.uuid) == ()
+        attach = operations.get(conn, attach.id)
+    assert (attach.state, attach.details["error_code"]) == ("failed", InterfaceAttachPciClaimFailed.__name__)
+    assert f"attached to server {waiting.uuid}" in attach.reason
 
 
 @pytest.fixture

@@ -20,6 +20,7 @@ from jetbridge.model.server import Server, TaskState
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology
 from jetbridge.pci.device import Status
 from jetbridge.pci.request import NumaPolicy
+from tests.records import set_states
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
 
@@ -139,7 +140,7 @@ def test_cpus_memory_and_disk_are_checked_with_the_devices(bench: MakeBench, fla
 def test_a_deleting_deleted_or_placed_server_cannot_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS)
     deleting, gone, placed = (host.server(request()) for _ in range(3))
-    host.host.database.write(lambda conn: servers.set_task_state(conn, deleting.uuid, None, TaskState.DELETING))
+    host.host.database.write(lambda conn: set_states(conn, deleting.uuid, task_state=TaskState.DELETING))
     host.host.database.write(lambda conn: servers.soft_delete(conn, gone.uuid))
     claim(host, placed)
     for server in (deleting, gone, placed):

@@ -35,6 +35,7 @@ from jetbridge.pci.device import Condition, Status
 from jetbridge.pci.request import PciRequest
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.virt.simulated import open_fleet_host
+from tests.records import set_states
 from tests.schema import new_database
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, _load, request
@@ -192,7 +193,7 @@ class TrackerMachine(RuleBasedStateMachine):
 
         if self.try_change(settle, fail_after):
             self.database.write(
-                lambda conn: servers.update(conn, uuid_, vm_state=VmState.ACTIVE, task_state=None, launched_at=utcnow())
+                lambda conn: set_states(conn, uuid_, vm_state=VmState.ACTIVE, task_state=None, launched_at=utcnow())
             )
             self.settled.add(uuid_)
 

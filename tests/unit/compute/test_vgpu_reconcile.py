@@ -12,13 +12,14 @@ from jetbridge.compute.devices.vgpu import lifecycle as vgpus
 from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
-from jetbridge.db import operations, servers, vgpu_cards
+from jetbridge.db import servers, vgpu_cards
 from jetbridge.errors import ComputeResourcesUnavailable, InvalidLibvirtMdevConfig
 from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.mdev.values import State, Vgpu
 from jetbridge.model.server import Server
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent
+from tests.records import running_operation
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, Bench, MakeBench
 from tests.unit.compute.vgpu_hosts import (
@@ -183,11 +184,7 @@ def test_disabling_and_reenabling_a_type_restores_its_capacity(bench: MakeBench)
 
 def start_build(bench: Bench, server: Server) -> None:
     host = bench.host
-    host.database.write(
-        lambda conn: operations.start(
-            conn, server.uuid, host.owner, kind="build", host="h1", step="claim", now=host.now()
-        )
-    )
+    host.database.write(lambda conn: running_operation(conn, server.uuid, host.owner, host="h1", step="claim"))
 
 
 def test_stopped_free_mdevs_are_restarted_even_if_one_fails(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:

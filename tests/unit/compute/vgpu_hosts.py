@@ -12,7 +12,7 @@ from jetbridge.compute.devices.vgpu.driver import VgpuDriver
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.config.settings import Settings
-from jetbridge.db import servers, vgpu_cards
+from jetbridge.db import vgpu_cards
 from jetbridge.db import vgpus as rows
 from jetbridge.mdev.choice import VgpuRequest
 from jetbridge.mdev.config import TypeOptions
@@ -21,6 +21,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.virt.guest import GuestDevices
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection
+from tests.records import set_states
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, Bench
 
@@ -79,9 +80,7 @@ def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
     created = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     now = bench.host.now()
     bench.host.database.write(
-        lambda conn: servers.update(
-            conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None, launched_at=now, now=now
-        )
+        lambda conn: set_states(conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None, launched_at=now, now=now)
     )
     return server, created
 

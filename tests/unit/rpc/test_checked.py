@@ -10,50 +10,50 @@ from jetbridge.rpc.checked import VERSION, CheckedBus
 from jetbridge.rpc.inprocess import InProcessBus
 
 CONTEXT = RequestContext("u", "p", frozenset(), "req-1")
-REBOOT = {"server_uuid": "s", "hard": True}
+CLEAN = {"address": "0000:01:00.0", "by_hand": True}
 
 
 def echo(context, payload):
-    return payload
+    return {"state": "cleaning", "received": payload}
 
 
 @pytest.fixture
 def bus():
     with ThreadPoolExecutor(1) as pool:
         checked = CheckedBus(InProcessBus(pool))
-        checked.serve("compute", {"reboot_server": echo})
+        checked.serve("compute", {"clean_device": echo})
         yield checked
 
 
-def reboot(bus, payload):
-    return bus.call(CONTEXT, "compute", "reboot_server", payload, source="test")
+def clean(bus, payload):
+    return bus.call(CONTEXT, "compute", "clean_device", payload, source="test")["received"]
 
 
 def test_the_version_travels_but_the_handler_does_not_see_it(bus):
-    assert reboot(bus, REBOOT) == REBOOT
-    bus.transport.serve("compute", {"reboot_server": echo})
-    assert reboot(bus, REBOOT) == {**REBOOT, VERSION: [1, 0]}
+    assert clean(bus, CLEAN) == CLEAN
+    bus.transport.serve("compute", {"clean_device": echo})
+    assert clean(bus, CLEAN) == {**CLEAN, VERSION: [1, 0]}
 
 
 def test_a_message_of_the_first_release_is_accepted(bus):
-    assert reboot(bus.transport, REBOOT) == REBOOT
+    assert clean(bus.transport, CLEAN) == CLEAN
 
 
 @pytest.mark.parametrize("version", [[1, 1], [2, 0], [0, 0]])
 def test_an_incompatible_version_is_refused(bus, version):
-    with pytest.raises(ServiceUnavailable, match=r"supports reboot_server 1\.0, but received"):
-        reboot(bus.transport, {**REBOOT, VERSION: version})
+    with pytest.raises(ServiceUnavailable, match=r"supports clean_device 1\.0, but received"):
+        clean(bus.transport, {**CLEAN, VERSION: version})
 
 
 @pytest.mark.parametrize(
     ("payload", "field"),
-    [({"server_uuid": "s"}, "hard"), ({**REBOOT, "hard": "no"}, "hard"), ({**REBOOT, "soft": 1}, "soft")],
+    [({"address": "0000:01:00.0"}, "by_hand"), ({**CLEAN, "by_hand": "no"}, "by_hand"), ({**CLEAN, "soft": 1}, "soft")],
 )
 def test_sender_and_receiver_name_a_bad_field(bus, payload, field):
-    with pytest.raises(JetbridgeError, match=f"reboot_server: {field}: "):
-        bus.cast(CONTEXT, "compute", "reboot_server", payload, source="test")
-    with pytest.raises(JetbridgeError, match=f"reboot_server: {field}: "):
-        reboot(bus.transport, payload)
+    with pytest.raises(JetbridgeError, match=f"clean_device: {field}: "):
+        bus.cast(CONTEXT, "compute", "clean_device", payload, source="test")
+    with pytest.raises(JetbridgeError, match=f"clean_device: {field}: "):
+        clean(bus.transport, payload)
 
 
 def test_an_undeclared_method_cannot_be_called(bus):

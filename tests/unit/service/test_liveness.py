@@ -11,11 +11,12 @@ from datetime import timedelta
 
 import pytest
 
-from jetbridge.db import operations, services
+from jetbridge.db import services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.service.liveness import POLL_SECONDS, ServedByAnother, dead_owners, new_owner, refuse_served
+from tests.records import end_operation, running_operation
 
 
 def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database: Database) -> None:
@@ -24,9 +25,9 @@ def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database:
         for owner, seen in (("alive", utcnow()), ("silent", long_ago), ("idle", long_ago)):
             services.register(conn, [owner], "nova-compute", "compute", owner, lambda: str(uuid.uuid4()), now=seen)
         for owner in ("me", "alive", "silent", "unknown"):
-            operations.start(conn, str(uuid.uuid4()), owner)
-        ended = operations.start(conn, str(uuid.uuid4()), "ended")
-        operations.finish(conn, ended.id)
+            running_operation(conn, str(uuid.uuid4()), owner)
+        ended = running_operation(conn, str(uuid.uuid4()), "ended")
+        end_operation(conn, ended)
 
     assert dead_owners(database, "me", 60) == frozenset()
     database.write(write)
