@@ -103,12 +103,6 @@ def last(conn: Connection, compute_node_ids: Collection[int]) -> dict[tuple[int,
     return _last(conn, compute_node_ids)
 
 
-def purge(conn: Connection, before: datetime) -> int:
-    """Delete the cleanings that finished before that time, except failed ones. Return their number."""
-    deleted = conn.execute(device_cleanings.delete().where(_t.finished_at < before, _t.state != FAILED))
-    return deleted.rowcount
-
-
 def _last(conn: Connection, compute_node_ids: Collection[int]) -> dict[tuple[int, str], Cleaning]:
     if not compute_node_ids:
         return {}

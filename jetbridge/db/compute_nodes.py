@@ -148,14 +148,6 @@ def names_among(conn: Connection, words: Collection[str]) -> set[str]:
     }
 
 
-def by_uuid(conn: Connection, uuid: str) -> ComputeNode:
-    """Raises ``HostNotFound``."""
-    row = conn.execute(sa.select(compute_nodes).where(_t.uuid == uuid, _t.deleted == 0)).first()
-    if row is None:
-        raise HostNotFound(host=uuid)
-    return _node(row, host_topology_from_text(row.numa_topology))
-
-
 def listing(conn: Connection, compute_node_ids: Collection[int] | None = None) -> list[ComputeNode]:
     """Return the given hosts, or all, ordered by id."""
     hardware: dict[str | None, HostTopology | None] = {}  # many hosts share a topology, so parse each once

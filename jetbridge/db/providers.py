@@ -73,14 +73,6 @@ def named(conn: Connection, names: Collection[str]) -> list[ProviderRecord]:
     return [_record(row) for row in conn.execute(sa.select(placement_providers).where(_p.name.in_(list(names))))]
 
 
-def names_of(conn: Connection, uuids: Collection[str]) -> dict[str, str]:
-    """Return the names of the recorded providers by UUID. Unknown UUIDs are omitted."""
-    if not uuids:
-        return {}
-    query = sa.select(_p.uuid, _p.name).where(_p.uuid.in_(list(uuids)))
-    return {row.uuid: row.name for row in conn.execute(query)}
-
-
 def kinds_of_class(conn: Connection, resource_class: str) -> set[str]:
     """Return which of ``PCI`` and ``ACCELERATOR`` have inventory of this class."""
     return set(conn.execute(_KINDS_OF_CLASS, {"name": resource_class}).scalars())

@@ -55,10 +55,6 @@ def get_many(conn: Connection, instance_uuids: Iterable[str]) -> dict[str, Reque
     return {uuid: found[uuid] for uuid in wanted if uuid in found}
 
 
-def delete(conn: Connection, instance_uuid: str) -> None:
-    conn.execute(request_specs.delete().where(_t.instance_uuid == instance_uuid))
-
-
 def to_json(spec: RequestSpec) -> dict[str, Any]:
     return {
         "instance_uuid": spec.instance_uuid,

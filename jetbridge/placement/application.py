@@ -5,7 +5,6 @@ It ignores the machine's placement.conf, policy.yaml and OS_PLACEMENT_* variable
 
 from __future__ import annotations
 
-import logging
 import os
 from collections.abc import Callable
 from pathlib import Path
@@ -17,8 +16,6 @@ from placement import db_api, deploy
 from placement.db.sqlalchemy import migration
 
 from jetbridge.db.sqlite_file import prepare, tune_engine, url_of
-
-logger = logging.getLogger(__name__)
 
 Application = Callable[..., Any]
 

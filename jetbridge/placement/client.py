@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import random
 import re
 from collections.abc import Mapping, Sequence
@@ -21,8 +20,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, ProviderSummary, Resources
 from jetbridge.placement.transport import Caller, PlacementResponse, Transport, detail_of, error_of, quoted
-
-logger = logging.getLogger(__name__)
 
 CONCURRENT = "placement.concurrent_update"
 IN_USE = "placement.inventory.inuse"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import logging
 import os
 import time
 from collections.abc import Mapping
@@ -12,8 +11,6 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.errors import HypervisorError
-
-logger = logging.getLogger(__name__)
 
 
 @dataclass

@@ -57,7 +57,6 @@ def test_a_host_comes_back_as_it_was_stored(database: Database) -> None:
     for found in (
         reading(database, compute_nodes.get, stored.id),
         reading(database, compute_nodes.of_host, "gpu001"),
-        reading(database, compute_nodes.by_uuid, full.uuid),
         *reading(database, compute_nodes.listing),
     ):
         assert found == stored

@@ -29,7 +29,6 @@ def test_a_provider_is_kept_as_it_was_written(database: Database) -> None:
     with database.read() as conn:
         assert providers.of_node(conn, 7) == providers.named(conn, [CARD.name]) == [moved]
         assert providers.of_node(conn, 8) == providers.named(conn, []) == []
-        assert providers.names_of(conn, [CARD.uuid, "other"]) == {CARD.uuid: CARD.name}
     database.write(lambda conn: providers.forget(conn, [CARD.uuid]))
     with database.read() as conn:
         assert providers.of_node(conn, 7) == []
@@ -76,7 +75,7 @@ def test_a_host_stays_reported_after_an_update(database: Database) -> None:
     assert again.reported
 
 
-def test_the_latest_cleaning_of_each_device_is_returned_and_never_purged(database: Database) -> None:
+def test_the_latest_cleaning_of_each_device_is_returned(database: Database) -> None:
     def run(address: str, reason: str | None) -> int:
         begun = Cleaning(7, address, cleanings.RUNNING, NOW, instance_uuid="s", owner="p", command="wipe")
         key = database.write(lambda conn: cleanings.start(conn, begun))
@@ -121,6 +120,3 @@ def test_the_latest_cleaning_of_each_device_is_returned_and_never_purged(databas
         reason="exit code 3",
         finished_at=NOW + timedelta(seconds=2),
     )
-    assert database.write(lambda conn: cleanings.purge(conn, NOW + timedelta(days=1))) == 1
-    with database.read() as conn:
-        assert list(cleanings.last_of_host(conn, 7)) == ["0000:17:00.0", "0000:18:00.0"]
