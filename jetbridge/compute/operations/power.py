@@ -10,7 +10,6 @@ from dataclasses import replace
 
 from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.compute.operations.regenerate import regenerate_and_start
 from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DeviceIdentityMismatch, HypervisorError, JetbridgeError
@@ -21,6 +20,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server, VmState
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest import parse_domain
 
 logger = logging.getLogger(__name__)
 
@@ -98,7 +98,35 @@ def reboot(host: AgentHost, job: Job, *, hard: bool) -> None:
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim)
         ownership.destroy_domain(host, context, server.uuid)
-        regenerate_and_start(host, context, claim, tries=START_TRIES)
+        _regenerate_and_start(host, context, claim)
+
+
+def _regenerate_and_start(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Start the guest with new XML, so that it gets new options and fixes. If that fails, use the previous definition."""
+    name = ownership.own_domain(host, claim.server)
+    previous = host.connection.domain_xml(name, defined=True)
+    generated = host.connection.folders.definition(claim.server.folder)
+    try:
+        ownership.require_folder(host, claim.server)
+        domain.define_domain(host, context, claim, host.drivers_of(claim), previous=previous)
+    except JetbridgeError as error:
+        _warn_of_old_definition(context, claim, error)
+    try:
+        domain.start_domain(host, context, claim, tries=START_TRIES)
+    except HypervisorError as error:
+        if parse_domain(host.connection.domain_xml(name, defined=True)) == parse_domain(previous):
+            raise
+        _warn_of_old_definition(context, claim, error)
+        host.connection.define_domain(previous)
+        host.connection.folders.store_definition(claim.server.folder, generated or "")
+        domain.start_domain(host, context, claim, tries=START_TRIES)
+
+
+def _warn_of_old_definition(context: RequestContext, claim: Claim, error: JetbridgeError) -> None:
+    uuid = claim.server.uuid
+    logger.warning(
+        "Server %s keeps its previous definition; the new one failed: %s", uuid, error, extra=log_fields(context, uuid)
+    )
 
 
 @contextmanager

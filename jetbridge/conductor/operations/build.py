@@ -98,10 +98,11 @@ class BuildSteps:
         with job.database.read() as conn:
             spec = request_specs.get(conn, uuid)
             node = compute_nodes.get(conn, selection.compute_node_id)
-        if job.resumed:
-            bindings.drop(uuid)
+        bindings.drop(uuid)  # those of an interrupted run
+        if not (profiles := requested_profiles(spec)):
+            return
         with job.part("create-arqs"):
-            bindings.create(uuid, job.operation.id, spec.project_id, requested_profiles(spec))
+            bindings.create(uuid, job.operation.id, spec.project_id, profiles)
         with job.part("bind-arqs"):
             bindings.bind(uuid, node.hypervisor_hostname, selection.providers)
 
