@@ -23,8 +23,8 @@ from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
 from jetbridge.virt.guest_memory import memory_of_guests
 from jetbridge.virt.host_traits import host_traits
-from jetbridge.virt.iommu import iommu_address_bits
 from jetbridge.virt.nodedev import host_report
+from jetbridge.virt.vfio import iommu_address_bits
 
 logger = logging.getLogger(__name__)
 

@@ -1,4 +1,4 @@
-"""Interprets VFIO errors of a failed start (https://docs.kernel.org/driver-api/vfio.html)."""
+"""Reads the limits of VFIO and the IOMMU (https://docs.kernel.org/driver-api/vfio.html, sysfs-class-iommu-intel-iommu)."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from jetbridge.pci.iommu import blocks_group as blocks_group
 from jetbridge.virt.connection import HostFiles
 
 VFIO_DRIVERS = frozenset({"vfio-pci", "nvgrace_gpu_vfio_pci", "mlx5_vfio_pci", "ice_vfio_pci"})
+_IOMMU = "/sys/class/iommu"
 
 # The errors of QEMU and libvirt when VFIO refuses a device or its group.
 _HELD = re.compile(
@@ -36,3 +37,11 @@ def physical_functions_with_vfs(addresses: Iterable[str], files: HostFiles) -> l
         for address, count in counts.items()
         if count != "0"
     ]
+
+
+def iommu_address_bits(files: HostFiles) -> int | None:
+    """Return the width of the narrowest Intel IOMMU. None: there is none. AMD's are never narrower than the CPU."""
+    registers = ((files.read_text(f"{_IOMMU}/{unit}/intel-iommu/cap") or "").strip() for unit in files.list_dir(_IOMMU))
+    # Bits 21 to 16 of the capability register hold the maximum guest address width, less one.
+    widths = [(int(text, 16) >> 16 & 0x3F) + 1 for text in registers if re.fullmatch(r"[0-9a-f]{6,16}", text)]
+    return min(widths, default=None)
