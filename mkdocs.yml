@@ -75,5 +75,6 @@ nav:
       - reference/glossary.md
   - Development:
       - architecture.md
+      - development/scheduler.md
       - development/tests.md
       - development/lab.md

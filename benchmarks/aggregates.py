@@ -18,15 +18,14 @@ from benchmarks.fleets import CONTEXT, FLAVOR, Hosts, for_peer, gpu_request, req
 from benchmarks.measure import ratio, report
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import Constraints
-from jetbridge.model.host_state import Fingerprint, HostState
+from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy, ServerGroup
+from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.load import active_filters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
-from jetbridge.scheduler.select import Choosing, select_destinations
-from jetbridge.scheduler.shared import Shared
-from jetbridge.scheduler.snapshot import MOST_SHARED
+from jetbridge.scheduler.select import SelectionOptions, select_destinations
+from jetbridge.scheduler.snapshot import Interner
 from tests.peer.process import peer
 from tests.peer.scheduling import NOVA_FILTERS, host_for_nova, membership, request_for_nova
 
@@ -69,27 +68,27 @@ def main() -> None:
     parser.add_argument("--no-peer", action="store_true")
     options = parser.parse_args()
     logging.disable(logging.CRITICAL)
-    count, rng, kinds, fingerprints = options.hosts, random.Random(1), Hosts(2500), Shared[Fingerprint](MOST_SHARED)
+    count, rng, kinds, shared = options.hosts, random.Random(1), Hosts(2500), Interner().intern
     memberships = [membership(AGGREGATES, aggregates_of(number, count)) for number in range(count)]
 
     def host(number: int) -> HostState:
         return replace(kinds.host(number), aggregates=memberships[number])
 
-    def shared(state: HostState) -> HostState:
-        state.intern_fingerprint(fingerprints.of(state.fingerprint))
-        return state
-
-    choosing = Choosing(active_filters(Settings(enabled_filters=NAMES), {}), rng)
-    fleet, memo, seconds = Fleet(shared(host(number)) for number in range(count)), Memo(choosing.filters), []
+    selection_options = SelectionOptions(active_filters(Settings(enabled_filters=NAMES), {}), rng)
+    fleet, cache, seconds = (
+        Fleet(shared(host(number)) for number in range(count)),
+        FilterCache(selection_options.filters),
+        [],
+    )
     for number in range(2 * PROJECTS):
-        changed = {place: host(place) for place in rng.sample(range(count), min(CHANGED, count))}
+        changed = [host(position) for position in rng.sample(range(count), min(CHANGED, count))]
         spec = request(number, fleet, rng)
         start = time.process_time()
-        fleet = fleet.changed({place: shared(state) for place, state in changed.items()})
-        select_destinations(CONTEXT, fleet, [spec], choosing, memo=memo)
+        fleet = fleet.changed(map(shared, changed))
+        select_destinations(CONTEXT, fleet, [spec], selection_options, cache=cache)
         seconds.append(time.process_time() - start)
-    results = memo.question(spec).answers(fleet).items()
-    passed = sorted(fleet[place].host for result, places in results if result.filter is None for place in places)
+    results = cache.get(spec).run(fleet).items()
+    passed = sorted(state.host for result, mask in results if result.filter is None for state in fleet.states(mask))
     figures = {
         "hosts": count,
         "passed": len(passed),

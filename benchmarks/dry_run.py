@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 from functools import partial
 
-from benchmarks.filter_pass import Pass, choosing
+from benchmarks.filter_pass import Pass, selection_options
 from benchmarks.fleets import CONTEXT, for_peer, gpu_request, request_for_peer, request_spec
 from benchmarks.measure import cpu_seconds, ratio, report
 from jetbridge.scheduler.dry_run import DryRun, DryRunner
@@ -25,7 +25,7 @@ def main() -> None:
     fleet, states = hosts.fleet(), [for_peer(state) for state in hosts.states]
 
     def dry_run(gpus: int) -> DryRun:
-        return DryRunner(choosing(), None).run(CONTEXT, fleet, request_spec(0, gpu_request(gpus)), 1)
+        return DryRunner(selection_options(), None).run(CONTEXT, fleet, request_spec(0, gpu_request(gpus)), 1)
 
     figures = {"hosts": options.hosts}
     with peer() as nova:

@@ -21,13 +21,12 @@ from benchmarks.fleets import CONTEXT, Hosts, for_peer, gpu_request, request_for
 from benchmarks.measure import cpu_seconds, ratio, report, rss_mb
 from benchmarks.stored import reload_ms
 from jetbridge.config.settings import Settings
-from jetbridge.model.host_state import Fingerprint, HostState
+from jetbridge.model.host_state import HostState
+from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
-from jetbridge.scheduler.select import Choosing, select_destinations
-from jetbridge.scheduler.shared import Shared
-from jetbridge.scheduler.snapshot import MOST_SHARED
+from jetbridge.scheduler.select import SelectionOptions, select_destinations
+from jetbridge.scheduler.snapshot import Interner
 from tests.peer.process import peer
 from tests.servers.databases import Postgres
 
@@ -35,8 +34,8 @@ CHANGED = 100
 FILTERS = load_filters(Settings(), {})
 
 
-def choosing() -> Choosing:
-    return Choosing(FILTERS, random.Random(1))
+def selection_options() -> SelectionOptions:
+    return SelectionOptions(FILTERS, random.Random(1))
 
 
 class Pass:
@@ -44,52 +43,46 @@ class Pass:
 
     def __init__(self, hosts: int, kinds: int) -> None:
         self._make = Hosts(kinds)
-        self._fingerprints: Shared[Fingerprint] = Shared(max(MOST_SHARED, 2 * hosts))
+        self._interner = Interner()
         self._random = random.Random(2)
         self.states = [self._make.host(number) for number in range(hosts)]
         self._fleet = self.fleet()
         self.number = 0
 
     def fleet(self) -> Fleet:
-        for state in self.states:
-            self.share(state)
+        self.states = list(map(self._interner.intern, self.states))
         return Fleet(self.states)
-
-    def share(self, state: HostState) -> None:
-        state.intern_fingerprint(self._fingerprints.of(state.fingerprint))
 
     def forget(self) -> None:
         """Drop the cached host fingerprints, as after a restart."""
-        self._fingerprints = Shared(max(MOST_SHARED, 2 * len(self.states)))
+        self._interner = Interner()
         for state in self.states:
             state.__dict__.pop("fingerprint", None)
 
-    def decide(self, memo: Memo) -> None:
+    def decide(self, cache: FilterCache) -> None:
         self.number += 1
         outcome = select_destinations(
-            CONTEXT, self._fleet, [request_spec(self.number, gpu_request())], choosing(), memo=memo
+            CONTEXT, self._fleet, [request_spec(self.number, gpu_request())], selection_options(), cache=cache
         )
         assert outcome.selections is not None
 
     def cold(self) -> None:
         self._fleet = self.fleet()
-        self.decide(Memo(FILTERS))
+        self.decide(FilterCache(FILTERS))
 
     def change(self) -> dict[int, HostState]:
         """Return new states for ``CHANGED`` random hosts."""
         return {number: self._make.host(number) for number in self._random.sample(range(len(self.states)), CHANGED)}
 
     def warm(self) -> float:
-        memo = Memo(FILTERS)
-        self.decide(memo)
+        cache = FilterCache(FILTERS)
+        self.decide(cache)
         taken = []
         for _ in range(9):
             changed = self.change()
             start = time.process_time()
-            for state in changed.values():
-                self.share(state)
-            self._fleet = self._fleet.changed(changed)
-            self.decide(memo)
+            self._fleet = self._fleet.changed(map(self._interner.intern, changed.values()))
+            self.decide(cache)
             taken.append(time.process_time() - start)
         return median(taken)
 
@@ -123,7 +116,7 @@ def main() -> None:
         "states": len({state.fingerprint for state in run.states}),
         "warm_s": run.warm(),
         "cold_s": cpu_seconds(run.cold, 3, run.forget),
-        "no_memo_s": cpu_seconds(lambda: run.decide(Memo(FILTERS, most_answers=0)), 3),
+        "no_memo_s": cpu_seconds(lambda: run.decide(FilterCache(FILTERS, max_results=0)), 3),
         "rss_mb": rss_mb(),
     }
     if not options.no_peer:

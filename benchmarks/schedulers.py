@@ -22,13 +22,13 @@ from jetbridge.placement.names import resource_class_name
 from jetbridge.placement.records import ProviderSummary
 from jetbridge.placement.sizes import server_resources
 from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
+from jetbridge.scheduler.allocation import Allocator
+from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.filters.load import active_filters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
-from jetbridge.scheduler.placement import Placing
-from jetbridge.scheduler.select import Choosing, select_destinations
-from jetbridge.scheduler.shared import Shared
+from jetbridge.scheduler.select import SelectionOptions, select_destinations
+from jetbridge.scheduler.snapshot import Interner
 from jetbridge.scheduler.weighers import WeigherOptions
 
 SETTINGS = Settings()
@@ -129,9 +129,9 @@ class Jetbridge:
     def __init__(self, ledger: Ledger, model: str) -> None:
         self._model = model
         weighing = WeigherOptions.from_settings(SETTINGS)
-        self._options = Choosing(active_filters(SETTINGS, {}), random.Random(1), weighing=weighing)
-        self._cache = Memo(self._options.filters)
-        self._fingerprints: Shared[Any] = Shared(50_000)
+        self._options = SelectionOptions(active_filters(SETTINGS, {}), random.Random(1), weighing=weighing)
+        self._cache = FilterCache(self._options.filters)
+        self._interned = Interner().intern
         self._fleet = Fleet(self._interned(_host(at, size, model)) for at, size in enumerate(ledger.hosts))
         providers = (each for state, free in zip(self._fleet, ledger.free, strict=True) for each in _tree(state, free))
         self._placement = PlacementSnapshot(cast(Any, None), trees=ProviderTrees(providers), members={})
@@ -144,12 +144,12 @@ class Jetbridge:
             self._fleet,
             [spec],
             self._options,
-            memo=self._cache,
-            placer=lambda one: Placing(self._placement, CONTEXT, one, packing=False).place,
+            cache=self._cache,
+            allocator=lambda one: Allocator(self._placement, CONTEXT, one, packing=False).allocate,
         )
         if outcome.selections is None:
             return None
-        chosen = outcome.selections[0][0]
+        chosen = outcome.selections[0]
         host = chosen.compute_node_id
         before = self._fleet[host]
         after = replace(consumed(before, spec, False, chosen.providers), pending=())
@@ -157,7 +157,7 @@ class Jetbridge:
         for group in spec.groups:
             allocation.update((uuid, name) for uuid in chosen.providers[group.requester_id] for name in group.resources)
         self._servers[server] = _Server(host, size, _free_gpus(before) - _free_gpus(after), allocation)
-        self._fleet = self._fleet.changed({host: self._interned(after)})
+        self._fleet = self._fleet.changed([self._interned(after)])
         return host
 
     def delete(self, server: int) -> None:
@@ -174,11 +174,7 @@ class Jetbridge:
             pools=tuple(pool for pool in before.installed if pool.address in free),
             inventories=tuple(each._replace(free=int(each.name in free)) for each in before.inventories),
         )
-        self._fleet = self._fleet.changed({host: self._interned(after)})
-
-    def _interned(self, state: HostState) -> HostState:
-        state.intern_fingerprint(self._fingerprints.of(state.fingerprint))
-        return state
+        self._fleet = self._fleet.changed([self._interned(after)])
 
     def _spec(self, server: int, size: Size) -> RequestSpec:
         flavor = Flavor(1, "1", "bench", size.vcpus, size.memory_mb, SERVER_DISK_GB)

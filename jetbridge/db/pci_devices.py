@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import groupby
@@ -12,6 +12,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.holdings import HOST, NODE, PCI, PORT, Device, History, with_owner
@@ -67,10 +68,24 @@ RESERVED_UNTIL_CLEANED = sa.and_(
 """Matches a used device that stays reserved in Placement until it is cleaned. ``pci/used.py`` sets the mark."""
 
 
-_WITHHELD = (
+_WITHHELD = FilterableQuery(
     sa.select(pci_devices)
     .where(_t.deleted == 0, _t.instance_uuid.is_(None), IS_FREE == 0, _t.problem.is_not(None) | _t.wiring.is_not(None))
-    .order_by(_t.id)
+    .order_by(_t.id),
+    _t.compute_node_id,
+)
+_KIND = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
+_COUNTS = FilterableQuery(
+    sa.select(
+        *_KIND,
+        sa.func.count(),
+        sa.func.sum(IS_FREE),
+        sa.func.sum(sa.case((_t.condition == Condition.CLEANING.value, 1), else_=0)),
+        sa.func.sum(sa.case((RESERVED_UNTIL_CLEANED, 1), else_=0)),
+    )
+    .where(_t.deleted == 0)
+    .group_by(*_KIND),
+    _t.compute_node_id,
 )
 
 _GONE = (instances.c.deleted != 0).label("server_deleted")
@@ -230,34 +245,21 @@ def listing(
     ]
 
 
-def existing(conn: Connection) -> list[Existing]:
-    """Count the fleet's devices of each kind. The resource class is the one configured in ``device_spec``."""
-    kind = _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
-    cleaning = sa.func.sum(sa.case((_t.condition == Condition.CLEANING.value, 1), else_=0))
-    uncleaned = sa.func.sum(sa.case((RESERVED_UNTIL_CLEANED, 1), else_=0))
-    query = (
-        sa.select(*kind, sa.func.count(), sa.func.sum(IS_FREE), cleaning, uncleaned)
-        .where(_t.deleted == 0)
-        .group_by(*kind)
-    )
+def existing(conn: Connection, compute_node_ids: Collection[int]) -> dict[int, list[Existing]]:
+    """Count each host's devices of each kind. The resource class is the one configured in ``device_spec``."""
     notes: dict[tuple[Any, ...], list[str]] = {}
-    for each in map(_device, conn.execute(_WITHHELD)):
+    for each in map(_device, _WITHHELD.rows(conn, compute_node_ids)):
         if note := withheld_note(each):
-            notes.setdefault((each.vendor_id, each.product_id, each.dev_type, each.resource_class), []).append(note)
-    return [
-        Existing(
-            vendor_id,
-            product_id,
-            DeviceType(dev_type),
-            devices,
-            int(free) - int(reserved),
-            int(waiting),
-            int(reserved),
-            resource_class,
-            tuple(notes.get((vendor_id, product_id, dev_type, resource_class), ())),
-        )
-        for vendor_id, product_id, dev_type, resource_class, devices, free, waiting, reserved in conn.execute(query)
-    ]
+            key = each.compute_node_id, each.vendor_id, each.product_id, each.dev_type, each.resource_class
+            notes.setdefault(key, []).append(note)
+    found: dict[int, list[Existing]] = {}
+    for row in _COUNTS.rows(conn, compute_node_ids):
+        node, vendor_id, product_id, dev_type, resource_class, devices, free, waiting, reserved = row
+        counts = devices, int(free) - int(reserved), int(waiting), int(reserved)
+        own_notes = tuple(notes.get(tuple(row[:5]), ()))
+        kind = Existing(vendor_id, product_id, DeviceType(dev_type), *counts, resource_class, own_notes)
+        found.setdefault(node, []).append(kind)
+    return found
 
 
 def _changes(device: PciDevice, before: PciDevice | None) -> dict[str, Any]:

@@ -11,16 +11,23 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import request_specs
+from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
-from jetbridge.db.tables import attach_handles, device_holdings, server_arqs
+from jetbridge.db.tables import attach_handles, claims, device_holdings, server_arqs
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.products import product_name
 
 _t = server_arqs.c
 
 _OF_HOST = sa.select(server_arqs).where(_t.hostname == sa.bindparam("at")).order_by(_t.id)
+_CLAIMED = FilterableQuery(
+    sa.select(_t.rp_uuid, sa.func.count())
+    .join_from(server_arqs, claims, (claims.c.instance_uuid == _t.instance_uuid) & (claims.c.uuid == _t.claim_uuid))
+    .group_by(_t.rp_uuid),
+    claims.c.compute_node_id,
+)
 
 
 def insert(conn: Connection, rows: Iterable[ServerArq], *, now: datetime | None = None) -> None:
@@ -65,6 +72,11 @@ def attached_to(conn: Connection, instance_uuids: Collection[str]) -> list[Serve
 def of_host(conn: Connection, hostname: str) -> tuple[ServerArq, ...]:
     """Return the requests that are bound, or about to be bound, to the host."""
     return tuple(_arq(row) for row in conn.execute(_OF_HOST, {"at": hostname}))
+
+
+def count_by_provider(conn: Connection, compute_node_ids: Collection[int] | None) -> dict[str, int]:
+    """Count the requests that belong to a claim on the given hosts, or on any."""
+    return dict(_CLAIMED.rows(conn, compute_node_ids))
 
 
 def everything(conn: Connection) -> tuple[ServerArq, ...]:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from jetbridge.model.host_state import DeviceClass
 from jetbridge.model.server_group import ServerGroup
 
 
@@ -21,6 +22,7 @@ class Constraints:
     members: frozenset[str] = frozenset()
     hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
     project_has_aggregate: bool = False
+    device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
 
     @cached_property
     def members_by_host(self) -> Mapping[str, int]:

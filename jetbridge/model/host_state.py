@@ -46,6 +46,13 @@ VGPU, ACCELERATOR = "vgpu", "accelerator"
 NO_INSTANCES = "no instances"
 
 
+class DeviceClass(NamedTuple):
+    """A resource class, and whether device profiles request it. Flavors and profiles never share a device."""
+
+    name: str
+    for_profiles: bool
+
+
 class DeviceInventory(NamedTuple):
     """The vGPUs or accelerators of one resource class on one card.
 
@@ -61,6 +68,10 @@ class DeviceInventory(NamedTuple):
     traits: frozenset[str] = frozenset()
     provider: str | None = None
     withheld: str | None = None
+
+    @property
+    def device_class(self) -> DeviceClass:
+        return DeviceClass(self.resource_class, self.kind == ACCELERATOR)
 
     @property
     def fingerprint(self) -> Hashable:
@@ -113,7 +124,11 @@ class HostState:
     @property
     def profile(self) -> Hashable:
         """Facts that boots do not change. They are not in ``fingerprint``, and their filters have a cache of their own."""
-        return self.aggregates.pairs, self.hypervisor
+        return self.aggregates.pairs, self.hypervisor, self.device_classes
+
+    @property
+    def device_classes(self) -> frozenset[DeviceClass]:
+        return frozenset(each.device_class for each in self.inventories)
 
     @cached_property
     def fingerprint(self) -> Fingerprint:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -34,6 +34,11 @@ class RequestGroup:
     @property
     def suffixed(self) -> bool:
         return self.requester_id != ""
+
+    @property
+    def key(self) -> Hashable:
+        """A key that is equal for groups with the same eligible providers."""
+        return frozenset(self.resources.items()), self.required, self.forbidden, self.member_of, self.outside_of
 
 
 def groups_to_json(groups: Iterable[RequestGroup]) -> list[dict[str, Any]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.eligible import EXPLICIT_TYPES
@@ -29,6 +29,11 @@ class Existing:
     reserved: int = 0
     resource_class: str | None = None
     notes: tuple[str, ...] = ()  # one for each device that has no owner and is not offered
+
+    def times(self, hosts: int) -> Existing:
+        """Return the counts of this many equal hosts."""
+        counts = {name: hosts * getattr(self, name) for name in ("devices", "free", "cleaning", "reserved", "notes")}
+        return replace(self, **counts)
 
 
 def withheld_note(device: PciDevice) -> str | None:

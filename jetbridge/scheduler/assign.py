@@ -4,56 +4,35 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
 
-from jetbridge.placement.records import Resources
-
-MOST_STEPS = 10_000
+MAX_DEAD_ENDS = 10_000
 """The limit on dead ends in one search. Fitting groups of different sizes is a bin-packing problem."""
 
 
-@dataclass
-class Shares:
-    """An allocation under construction: the amounts by provider, and the providers by request group.
-
-    The unsuffixed group's name is the empty string.
-    """
-
-    amounts: dict[str, Counter[str]] = field(default_factory=dict)
-    providers: dict[str, tuple[str, ...]] = field(default_factory=dict)
-
-    def copy(self) -> Shares:
-        return Shares({provider: Counter(taken) for provider, taken in self.amounts.items()}, dict(self.providers))
-
-    def take(self, group: str, provider: str, resources: Resources) -> None:
-        self.amounts.setdefault(provider, Counter()).update(resources)
-        self.providers[group] = (*self.providers.get(group, ()), provider)
-
-
-def assigned(eligible: Sequence[Sequence[str]], places: Mapping[str, int]) -> tuple[str, ...] | None:
+def assigned(eligible: Sequence[Sequence[str]], capacity: Mapping[str, int]) -> tuple[str, ...] | None:
     """Assign one eligible provider to each group, or return None if that is impossible.
 
-    ``places`` is the maximum number of groups per provider. This is a maximum matching by augmenting paths (Kuhn's
+    ``capacity`` is the maximum number of groups per provider. This is a maximum matching by augmenting paths (Kuhn's
     algorithm).
     """
     holders: dict[str, list[int]] = {}
 
-    def place(group: int, seen: set[str]) -> bool:
+    def assign(group: int, seen: set[str]) -> bool:
         for provider in eligible[group]:
             if provider in seen:
                 continue
             seen.add(provider)
             held = holders.setdefault(provider, [])
-            if len(held) < places.get(provider, 0):
+            if len(held) < capacity.get(provider, 0):
                 held.append(group)
                 return True
             for at, other in enumerate(held):
-                if place(other, seen):
+                if assign(other, seen):
                     held[at] = group
                     return True
         return False
 
-    if not all(place(group, set()) for group in range(len(eligible))):
+    if not all(assign(group, set()) for group in range(len(eligible))):
         return None
     provider_of = {group: provider for provider, groups in holders.items() for group in groups}
     return tuple(provider_of[group] for group in range(len(eligible)))
@@ -90,31 +69,31 @@ def packed(
     the largest groups first, and remembers failed states.
     """
     order = sorted(range(len(wanted)), key=lambda group: -sum(wanted[group].values()))
-    room = {provider: dict(classes) for provider, classes in free.items()}
+    left = {provider: dict(classes) for provider, classes in free.items()}
     chosen: dict[int, str] = {}
     dead: set[object] = set()
 
-    def place(at: int) -> bool:
+    def assign(at: int) -> bool:
         if at == len(order):
             return True
-        state = (at, frozenset((provider, frozenset(classes.items())) for provider, classes in room.items()))
-        if state in dead or len(dead) >= MOST_STEPS:
+        state = (at, frozenset((provider, frozenset(classes.items())) for provider, classes in left.items()))
+        if state in dead or len(dead) >= MAX_DEAD_ENDS:
             return False
         group = order[at]
         for provider in eligible[group]:
-            has = room.get(provider, {})
+            has = left.get(provider, {})
             if any(has.get(name, 0) < amount for name, amount in wanted[group].items()):
                 continue
             before = dict(has)
-            room[provider] = {name: left - wanted[group].get(name, 0) for name, left in has.items()}
+            left[provider] = {name: amount - wanted[group].get(name, 0) for name, amount in has.items()}
             chosen[group] = provider
-            if place(at + 1):
+            if assign(at + 1):
                 return True
-            room[provider] = before
+            left[provider] = before
         dead.add(state)
         return False
 
-    return tuple(chosen[group] for group in range(len(wanted))) if place(0) else None
+    return tuple(chosen[group] for group in range(len(wanted))) if assign(0) else None
 
 
 def split(amount: int, free: Mapping[str, int]) -> dict[str, int] | None:

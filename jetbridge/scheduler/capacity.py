@@ -3,99 +3,80 @@
 from __future__ import annotations
 
 import threading
-import time
 from bisect import bisect_left
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import fields, replace
 
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.placement.client import PlacementClient
-from jetbridge.placement.groups import groups_of
 from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.allocation import Allocator
+from jetbridge.scheduler.cache import request_key
 from jetbridge.scheduler.consume import NO_CHOICE, consumed, fitted_on
 from jetbridge.scheduler.filters.base import ValueFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo, asked
-from jetbridge.scheduler.placement import Placing
-from jetbridge.scheduler.select import Choosing, Outcome, select_destinations
+from jetbridge.scheduler.fleet import Fleet, union
+from jetbridge.scheduler.provider_view import ProviderView
+from jetbridge.scheduler.select import Outcome, SelectionOptions, select_destinations, with_fleet_facts
 
 MAX_PER_HOST = 2**16
 MAX_CACHED = 100_000
-MANY_PROVIDERS = 500
-REUSE_SECONDS = 60.0
-"""Reading more than ``MANY_PROVIDERS`` delays Placement's other clients, so the result is reused for this long."""
 
-
-@dataclass(frozen=True)
-class Capacity:
-    """How many servers fit. If none does, ``refusal`` is the scheduler's result for one server."""
-
-    fits: int
-    refusal: Outcome | None = None
+Capacity = tuple[int, Outcome | None]
+"""How many servers fit, and if none does, the refusal of one server."""
 
 
 class CapacityCounter:
     """Counts each distinct host once per flavor and caches the result. Thread-safe; never blocks scheduling."""
 
-    def __init__(self, choosing: Choosing, placement: PlacementClient | None) -> None:
-        self._choosing = choosing
-        self._placement = placement
-        self._memo = Memo(choosing.filters, packing=choosing.packing)
-        self._cacheable = all(isinstance(each, (ValueFilter, SubsetFilter)) for each in choosing.filters)
+    def __init__(self, options: SelectionOptions, view: ProviderView | None) -> None:
+        self._options = options
+        self._view = view
+        self._cache = options.new_cache()
+        self._cacheable = all(isinstance(each, (ValueFilter, SubsetFilter)) for each in options.filters)
         self._counts: dict[Hashable, dict[Hashable, int]] = {}
-        self._trees = ProviderTrees(())
-        self._trees_expire = 0.0
         self._lock = threading.Lock()
 
     def count(self, context: RequestContext, fleet: Fleet, specs: Sequence[RequestSpec]) -> list[Capacity]:
         """Count each request as if no other kind of server were started. Raises ``PlacementUnavailable``."""
+        trees = self._view.current() if self._view and any(spec.groups for spec in specs) else ProviderTrees(())
         with self._lock:
             if sum(map(len, self._counts.values())) > MAX_CACHED:
                 self._counts.clear()
-            if self._placement is not None and any(spec.groups for spec in specs):
-                self._read_trees(self._placement)
-            return [self._count(context, fleet, spec) for spec in specs]
+            return [self._count(context, fleet, with_fleet_facts(spec, fleet), trees) for spec in specs]
 
-    def _read_trees(self, placement: PlacementClient) -> None:
-        if time.monotonic() >= self._trees_expire:
-            self._trees = ProviderTrees(placement.by("scheduler").summaries())
-            if len(self._trees.by_uuid) > MANY_PROVIDERS:
-                self._trees_expire = time.monotonic() + REUSE_SECONDS
-
-    def _count(self, context: RequestContext, fleet: Fleet, spec: RequestSpec) -> Capacity:
-        snapshot = None
-        if self._placement is not None and spec.groups:
-            snapshot = PlacementSnapshot.of(self._placement, self._trees, spec.groups)
-        known = self._counts.setdefault(_request_key(spec), {})
-        answers = self._memo.question(spec).answers(fleet)
+    def _count(self, context: RequestContext, fleet: Fleet, spec: RequestSpec, trees: ProviderTrees) -> Capacity:
+        snapshot = PlacementSnapshot.of(self._view.client, trees, spec.groups) if self._view and spec.groups else None
+        known = self._counts.setdefault(request_key(spec), {})
+        passed = union(mask for result, mask in self._cache.get(spec).run(fleet).items() if result.filter is None)
         fits = 0
-        for state in (fleet[place] for answer, places in answers.items() if answer.filter is None for place in places):
+        for state in fleet.states(passed):
             key = _host_key(state, snapshot)
             if key not in known or not self._cacheable:
                 known[key] = self._on_host(context, state, spec, snapshot)
             fits += known[key]
         if fits:
-            return Capacity(fits)
-        packing = self._choosing.packing
-        placer = None if snapshot is None else lambda one: Placing(snapshot, context, one, packing, write=False).place
-        outcome = select_destinations(None, fleet, [spec], self._choosing, memo=self._memo, placer=placer)
-        return Capacity(0, outcome if outcome.selections is None else None)
+            return fits, None
+        packing = self._options.packing
+        allocator = (
+            None if snapshot is None else lambda one: Allocator(snapshot, context, one, packing, write=False).allocate
+        )
+        outcome = select_destinations(None, fleet, [spec], self._options, cache=self._cache, allocator=allocator)
+        return 0, outcome if outcome.selections is None else None
 
     def _on_host(
         self, context: RequestContext, state: HostState, spec: RequestSpec, snapshot: PlacementSnapshot | None
     ) -> int:
-        packing = self._choosing.packing
+        packing = self._options.packing
         sizes_only = not (spec.pci_requests or spec.numa_topology or any(group.resources for group in spec.groups))
         count = 0
         # Check the devices even if no enabled filter does, because the claim would.
         while self._passes(state, spec) and (state.pools is None or fitted_on(state, spec, packing) is not None):
             providers = NO_CHOICE
             if snapshot is not None:
-                selection = Placing(snapshot, context, spec, packing).place(state)
+                selection = Allocator(snapshot, context, spec, packing).allocate(state)
                 if isinstance(selection, Reason):
                     break
                 providers = selection.providers
@@ -118,20 +99,7 @@ class CapacityCounter:
         return bisect_left(range(MAX_PER_HOST), True, key=is_full)
 
     def _passes(self, state: HostState, spec: RequestSpec) -> bool:
-        return all(each.check(state, spec) is None for each in self._choosing.filters)
-
-
-def _request_key(spec: RequestSpec) -> Hashable:
-    of_aliases = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
-    groups = tuple(
-        (
-            group.requester_id in of_aliases or group.requester_id,  # the id of an alias request is random
-            frozenset(group.resources.items()),
-            (group.required, group.forbidden, group.member_of, group.outside_of),
-        )
-        for group in spec.groups
-    )
-    return asked(spec), groups
+        return all(each.check(state, spec) is None for each in self._options.filters)
 
 
 def _host_key(state: HostState, snapshot: PlacementSnapshot | None) -> Hashable:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from jetbridge.model.capacity import disk_gb
+from jetbridge.model.capacity import disk_gb, numa_limits
 from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.fit import ServerFit, fit_server
@@ -15,7 +15,6 @@ from jetbridge.pci.fit import Choice
 from jetbridge.pci.pool import Pool, pool_key
 from jetbridge.placement.groups import provider_choice
 from jetbridge.scheduler.devices import candidates, device_groups
-from jetbridge.scheduler.filters.numa import numa_limits
 
 Providers = Mapping[str, Sequence[str]]
 """The chosen Placement providers, by the requester ID of their group. Empty if none have been chosen."""
@@ -58,8 +57,6 @@ def _inventories_after(
     inventories: tuple[DeviceInventory, ...], spec: RequestSpec, providers: Providers
 ) -> tuple[DeviceInventory, ...]:
     """Subtract the server's vGPUs and accelerators: from the chosen providers, or else from the fullest card that fits."""
-    if not inventories:
-        return inventories
     free = {each: each.free for each in inventories}
     for group in device_groups(spec):
         chosen = providers.get(group.requester_id, ())
@@ -93,15 +90,18 @@ def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
     return tuple(left)
 
 
-def with_reported(state: HostState, pools: Sequence[Pool]) -> HostState:
-    """Restore the ``pools`` that Placement tracks to a ``state`` that has pending servers subtracted.
+def with_reported(state: HostState, stored: HostState) -> HostState:
+    """Restore the ``stored`` pools that Placement tracks to a ``state`` that has pending servers subtracted.
 
     The scheduler only guesses which devices pending servers get. Placement has their real allocations.
     """
+    if state is stored or not stored.pools:
+        return state
     left = {pool_key(pool): pool for pool in state.pools or ()}
     # Placement does not know that a device blocks its IOMMU group.
     found = [
-        pool if pool.rp_uuid and not (pool.wiring and pool.wiring.unit) else left.get(pool_key(pool)) for pool in pools
+        pool if pool.rp_uuid and not (pool.wiring and pool.wiring.unit) else left.get(pool_key(pool))
+        for pool in stored.pools
     ]
     return replace(state, pools=tuple(pool for pool in found if pool is not None))
 

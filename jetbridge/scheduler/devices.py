@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
-from jetbridge.model.host_state import DeviceInventory, HostState
+from jetbridge.model.host_state import DeviceClass, DeviceInventory, HostState
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool
-from jetbridge.placement.groups import OWNERS, SIZES, groups_of, without_accelerators
+from jetbridge.placement.groups import OWNER_TRAIT, OWNERS, SIZES, groups_of, without_accelerators
 from jetbridge.placement.names import resource_class_name
 
 
@@ -93,6 +93,34 @@ def device_groups(spec: RequestSpec) -> list[RequestGroup]:
         for group in spec.groups
         if group.requester_id not in of_aliases and group.resources.keys() - SIZES
     ]
+
+
+def is_profile(group: RequestGroup) -> bool:
+    return OWNER_TRAIT in group.forbidden
+
+
+def amounts_of(group: RequestGroup) -> dict[DeviceClass, int]:
+    return {DeviceClass(name, is_profile(group)): amount for name, amount in group.resources.items()}
+
+
+def cards_of(state: HostState, classes: Container[DeviceClass]) -> list[DeviceInventory]:
+    """Return the host's inventories of these classes, whatever their traits."""
+    return [each for each in state.inventories if each.device_class in classes]
+
+
+def has_traits(state: HostState, groups: Iterable[RequestGroup]) -> bool:
+    """Return whether each group has a free device on a card that is known to have the right traits."""
+    return all(
+        any(each.free and may_serve(each, group) and group.required <= each.traits for each in state.inventories)
+        for group in groups
+    )
+
+
+def needs_operator_traits(spec: RequestSpec) -> bool:
+    """Return whether the ranking depends on traits that only Placement has. Agents report those of accelerators."""
+    return any(
+        group.forbidden - OWNERS or (not is_profile(group) and group.required - OWNERS) for group in device_groups(spec)
+    )
 
 
 def may_serve(inventory: DeviceInventory, group: RequestGroup) -> bool:

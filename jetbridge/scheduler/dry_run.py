@@ -1,12 +1,14 @@
-"""Schedule a request without recording or reserving anything."""
+"""Dry runs and drain plans: scheduling that records and reserves nothing."""
 
 from __future__ import annotations
 
 import threading
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import partial
 from itertools import chain, islice, zip_longest
+from typing import NamedTuple
 from uuid import uuid4
 
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
@@ -17,14 +19,25 @@ from jetbridge.model.verdict import VerdictGroup
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.reasons import OTHER_DEVICES, Reason, counted
+from jetbridge.scheduler.allocation import Allocator
+from jetbridge.scheduler.consume import consumed
+from jetbridge.scheduler.devices import DeviceMatcher
+from jetbridge.scheduler.explain import refusal_finding
+from jetbridge.scheduler.filters.devices import PciPassthroughFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
-from jetbridge.scheduler.filters.pci import PciPassthroughFilter
-from jetbridge.scheduler.findings import refusal_finding
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
-from jetbridge.scheduler.placement import Placing
+from jetbridge.scheduler.moves import LEAVING_OR_FAILED
 from jetbridge.scheduler.remedies import smallest_change
-from jetbridge.scheduler.select import PLACEMENT, Choosing, Outcome, Placer, select_destinations
+from jetbridge.scheduler.select import (
+    CHOSEN,
+    NO_LIMITS,
+    PLACEMENT,
+    AllocatorFactory,
+    HostLimits,
+    Outcome,
+    SelectionOptions,
+    select_destinations,
+)
 
 MAX_REASONS = 4
 """The number of refusal kinds to show, so that the result fits one screen."""
@@ -33,97 +46,111 @@ SAMPLED_HOSTS = 64
 """Changes to the request are tried on about this many hosts, taken from those that came closest to fitting."""
 
 
-@dataclass(frozen=True)
-class DryRun:
+class DryRun(NamedTuple):
     """``hosts`` counts the servers that would go to each host, up to the first that does not fit."""
 
     hosts: Counter[str]
-    findings: Sequence[Finding] = ()
+    findings: Sequence[Finding]
 
 
 class DryRunner:
-    """Runs dry runs with a separate cache of filter results, so that they never block scheduling. Thread-safe."""
+    """Has its own cache of filter results, so that it never blocks scheduling. Thread-safe.
 
-    def __init__(self, choosing: Choosing, placement: PlacementClient | None) -> None:
-        self._choosing = replace(choosing, alternates=0)
+    ``explain`` is ``Explainer.explain``. The methods raise ``PlacementUnavailable``.
+    """
+
+    def __init__(
+        self,
+        options: SelectionOptions,
+        placement: PlacementClient | None,
+        explain: Callable[[Outcome, Sequence[RequestSpec]], tuple[Outcome, str]] = lambda outcome, specs: (outcome, ""),
+    ) -> None:
+        self._options = options
         self._placement = placement
-        self._memo = Memo(choosing.filters, packing=choosing.packing)
-        self._stages = [*(each.name for each in choosing.filters), PLACEMENT]
+        self._explain = explain
+        self._cache = options.new_cache()
+        self._stages = [*(each.name for each in options.filters), PLACEMENT]
         self._lock = threading.Lock()
 
     def run(
-        self,
-        context: RequestContext,
-        fleet: Fleet,
-        spec: RequestSpec,
-        count: int,
-        *,
-        name_hosts: bool = True,
-        refine: Callable[[Outcome, Sequence[RequestSpec]], Outcome] = lambda outcome, specs: outcome,
+        self, context: RequestContext, fleet: Fleet, spec: RequestSpec, count: int, *, name_hosts: bool = True
     ) -> DryRun:
-        """Place ``count`` servers. ``refine`` improves the reasons of a refusal. Raises ``PlacementUnavailable``."""
+        """Place ``count`` servers. If none fits, look for the smallest change that would help."""
         specs = [replace(spec, instance_uuid=str(uuid4())) for _ in range(count)]
-        placer = self._placer(context, spec, count)
-        with self._lock:
-            outcome = select_destinations(None, fleet, specs, self._choosing, memo=self._memo, placer=placer)
-        verdicts = outcome.verdicts.values()
-        hosts = Counter(
-            each.hosts[0] for groups in verdicts for each in groups if each.reason and each.reason.rule == "chosen"
-        )
+        outcome = self._select(fleet, specs, NO_LIMITS, self._allocator(context, specs))
+        verdicts = chain.from_iterable(outcome.verdicts.values())
+        hosts = Counter(each.hosts[0] for each in verdicts if each.reason and each.reason.rule == CHOSEN)
         if outcome.selections is not None:
-            return DryRun(hosts, list(self._unchecked(spec)))
-        *_, refused = refine(outcome, specs).verdicts.values()
-        groups = sorted(refused, key=self._nearness, reverse=True)
+            return DryRun(hosts, list(self._missing_filters(spec)))
+        groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._nearness, reverse=True)
         refusals = list(_refusals(groups, name_hosts))
         if hosts:
             cause, fix = f"only {hosts.total()} of {count} servers fit", f"request {counted(hosts.total(), 'server')}"
         elif not refusals:
             cause, fix = "no compute host is known", "start a compute service"
         else:
-            change = smallest_change(spec, _sample(fleet, groups), lambda *what_if: self._fits(context, *what_if))
+            change = smallest_change(spec, _sample(fleet, groups), partial(self._fits, context))
             cause = f"no host fits ({counted(len(fleet), 'host')} checked)"
             fix = f"{change} (then at least one server fits)" if change else refusals[0].fix
         return DryRun(hosts, [Finding("request.no-host", ERROR, f"flavor {spec.flavor.name}", cause, fix), *refusals])
 
-    def _fits(self, context: RequestContext, spec: RequestSpec, hosts: Sequence[HostState]) -> bool:
-        placer = self._placer(context, spec, 1)
-        place = placer(spec) if placer else lambda host: None
-        passing = (host for host in hosts if not any(each.check(host, spec) for each in self._choosing.filters))
-        return any(not isinstance(place(host), Reason) for host in passing)
+    def plan_drain(
+        self, context: RequestContext, fleet: Fleet, host: str, specs: Sequence[RequestSpec]
+    ) -> Iterator[tuple[str, str | None, str | None]]:
+        """Yield each server's UUID with a destination, or with the reason why there is none.
 
-    def _placer(self, context: RequestContext, spec: RequestSpec, count: int) -> Placer | None:
-        """Return a placer that writes nothing to Placement.
+        The largest go first, so that small ones do not fragment the only host that fits them.
+        """
+        allocator, limits = self._allocator(context, specs), HostLimits([host], LEAVING_OR_FAILED)
+        for spec in sorted(specs, key=_size, reverse=True):
+            outcome = self._select(fleet, [spec], limits, allocator)
+            if outcome.selections is None:
+                yield spec.instance_uuid, None, self._explain(outcome, [spec])[1]
+                continue
+            (chosen,) = outcome.selections
+            (state,) = fleet.states(fleet.named([chosen.host]))
+            fleet = fleet.changed([consumed(state, spec, self._options.packing, chosen.providers)])
+            yield spec.instance_uuid, chosen.host, None
+
+    def _select(
+        self, fleet: Fleet, specs: Sequence[RequestSpec], limits: HostLimits, allocator: AllocatorFactory | None
+    ) -> Outcome:
+        with self._lock:
+            return select_destinations(None, fleet, specs, self._options, limits, self._cache, allocator)
+
+    def _fits(self, context: RequestContext, spec: RequestSpec, hosts: Sequence[HostState]) -> bool:
+        allocator = self._allocator(context, [spec])
+        return (
+            select_destinations(None, Fleet(hosts), [spec], self._options, allocator=allocator).selections is not None
+        )
+
+    def _allocator(self, context: RequestContext, specs: Sequence[RequestSpec]) -> AllocatorFactory | None:
+        """Return allocators that write nothing to Placement.
 
         One server needs only queries. Several must see each other's allocations, so they use a copy of Placement.
         """
-        client, packing = self._placement, self._choosing.packing
-        if client is None or not spec.groups:
+        client, groups = self._placement, [group for spec in specs for group in spec.groups]
+        if client is None or not groups:
             return None
-        if count == 1:
-            return lambda one: Placing(client, context, one, packing, write=False).place
-        copy = PlacementSnapshot.of(client, ProviderTrees(client.summaries()), spec.groups)
-        return lambda one: Placing(copy, context, one, packing).place
+        several = len(specs) > 1
+        source = PlacementSnapshot.of(client, ProviderTrees(client.summaries()), groups) if several else client
+        return lambda spec: Allocator(source, context, spec, self._options.packing, write=several).allocate
 
     def _nearness(self, group: VerdictGroup) -> tuple[bool, int, int, int]:
         """Rank a refusal by how close its hosts came to passing."""
         reason = group.reason or Reason("", "")
-        return (
-            reason.rule != OTHER_DEVICES or bool(reason.after),
-            self._stages.index(group.filter or PLACEMENT),
-            reason.after or 0,
-            group.host_count,
-        )
+        has_devices = reason.rule != OTHER_DEVICES or bool(reason.after)
+        return has_devices, self._stages.index(group.filter or PLACEMENT), reason.after or 0, group.host_count
 
-    def _unchecked(self, spec: RequestSpec) -> Iterator[Finding]:
-        for needed, name in (
-            (spec.pci_requests, PciPassthroughFilter.name),
-            (spec.numa_topology, NUMATopologyFilter.name),
-        ):
-            if needed and name not in self._stages:
-                cause = f"{name} is not enabled, so the claim on the host can still fail"
-                yield Finding(
-                    "filter.missing", WARNING, "scheduler", cause, "add it to [filter_scheduler]enabled_filters"
-                )
+    def _missing_filters(self, spec: RequestSpec) -> Iterator[Finding]:
+        needed = {PciPassthroughFilter.name: spec.pci_requests, NUMATopologyFilter.name: spec.numa_topology}
+        for name in (name for name, request in needed.items() if request and name not in self._stages):
+            cause = f"{name} is not enabled, so the claim on the host can still fail"
+            yield Finding("filter.missing", WARNING, "scheduler", cause, "add it to [filter_scheduler]enabled_filters")
+
+
+def _size(spec: RequestSpec) -> tuple[int, int, int]:
+    return DeviceMatcher(spec).requested, spec.flavor.memory_mb, spec.flavor.vcpus
 
 
 def _by_rule(groups: Sequence[VerdictGroup]) -> list[list[VerdictGroup]]:
@@ -135,11 +162,11 @@ def _by_rule(groups: Sequence[VerdictGroup]) -> list[list[VerdictGroup]]:
 
 def _sample(fleet: Fleet, groups: Sequence[VerdictGroup]) -> list[HostState]:
     """Take hosts from each rule in turn, and within a rule from each reason in turn."""
-    names = _in_turn(_in_turn(group.hosts for group in kind) for kind in _by_rule(groups))
-    return [fleet[place] for place in sorted(fleet.named(list(islice(names, SAMPLED_HOSTS))))]
+    names = _interleaved(_interleaved(group.hosts for group in kind) for kind in _by_rule(groups))
+    return list(fleet.states(fleet.named(islice(names, SAMPLED_HOSTS))))
 
 
-def _in_turn(lists: Iterable[Iterable[str]]) -> Iterator[str]:
+def _interleaved(lists: Iterable[Iterable[str]]) -> Iterator[str]:
     return filter(None, chain.from_iterable(zip_longest(*lists)))
 
 

@@ -1,74 +1,241 @@
-"""Summarises why no valid host was found."""
+"""Explains why no valid host was found."""
 
 from __future__ import annotations
 
+import threading
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
 
+from jetbridge.db import pci_devices
+from jetbridge.db.engine import Database
+from jetbridge.findings import Finding, Severity
+from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceClass, HostState
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import VerdictGroup
-from jetbridge.reasons import OTHER_DEVICES, Reason, counted
+from jetbridge.pci.existing import Existing, in_all, with_devices
+from jetbridge.pci.explain import label
+from jetbridge.placement.groups import groups_of
+from jetbridge.placement.names import resource_class_name
+from jetbridge.reasons import OTHER_DEVICES, Reason, counted, some
+from jetbridge.scheduler.devices import amounts_of, device_groups
+from jetbridge.scheduler.filters.devices import TOO_FEW_DEVICES
+from jetbridge.scheduler.fleet import Fleet, differences
+from jetbridge.scheduler.select import CHOSEN, Outcome
 
-MOST_REASONS = 3
+MAX_REASONS = 3
 """The number of reasons shown per filter. The rest are only counted."""
 
-MOST_CHARACTERS = 1200
+MAX_CHARACTERS = 1200
 
-TOO_FEW = (OTHER_DEVICES, "pci.count", "placement.eligible")
+TOO_FEW = (OTHER_DEVICES, "pci.count", TOO_FEW_DEVICES, "placement.eligible")
 """The rules that refuse a host for having too few free devices of the requested kind."""
 
-OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
+_OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
+_KIND_NAMES = {VGPU: "vGPUs", ACCELERATOR: "Cyborg accelerators"}
+_FINDINGS = (
+    (("pci.numa", "numa"), "refused.numa", "relax the flavor's NUMA, CPU pinning or page size keys"),
+    ((OTHER_DEVICES,), "refused.devices", "if the host has such a device, free it or add a device_spec line for it"),
+    (
+        ("pci", "device"),
+        "refused.devices",
+        "request fewer devices, delete a server that has some, or add a device_spec line",
+    ),
+    (("cpu", "ram", "disk"), "refused.capacity", "use a smaller flavor, or delete a server"),
+    (("service",), "refused.service", "start or enable the compute service"),
+    (("placement",), "refused.placement", "compare the request with the host's resource providers"),
+    (("",), "refused.policy", "change the zone, server group, hints, flavor or image"),
+)
+"""Prefixes of rules, their finding's code, and the fix for a reason without a hint."""
 
-_Told = tuple[Reason, int]
-"""A reason and how many hosts one filter refused with the same rule and text."""
+
+class Explainer:
+    """Adds the fleet's device totals to refusals. It recounts only the hosts that changed. Thread-safe."""
+
+    def __init__(self, database: Database, hosts: Callable[[], Fleet]) -> None:
+        self._database = database
+        self._hosts = hosts
+        self._lock = threading.Lock()  # guards the fields below
+        self._fleet = Fleet(())
+        self._pci_by_node: dict[int, Sequence[Existing]] = {}
+        self._pci: Counter[Existing] = Counter()  # the number of hosts that have each entry
+        self._free: Counter[DeviceClass] = Counter()
+        self._total: Counter[DeviceClass] = Counter()
+
+    def explain(self, outcome: Outcome, specs: Sequence[RequestSpec]) -> tuple[Outcome, str]:
+        """Return the outcome with corrected verdicts, and the message of a refusal."""
+        if outcome.selections is not None:
+            return _without_wrong_hints(outcome, {label(one) for spec in specs for one in spec.pci_requests}), ""
+        spec = specs[len(outcome.verdicts) - 1]
+        with self._lock:
+            if spec.pci_requests or spec.groups:
+                self._recount()
+            existing = cache(lambda: [kind.times(hosts) for kind, hosts in self._pci.items()])
+            outcome = _with_missing_devices(_not_built(outcome), spec, self._fleet)
+            message = failure(outcome, specs, existing, dict(self._class_totals(spec)))
+            return _without_wrong_hints(outcome, with_devices(spec.pci_requests, existing, _classes(spec))), message
+
+    def _recount(self) -> None:
+        fleet, before = self._hosts(), self._fleet
+        if len(fleet) == len(before):
+            changes = list(differences(before.rows, fleet.rows))
+            removed, added = [old for _, old, _ in changes], [new for _, _, new in changes]
+        else:
+            removed, added = list(before), list(fleet)
+        with self._database.read() as conn:
+            found = pci_devices.existing(conn, [state.compute_node_id for state in added]) if added else {}
+        for state in removed:
+            self._count(state, self._pci_by_node.pop(state.compute_node_id), -1)
+        for state in added:
+            self._pci_by_node[state.compute_node_id] = kinds = [
+                replace(kind, resource_class=resource_class_name(kind.resource_class, kind.vendor_id, kind.product_id))
+                for kind in found.get(state.compute_node_id, ())
+            ]
+            self._count(state, kinds, 1)
+        self._pci, self._fleet = +self._pci, fleet
+
+    def _count(self, state: HostState, pci: Iterable[Existing], sign: int) -> None:
+        for kind in pci:
+            self._pci[kind] += sign
+        for each in state.inventories:
+            self._free[each.device_class] += sign * each.free
+            self._total[each.device_class] += sign * each.total
+
+    def _class_totals(self, spec: RequestSpec) -> Iterator[tuple[str, str]]:
+        for group in device_groups(spec):
+            for each in amounts_of(group):
+                if total := self._total[each]:
+                    yield each.name, f"{total} {each.name} in all, {self._free[each] or 'none'} of them free"
+
+
+def _not_built(outcome: Outcome) -> Outcome:
+    """Note in the earlier servers' verdicts that they are not built, because the last one found no host."""
+    note = f"; not built, since server {len(outcome.verdicts)} of the request found none"
+    return _reworded(
+        outcome, lambda reason: replace(reason, text=reason.text + note) if reason.rule == CHOSEN else reason
+    )
+
+
+def _without_wrong_hints(outcome: Outcome, aliases: Collection[str]) -> Outcome:
+    """Drop the hints about other devices for ``aliases``. They match existing devices, so they are correct."""
+    return _reworded(
+        outcome,
+        lambda reason: (
+            replace(reason, hint=None) if reason.rule == OTHER_DEVICES and reason.request in aliases else reason
+        ),
+    )
+
+
+def _reworded(outcome: Outcome, reword: Callable[[Reason], Reason]) -> Outcome:
+    verdicts = {
+        uuid: tuple(replace(group, reason=reword(group.reason)) if group.reason else group for group in groups)
+        for uuid, groups in outcome.verdicts.items()
+    }
+    return replace(outcome, verdicts=verdicts)
+
+
+def _with_missing_devices(outcome: Outcome, spec: RequestSpec, fleet: Fleet) -> Outcome:
+    """Tell hosts that lack an alias's device from those where it is in use. The PCI fit sees only free devices.
+
+    A group too large to list all its hosts is unchanged.
+    """
+    wanted: Mapping[str | None, set[str]] = {
+        request.alias_name: {f"{each['vendor_id']}:{each['product_id']}".lower() for each in request.spec}
+        for request in spec.pci_requests
+        if request.alias_name and all(each.get("vendor_id") and each.get("product_id") for each in request.spec)
+    }
+    groups = []
+    for group in outcome.last_verdicts:
+        reason = group.reason or Reason("", "")
+        ids, none_free = wanted.get(reason.request), reason.rule in (OTHER_DEVICES, "pci.count") and not reason.after
+        if not ids or not none_free or group.host_count > len(group.hosts):
+            groups.append(group)
+            continue
+        parts: dict[Reason, list[str]] = {}
+        for state in fleet.states(fleet.named(group.hosts)):
+            offered = {f"{pool.vendor_id}:{pool.product_id}" for pool in state.installed}
+            offered |= {_KIND_NAMES.get(each.kind, each.kind) for each in state.inventories if each.total}
+            text = f"the host offers no {reason.request} ({some(ids)}) for passthrough"
+            missing = replace(reason, rule=OTHER_DEVICES, text=f"{text}, only {some(offered)}" if offered else text)
+            parts.setdefault(reason if ids & offered else missing, []).append(state.host)
+        groups += [VerdictGroup(group.filter, each, len(hosts), tuple(hosts)) for each, hosts in parts.items()]
+    return replace(outcome, verdicts={**outcome.verdicts, spec.instance_uuid: tuple(groups)})
+
+
+def failure(
+    outcome: Outcome,
+    specs: Sequence[RequestSpec],
+    existing: Callable[[], Sequence[Existing]] = tuple,
+    class_totals: Mapping[str, str] | None = None,
+) -> str:
+    """Return the message of a refusal. ``existing`` lists the fleet's PCI devices; ``class_totals`` describes the others."""
+    number = len(outcome.verdicts)
+    spec = specs[number - 1]
+    which = f"For server {number} of {len(specs)} in the request: " if len(specs) > 1 else ""
+    if not outcome.last_verdicts and spec.force_host is not None:
+        return f"{which}The host {spec.force_host}, which the server was sent to, is not known."
+    notes = ""
+    if number > 1:
+        notes += f". {counted(number - 1, 'server')} before it in the request counted as built"
+        notes += ": a request is scheduled as a whole"
+    if outcome.pending:
+        notes += f". {counted(outcome.pending, 'server')} with pending builds counted"
+    totals = {**in_all(spec.pci_requests, existing, _classes(spec)), **(class_totals or {})}
+    return which + summary(outcome.last_verdicts, totals, with_pending=bool(notes)) + notes
+
+
+def _classes(spec: RequestSpec) -> dict[str, str]:
+    """Return the resource class requested from Placement for each PCI request ID."""
+    groups = ((request, group) for request in spec.pci_requests for group in groups_of(request, spec.groups))
+    return {request.request_id: name for request, group in groups for name in group.resources}
 
 
 def summary(
-    groups: Sequence[VerdictGroup], in_all: Mapping[str, str | None] | None = None, *, beside_others: bool = False
+    groups: Sequence[VerdictGroup], totals: Mapping[str, str | None] | None = None, *, with_pending: bool = False
 ) -> str:
-    """Describe how many hosts each filter refused and why, followed by hints.
+    """Describe how many hosts each filter refused and why, followed by the device totals and hints.
 
-    Filters are listed by the number of hosts refused. Refusals with the same rule and text are counted together and use
-    the first hint among them. Hints for hosts that have the requested devices come before hints for hosts that have
-    other devices, because a fault's message is truncated.
-
-    ``in_all`` describes, by alias, how many matching devices exist; None means that no host offers any. If some exist,
-    hints about devices with other IDs are dropped. ``beside_others`` means that ``groups`` counted devices for pending
-    servers, which ``in_all`` does not.
+    ``totals`` describes the matching devices by alias or class; None means that no host offers any. ``with_pending``
+    means that ``groups`` counted devices for pending servers, which ``totals`` does not.
     """
     if not groups:
         return "No compute host is known: start an agent and check its log."
-    fallen: Counter[str | None] = Counter()
+    refused: Counter[str | None] = Counter()
     for group in groups:
         if not group.passed:
-            fallen[group.filter] += group.host_count
+            refused[group.filter] += group.host_count
     parts: list[str] = []
     reasons: list[Reason] = []
-    for name, count in fallen.most_common():
-        told = _told(group for group in groups if group.filter == name)
-        verb = "refused " if not parts else ""
-        parts.append(f"{count} {verb}by {name} ({_reasons(told)})")
-        reasons += [reason for reason, _ in told[:MOST_REASONS]]
-    known = {alias: words for alias, words in (in_all or {}).items() if words is not None}
-    nearest = sorted(reasons, key=lambda reason: reason.rule == OTHER_DEVICES)
-    hints = list(dict.fromkeys(hint for reason in nearest if (hint := _hint(reason, known))))[:MOST_REASONS]
+    for name, count in refused.most_common():
+        counts = _count_reasons(group for group in groups if group.filter == name)
+        parts.append(f"{count} {'' if parts else 'refused '}by {name} ({_describe_reasons(counts)})")
+        reasons += [reason for reason, _ in counts[:MAX_REASONS]]
+    known = {alias: words for alias, words in (totals or {}).items() if words is not None}
     lacking = {reason.request for reason in reasons if reason.rule in TOO_FEW}
     only_devices = all(group.reason and group.reason.rule in TOO_FEW for group in groups)
-    most = _most(groups) if only_devices and not beside_others else {}
-    existing = "".join(f". {words}{most.get(alias, '')}" for alias, words in known.items() if alias in lacking)
-    if nowhere := [alias for alias in in_all or {} if alias in lacking - known.keys()]:
-        existing += f". No host offers a device of {' or '.join(nowhere)}: {OFFER}"
+    maxima = _per_host_maxima(groups) if only_devices and not with_pending else {}
+    sentences = [f"{counted(sum(group.host_count for group in groups), 'host')} considered: {', '.join(parts)}"]
+    sentences += [words + maxima.get(alias, "") for alias, words in known.items() if alias in lacking]
+    if nowhere := [alias for alias in totals or {} if alias in lacking - known.keys()]:
+        sentences.append(f"No host offers a device of {' or '.join(nowhere)}: {_OFFER}")
     if len(lacking & known.keys()) > 1 and only_devices:
-        existing += f". No host has enough of {' and '.join(alias for alias in known if alias in lacking)} at once"
-    advice = f". {'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}" if hints else ""
-    considered = sum(group.host_count for group in groups)
-    return _cut(f"{counted(considered, 'host')} considered: {', '.join(parts)}{existing}{advice}")
+        sentences.append(f"No host has enough of {' and '.join(alias for alias in known if alias in lacking)} at once")
+    if hints := _hints(reasons, known):
+        sentences.append(f"{'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}")
+    text = ". ".join(sentences)
+    return text if len(text) <= MAX_CHARACTERS else text[: MAX_CHARACTERS - 1].rstrip() + "…"
 
 
-def _most(groups: Iterable[VerdictGroup]) -> dict[str, str]:
-    """Describe, by alias, the most free devices on any one host, if several hosts have some.
+def _hints(reasons: Sequence[Reason], existing: Collection[str]) -> list[str]:
+    """Return the first few hints. Those about other devices come last, and only if the requested ones do not exist."""
+    hints = [reason.hint for reason in reasons if reason.rule != OTHER_DEVICES]
+    hints += [reason.hint for reason in reasons if reason.rule == OTHER_DEVICES and reason.request not in existing]
+    return list(dict.fromkeys(filter(None, hints)))[:MAX_REASONS]
 
-    This explains a refusal when the fleet as a whole has enough.
-    """
+
+def _per_host_maxima(groups: Iterable[VerdictGroup]) -> dict[str, str]:
+    """Describe the most free devices on any one host. This explains a refusal when the whole fleet has enough."""
     free: dict[str, list[int]] = {}
     for group in groups:
         if group.reason and group.reason.request and group.reason.after:
@@ -76,28 +243,25 @@ def _most(groups: Iterable[VerdictGroup]) -> dict[str, str]:
     return {alias: f", at most {max(hosts)} on one host" for alias, hosts in free.items() if len(hosts) > 1}
 
 
-def _hint(reason: Reason, in_all: Mapping[str, str]) -> str | None:
-    return None if reason.rule == OTHER_DEVICES and reason.request in in_all else reason.hint
-
-
-def _told(groups: Iterable[VerdictGroup]) -> list[_Told]:
-    """Order reasons by frequency. Hosts without a matching device come last, because a fault is truncated."""
-    found: dict[tuple[str, str], _Told] = {}
+def _count_reasons(groups: Iterable[VerdictGroup]) -> list[tuple[Reason, int]]:
+    """Count the hosts by rule and text, most frequent first. Hosts without a matching device come last."""
+    found: dict[tuple[str, str], tuple[Reason, int]] = {}
     for group in groups:
         if group.reason is not None:
             key = group.reason.rule, group.reason.text
             reason, hosts = found.get(key, (group.reason, 0))
             found[key] = reason if reason.hint else group.reason, hosts + group.host_count
-    return sorted(found.values(), key=lambda told: (told[0].rule == OTHER_DEVICES and not told[0].after, -told[1]))
+    return sorted(found.values(), key=lambda pair: (pair[0].rule == OTHER_DEVICES and not pair[0].after, -pair[1]))
 
 
-def _reasons(told: Sequence[_Told]) -> str:
-    if len(told) == 1:
-        return told[0][0].text
-    texts = [f"{counted(hosts, 'host')}: {reason.text}" for reason, hosts in told[:MOST_REASONS]]
-    rest = sum(hosts for _, hosts in told[MOST_REASONS:])
+def _describe_reasons(counts: Sequence[tuple[Reason, int]]) -> str:
+    if len(counts) == 1:
+        return counts[0][0].text
+    texts = [f"{counted(hosts, 'host')}: {reason.text}" for reason, hosts in counts[:MAX_REASONS]]
+    rest = sum(hosts for _, hosts in counts[MAX_REASONS:])
     return "; ".join([*texts, f"{counted(rest, 'host')} for other reasons"] if rest else texts)
 
 
-def _cut(text: str) -> str:
-    return text if len(text) <= MOST_CHARACTERS else text[: MOST_CHARACTERS - 1].rstrip() + "…"
+def refusal_finding(filter_name: str | None, reason: Reason, severity: Severity, hosts: str) -> Finding:
+    code, fix = next((code, fix) for prefixes, code, fix in _FINDINGS if reason.rule.startswith(prefixes))
+    return Finding(code, severity, hosts, f"{filter_name}: {reason.text}", reason.hint or fix)

@@ -1,44 +1,70 @@
-"""An immutable, ordered collection of host states. Updated copies share the unchanged hosts."""
+"""An immutable list of host states, and sets of its hosts.
+
+A set of hosts is a bit mask: bit N stands for the host at position N. Intersecting two masks of 10,000 hosts takes
+about a microsecond, so a request can combine cached sets freely.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
+from functools import reduce
 from itertools import chain
-from typing import NamedTuple
+from operator import or_
+from typing import TypeVar
 
-from jetbridge.model.host_state import Fingerprint, HostState
-from jetbridge.scheduler.places import mask_of
+from jetbridge.model.host_state import HostState
+
+T = TypeVar("T")
 
 ROW = 16
 """The number of hosts per row. Changing one host copies its row."""
 
-Looks = Sequence[Sequence[Fingerprint]]
-"""The hosts' fingerprints, in rows of ``ROW``. A row keeps its identity while its fingerprints are unchanged."""
+
+def mask_of(positions: Collection[int]) -> int:
+    data = bytearray(max(positions, default=0) // 8 + 1)
+    for position in positions:
+        data[position >> 3] |= 1 << (position & 7)
+    return int.from_bytes(data, "little")
 
 
-class Moved(NamedTuple):
-    """A host whose fingerprint has changed."""
+def positions_of(mask: int) -> Iterator[int]:
+    """Yield the positions in a mask, in ascending order."""
+    digits = bin(mask)
+    index = len(digits)
+    while (index := digits.rfind("1", 0, index)) >= 0:
+        yield len(digits) - 1 - index
 
-    place: int
-    before: Fingerprint
-    now: Fingerprint
+
+def union(masks: Iterable[int]) -> int:
+    return reduce(or_, masks, 0)
 
 
 class Fleet:
-    """Host states in a fixed order. A host's position in that order is its ``place``.
+    """Host states in a fixed order.
 
-    Updating a host creates a new fleet that shares all other rows. Changed hosts are found by comparing rows.
+    ``rows`` has the states, and ``fingerprints`` their fingerprints, in rows of ``ROW``. ``changed`` returns a new fleet
+    that shares all untouched rows, so that ``differences`` can skip them.
     """
 
     def __init__(self, states: Iterable[HostState]) -> None:
         states = list(states)
-        self._rows = [states[at : at + ROW] for at in range(0, len(states), ROW)]
-        self.looks: Looks = [[state.fingerprint for state in row] for row in self._rows]
-        self._names = _Names(states)
-        self.profiles = _profiles(states)
+        self._size = len(states)
+        self.rows = [states[at : at + ROW] for at in range(0, len(states), ROW)]
+        self.fingerprints = [[state.fingerprint for state in row] for row in self.rows]
+        self._by_id = {state.compute_node_id: position for position, state in enumerate(states)}
+        self._by_name: dict[str, list[int]] = {}
+        for position, state in enumerate(states):
+            self._by_name.setdefault(state.host, []).append(position)
+        self._pending = {position: state for position, state in enumerate(states) if state.pending}
+        self._index_profiles()
+
+    def _index_profiles(self) -> None:
+        groups: dict[Hashable, list[int]] = {}
+        for position, state in enumerate(self):
+            groups.setdefault(state.profile, []).append(position)
+        self.profiles: Sequence[int] = [mask_of(group) for group in groups.values()]
         """One mask per distinct ``HostState.profile``. Derived fleets share this object until a profile changes."""
-        self._pending = {place: state for place, state in enumerate(states) if state.pending}
+        self.device_classes = frozenset(each for group in groups.values() for each in self[group[0]].device_classes)
 
     @property
     def all(self) -> int:
@@ -51,74 +77,52 @@ class Fleet:
         return {server: state.host for state in self._pending.values() for server in state.pending}
 
     def __len__(self) -> int:
-        return len(self._names.who)
+        return self._size
 
     def __iter__(self) -> Iterator[HostState]:
-        return chain.from_iterable(self._rows)
+        return chain.from_iterable(self.rows)
 
-    def __getitem__(self, place: int) -> HostState:
-        return self._rows[place // ROW][place % ROW]
+    def __getitem__(self, position: int) -> HostState:
+        return self.rows[position // ROW][position % ROW]
 
-    def changed(self, states: Mapping[int, HostState]) -> Fleet:
-        """Return a fleet with the hosts at these positions replaced, or this fleet if ``states`` is empty."""
-        if not states:
+    def get(self, compute_node_id: int) -> HostState | None:
+        position = self._by_id.get(compute_node_id)
+        return None if position is None else self[position]
+
+    def named(self, hosts: Iterable[str]) -> int:
+        """Return the mask of the named hosts. Unknown names are ignored."""
+        return mask_of([position for host in hosts for position in self._by_name.get(host, ())])
+
+    def states(self, mask: int) -> Iterator[HostState]:
+        return map(self.__getitem__, positions_of(mask))
+
+    def changed(self, states: Iterable[HostState]) -> Fleet:
+        """Return a fleet with these hosts replaced, or this fleet if none of them differs."""
+        at = {self._by_id[state.compute_node_id]: state for state in states}
+        new = {position: state for position, state in at.items() if state is not self[position]}
+        if not new:
             return self
-        rows, looks = self._rows.copy(), list(self.looks)
-        same_profiles = True
-        for place, state in states.items():
-            before = self[place]
-            if before.compute_node_id != state.compute_node_id or before.host != state.host:
-                raise ValueError(f"{state.host} is not the host at place {place}, which is {before.host}")
-            same_profiles &= state.profile == before.profile
-            row, at = divmod(place, ROW)
-            rows[row] = [*rows[row][:at], state, *rows[row][at + 1 :]]
-            if state.fingerprint != before.fingerprint:
-                looks[row] = [*looks[row][:at], state.fingerprint, *looks[row][at + 1 :]]
         other = Fleet.__new__(Fleet)
-        other._rows, other.looks, other._names = rows, looks, self._names
-        other.profiles = self.profiles if same_profiles else _profiles(other)
-        other._pending = {place: state for place, state in {**self._pending, **states}.items() if state.pending}
+        vars(other).update(vars(self), rows=self.rows.copy(), fingerprints=self.fingerprints.copy())
+        for position, state in new.items():
+            _replace(other.rows, position, state)
+            if state.fingerprint != self[position].fingerprint:
+                _replace(other.fingerprints, position, state.fingerprint)
+        other._pending = {position: state for position, state in {**self._pending, **new}.items() if state.pending}
+        if any(state.profile != self[position].profile for position, state in new.items()):
+            other._index_profiles()
         return other
 
-    def moved(self, since: Looks) -> Iterator[Moved]:
-        """Yield the hosts whose fingerprint differs from ``since``, the fingerprints of a fleet of the same size.
 
-        Fingerprints are compared by identity, so some unchanged hosts may be included.
-        """
-        for row, (before, now) in enumerate(zip(since, self.looks, strict=True)):
-            if before is not now:
-                for at, (old, new) in enumerate(zip(before, now, strict=True)):
-                    if old is not new:
-                        yield Moved(row * ROW + at, old, new)
-
-    def place_of(self, compute_node_id: int) -> int | None:
-        return self._names.by_id.get(compute_node_id)
-
-    def named(self, hosts: Iterable[str]) -> frozenset[int]:
-        """Return the positions of the named hosts. Unknown names are ignored."""
-        return frozenset(chain.from_iterable(self._names.by_host.get(host, ()) for host in hosts))
+def _replace(rows: list[list[T]], position: int, value: T) -> None:
+    row, column = divmod(position, ROW)
+    rows[row] = [*rows[row][:column], value, *rows[row][column + 1 :]]
 
 
-def _profiles(states: Iterable[HostState]) -> Sequence[int]:
-    places: dict[Hashable, list[int]] = {}
-    for place, state in enumerate(states):
-        places.setdefault(state.profile, []).append(place)
-    return [mask_of(group) for group in places.values()]
-
-
-class _Names:
-    """Indexes hosts by ID and name. Few requests need the indexes, so they are built lazily."""
-
-    def __init__(self, states: Sequence[HostState]) -> None:
-        self.who = [(state.compute_node_id, state.host) for state in states]
-
-    @cached_property
-    def by_id(self) -> Mapping[int, int]:
-        return {node: place for place, (node, _) in enumerate(self.who)}
-
-    @cached_property
-    def by_host(self) -> Mapping[str, Sequence[int]]:
-        found: dict[str, list[int]] = {}
-        for place, (_, host) in enumerate(self.who):
-            found.setdefault(host, []).append(place)
-        return found
+def differences(before: Sequence[Sequence[T]], after: Sequence[Sequence[T]]) -> Iterator[tuple[int, T, T]]:
+    """Compare the rows of two equally large fleets by identity. Yield each position with its old and new value."""
+    for row, (old_row, new_row) in enumerate(zip(before, after, strict=True)):
+        if old_row is not new_row:
+            for column, (old, new) in enumerate(zip(old_row, new_row, strict=True)):
+                if old is not new:
+                    yield row * ROW + column, old, new

@@ -1,4 +1,4 @@
-"""Selects the destination of a move.
+"""The differences between a move and a boot.
 
 The allocation goes to the new claim, so the server's own stays untouched. A resize prefers the server's host, where it can
 reuse the server's resources: going from one GPU to four needs three free ones.
@@ -6,76 +6,74 @@ reuse the server's resources: going from one GPU to four needs three free ones.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
-from jetbridge.db import compute_nodes
+from jetbridge.db import claims, compute_nodes, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.host_states import holdings_without, host_state
-from jetbridge.model.claim import Claim
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.workflow import Allocation, surplus
+from jetbridge.pci.keep import Owned
 from jetbridge.pci.pool import pools_of
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, Resources
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.select import TRIED, Outcome
+
+LEAVING_OR_FAILED = Reason("host.tried", "the server is leaving it, or the move already failed there")
 
 
-@dataclass(frozen=True)
-class ClaimClient(PlacementClient):
-    """A Placement client for a new claim: ``held`` counts as free, and only the surplus over it is allocated."""
+class Move(NamedTuple):
+    """The UUID of the new claim, and the allocation and PCI devices that the server has now."""
 
-    claim: str = ""
-    held: Allocation = field(default_factory=dict)
-    chosen: dict[str, Resources] = field(default_factory=dict)
-    """Receives the claim's full allocation."""
+    claim: str
+    held: Allocation
+    owned: Owned
+
+
+@dataclass(frozen=True, kw_only=True)
+class MoveClient(PlacementClient):
+    """A Placement client for a move: the server's allocation counts as free, and only the surplus over it is allocated."""
+
+    move: Move
 
     def allocations(self, consumer: str) -> ConsumerAllocations:
-        return super().allocations(self.claim)
+        return super().allocations(self.move.claim)
 
     def delete_allocations(self, consumer: str) -> None:
-        super().delete_allocations(self.claim)
+        super().delete_allocations(self.move.claim)
 
     def replace_allocations(self, consumer: str, by_provider: Allocation, project: str, user: str) -> None:
-        if extra := surplus(by_provider, self.held):
-            super().replace_allocations(self.claim, extra, project, user)
-        self.chosen.update(by_provider)
+        if extra := surplus(by_provider, self.move.held):
+            super().replace_allocations(self.move.claim, extra, project, user)
 
     def usages(self, uuid: str) -> Resources:
-        return {name: used - self.held.get(uuid, {}).get(name, 0) for name, used in super().usages(uuid).items()}
+        held = self.move.held.get(uuid, {})
+        return {name: used - held.get(name, 0) for name, used in super().usages(uuid).items()}
 
     def eligible_providers(self, group: RequestGroup, root_uuid: str | None) -> tuple[ProviderRecord, ...]:
         """List the server's own providers first."""
         found: list[ProviderRecord] = []
-        for uuid, amounts in self.held.items():
+        for uuid, amounts in self.move.held.items():
             if amounts.keys() & group.resources.keys():
-                rest = replace(group, resources=surplus({uuid: group.resources}, self.held).get(uuid, {}))
+                rest = replace(group, resources=surplus({uuid: group.resources}, self.move.held).get(uuid, {}))
                 found += [each for each in super().eligible_providers(rest, root_uuid) if each.uuid == uuid]
         found += super().eligible_providers(group, root_uuid)
         return tuple({each.uuid: each for each in found}.values())
 
 
-def without_claim(conn: Connection, fleet: Fleet, claim: Claim) -> Fleet:
-    """Return the fleet as if the claim were released."""
-    place = fleet.place_of(claim.compute_node_id)
-    if place is None:
+def without_own_claim(conn: Connection, fleet: Fleet, server_uuid: str, move: Move) -> Fleet:
+    """Return the fleet as if the server's current claim were released."""
+    claim = claims.current(conn, servers.get(conn, server_uuid))
+    state = fleet.get(claim.compute_node_id) if claim else None
+    if state is None:
         return fleet
-    usage, guests, devices = holdings_without(conn, claim.compute_node_id, claim)
-    state = fleet[place]
-    agent = (state.enabled, state.alive, state.disabled_reason)
-    node = compute_nodes.get(conn, claim.compute_node_id)
-    freed = host_state(node, usage, guests, state.networks, pools_of(devices), agent, state.aggregates)
-    return fleet.changed(
-        {place: replace(freed, io_ops=state.io_ops, installed=state.installed, inventories=state.inventories)}
+    usage, guests, devices = holdings_without(conn, state.compute_node_id, claim)
+    inventories = tuple(
+        each._replace(free=each.free + move.held.get(each.provider or "", {}).get(each.resource_class, 0))
+        for each in state.inventories
     )
-
-
-def reworded(outcome: Outcome) -> Outcome:
-    """Say why a move, unlike a build, excludes hosts."""
-    excluded = Reason("host.tried", "the server is leaving it, or the move already failed there")
-    verdicts = {
-        uuid: tuple(replace(group, reason=excluded) if group.filter == TRIED else group for group in groups)
-        for uuid, groups in outcome.verdicts.items()
-    }
-    return replace(outcome, verdicts=verdicts)
+    node, agent = compute_nodes.get(conn, state.compute_node_id), (state.enabled, state.alive, state.disabled_reason)
+    freed = host_state(node, usage, guests, state.networks, pools_of(devices), agent, state.aggregates)
+    return fleet.changed([replace(freed, io_ops=state.io_ops, installed=state.installed, inventories=inventories)])

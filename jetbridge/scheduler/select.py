@@ -1,4 +1,4 @@
-"""Selects a host for each server of a request, counting the servers already placed."""
+"""The one scheduling path: filter, rank, allocate. Boots, moves, dry runs, drain plans and capacity all use it."""
 
 from __future__ import annotations
 
@@ -7,372 +7,274 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import Any, Protocol
+from random import Random
+from typing import NamedTuple
 
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import MAX_HOSTS_NAMED, Selection, VerdictGroup
-from jetbridge.pci.existing import Existing, in_all, with_devices
-from jetbridge.pci.explain import label
 from jetbridge.pci.fit import explained
-from jetbridge.placement.groups import groups_of
-from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, Reason, counted
+from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, Reason
+from jetbridge.scheduler.cache import FilterCache, FilterPass, FilterResult, Results, restricted
 from jetbridge.scheduler.consume import consumed, fitted_on
-from jetbridge.scheduler.explain import summary
 from jetbridge.scheduler.filters.base import HostFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Answer, Memo, Question
-from jetbridge.scheduler.places import Places, mask_of, union
-from jetbridge.scheduler.weighers import Score, WeigherOptions, Weight, advantage, group_preference, scores
+from jetbridge.scheduler.fleet import Fleet, union
+from jetbridge.scheduler.weighers import Score, WeigherOptions, advantage, group_preference, scores
 
 logger = logging.getLogger(__name__)
 
-_NOWHERE: tuple[Score, int] = (Score(), -1)
-
-TRIED = "RetryFilter"
-"""The filter name shown for hosts on which this server has already failed."""
+EXCLUDED = "RetryFilter"
+"""The filter name shown for excluded hosts."""
 
 PLACEMENT = "Placement"
 """The filter name shown for hosts whose providers cannot serve the server."""
 
-Place = Callable[[HostState], Selection | Reason]
-"""Allocates on a host that passed the filters, or returns the reason for a refusal."""
+CHOSEN = "chosen"
+"""The rule in the verdict of the selected host."""
 
-Placer = Callable[[RequestSpec], Place]
+Allocate = Callable[[HostState], Selection | Reason]
+"""Allocates one server on a host that passed the filters, or returns the reason for a refusal."""
 
-Known = Callable[[HostState], HostState]
-"""Returns the host state to allocate on, without the pending-device guesses that Placement can replace with facts."""
-
-_Decision = tuple[str | None, Reason | None]
-_TRIED = Answer(
-    TRIED, Reason("host.tried", "the build already failed there", hint="`jetbridge journey SERVER` tells why"), None
-)
-
-
-class Random(Protocol):
-    """The part of ``random.Random`` that host selection uses."""
-
-    def randrange(self, stop: int, /) -> int: ...
-
-    def shuffle(self, values: list[Any], /) -> None: ...
+AllocatorFactory = Callable[[RequestSpec], Allocate]
 
 
 @dataclass(frozen=True)
-class Choosing:
-    """The filters and options of host selection. ``alternates`` is the number of extra hosts to return per server."""
+class SelectionOptions:
+    """The filters and the options of host selection. ``packing`` is the claim's NUMA node order."""
 
     filters: tuple[HostFilter, ...]
     random: Random
-    alternates: int = 2
     weighing: WeigherOptions = field(default_factory=WeigherOptions)
     host_subset_size: int = 1
     shuffle_best: bool = False
     packing: bool = False
+
+    def new_cache(self) -> FilterCache:
+        return FilterCache(self.filters, packing=self.packing)
+
+
+class HostLimits(NamedTuple):
+    """The hosts that a request must avoid and why, and the host on which a resized server stays if it fits."""
+
+    excluded: Collection[str] = ()
+    reason: Reason = Reason("host.tried", "the build already failed there", hint="`jetbridge journey SERVER` tells why")
+    own_host: str | None = None
+
+
+NO_LIMITS = HostLimits()
 
 
 @dataclass(frozen=True)
 class Outcome:
     """The result of scheduling one request.
 
-    - ``selections`` has each server's host and alternates, or is None if any server found no host.
+    - ``selections`` has each server's host, or is None if any server found none.
     - ``verdicts`` has the filter results of each server tried. After a failure, the last one found no host.
-    - ``beside`` is the number of pending servers, if the request would have fitted without them.
+    - ``pending`` is the number of pending servers, if the request would have fitted without them.
     """
 
-    selections: tuple[tuple[Selection, ...], ...] | None
+    selections: tuple[Selection, ...] | None
     verdicts: Mapping[str, tuple[VerdictGroup, ...]]
-    beside: int = 0
+    pending: int = 0
+
+    @property
+    def last_verdicts(self) -> tuple[VerdictGroup, ...]:
+        return list(self.verdicts.values())[-1]
 
 
-@dataclass(frozen=True)
-class Judged:
-    """The hosts checked for one server, grouped by result in order of first appearance."""
+class Rank(NamedTuple):
+    """The sort key of a host that passed the filters. Higher is better."""
 
-    fleet: Fleet
-    answers: Mapping[Answer, Places]
+    own_host: bool
+    has_traits: bool
+    score: Score
 
 
 def select_destinations(
     context: RequestContext | None,
     fleet: Fleet,
     specs: Sequence[RequestSpec],
-    choosing: Choosing,
-    exclude_hosts: Collection[str] = (),
-    memo: Memo | None = None,
-    placer: Placer | None = None,
-    known: Known = lambda state: state,
+    options: SelectionOptions,
+    limits: HostLimits = NO_LIMITS,
+    cache: FilterCache | None = None,
+    allocator: AllocatorFactory | None = None,
 ) -> Outcome:
-    """Select hosts for all servers, or for none.
+    """Select hosts for all servers, or for none. Each server counts the ones before it.
 
-    The only argument that is modified is the cache, which must be for the same filters. ``placer`` makes the final
-    check on the best hosts; its allocations remain even if a later server finds no host. Without ``context``, nothing
-    is logged.
+    ``cache`` must be for the same filters. Without ``allocator``, the best host is taken. Its allocations remain even if
+    a later server finds no host. Without ``context``, nothing is logged.
     """
-    memo = Memo(choosing.filters, packing=choosing.packing) if memo is None else memo
-    selections: list[tuple[Selection, ...]] = []
+    cache = options.new_cache() if cache is None else cache
+    selections: list[Selection] = []
     verdicts: dict[str, tuple[VerdictGroup, ...]] = {}
-    for number, spec in enumerate(specs, start=1):
-        if spec.constraints.hosts:
-            spec = replace(spec, constraints=spec.constraints.with_pending(fleet.pending))
-        judged = filter_hosts(context, fleet, spec, memo.question(spec), exclude_hosts)
-        ordered = in_order(judged, spec, choosing)
-        place = _selection if placer is None else placer(spec)
+    for spec in specs:
+        spec = with_fleet_facts(spec, fleet)
+        results = filter_hosts(fleet, cache.get(spec), limits)
+        ranking = rank_hosts(fleet, results, spec, options, limits.own_host)
         refused: dict[str, Reason] = {}
-        chosen: Selection | None = None
-        score, best = _NOWHERE
-        for one in ordered:
-            score, best = one
-            seen = known(fleet[best])
-            answer = place(seen)
-            if isinstance(answer, Selection):
-                chosen = answer
-                break
-            refused[fleet[best].host] = answer
+        chosen = _first_allocated(ranking, _accept if allocator is None else allocator(spec), refused)
         if context is not None:
-            _log_refused(context, spec, refused)
-        verdicts[spec.instance_uuid] = with_refusals(grouped(judged), refused)
+            _log(context, spec, options.filters, results, refused)
+        groups = verdicts[spec.instance_uuid] = group_hosts(fleet, results, refused)
         if chosen is None:
-            return Outcome(None, _in_vain(verdicts, number))
-        others = list(islice(ordered, max(choosing.alternates, 1)))
-        verdicts[spec.instance_uuid] = _with_choice(
-            verdicts[spec.instance_uuid],
-            seen,
-            _why(_choice(seen, chosen, spec, choosing.packing), score, others),
-            NOT_CHECKED_IN_PLACEMENT if spec.groups else None,
-        )
-        selections.append((chosen, *(_selection(fleet[other]) for _, other in others[: choosing.alternates])))
-        if number < len(specs):
-            fleet = fleet.changed({best: consumed(fleet[best], spec, choosing.packing, chosen.providers)})
+            return Outcome(None, verdicts)
+        rank, state, selection = chosen
+        why = _why_chosen(state, selection, spec, options.packing, rank, next(ranking, None))
+        verdicts[spec.instance_uuid] = _with_choice(groups, state.host, why, spec)
+        selections.append(selection)
+        if len(selections) < len(specs):
+            fleet = fleet.changed([consumed(state, spec, options.packing, selection.providers)])
     return Outcome(tuple(selections), verdicts)
 
 
-def _in_vain(verdicts: Mapping[str, tuple[VerdictGroup, ...]], number: int) -> dict[str, tuple[VerdictGroup, ...]]:
-    """Note in the earlier servers' results that they are not built, because server ``number`` found no host."""
-    told = {}
-    *before, last = verdicts
-    for uuid in before:
-        told[uuid] = tuple(
-            replace(
-                group,
-                reason=replace(
-                    group.reason,
-                    text=f"{group.reason.text}; not built, since server {number} of the request found none",
-                ),
-            )
-            if group.passed and group.reason is not None and group.reason != NOT_CHECKED_IN_PLACEMENT
-            else group
-            for group in verdicts[uuid]
-        )
-    return told | {last: verdicts[last]}
+def with_fleet_facts(spec: RequestSpec, fleet: Fleet) -> RequestSpec:
+    """Complete the request's constraints with the pending servers and the device classes of the fleet."""
+    constraints = spec.constraints.with_pending(fleet.pending) if spec.constraints.hosts else spec.constraints
+    if spec.groups:
+        constraints = replace(constraints, device_classes=fleet.device_classes)
+    return spec if constraints is spec.constraints else replace(spec, constraints=constraints)
 
 
-def failure(outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[], Sequence[Existing]] = tuple) -> str:
-    """Return the message that explains why no host was found. ``existing`` lists the devices of all hosts."""
-    number, uuid = len(outcome.verdicts), list(outcome.verdicts)[-1]
-    spec = next(spec for spec in specs if spec.instance_uuid == uuid)
-    which = f"For server {number} of {len(specs)} in the request: " if len(specs) > 1 else ""
-    if not outcome.verdicts[uuid] and spec.force_host is not None:
-        return f"{which}The host {spec.force_host}, which the server was sent to, is not known."
-    expected = f". {counted(outcome.beside, 'server')} with pending builds counted" if outcome.beside else ""
-    if number > 1:
-        others = counted(number - 1, "server")
-        expected = f". {others} before it in the request counted as built: a request is scheduled as a whole{expected}"
-    there = in_all(spec.pci_requests, existing, _classes(spec))
-    return which + summary(outcome.verdicts[uuid], there, beside_others=bool(expected)) + expected
+def filter_hosts(fleet: Fleet, filters: FilterPass, limits: HostLimits = NO_LIMITS) -> Results:
+    """Run the filters on every host, or only on the forced host. The results are in the order of their first hosts."""
+    forced = filters.spec.force_host
+    hosts = fleet.all if forced is None else fleet.named([forced])
+    results = filters.run(fleet) if forced is None else filters.run_on(fleet, hosts)
+    if excluded := hosts & fleet.named(limits.excluded):
+        results = restricted(results, hosts ^ excluded) | {FilterResult(EXCLUDED, limits.reason): excluded}
+    return dict(sorted(results.items(), key=lambda item: item[1] & -item[1]))  # the lowest bit of each mask
 
 
-def _classes(spec: RequestSpec) -> dict[str, str]:
-    """Return the resource class requested from Placement for each PCI request ID."""
-    return {
-        request.request_id: name
-        for request in spec.pci_requests
-        for group in groups_of(request, spec.groups)
-        for name in group.resources
-    }
+def rank_hosts(
+    fleet: Fleet, results: Results, spec: RequestSpec, options: SelectionOptions, own_host: str | None = None
+) -> Iterator[tuple[Rank, HostState]]:
+    """Yield the hosts that passed, best first. Equal hosts keep their order unless shuffled."""
+    masks = _masks_by_rank(fleet, results, spec, options.weighing, fleet.named([own_host] if own_host else ()))
+    ranking = ((rank, state) for rank in sorted(masks, reverse=True) for state in fleet.states(masks[rank]))
+    best: list[tuple[Rank, HostState]] = []
+    if options.shuffle_best and masks:
+        best += islice(ranking, masks[max(masks)].bit_count())
+        options.random.shuffle(best)
+    best += islice(ranking, max(options.host_subset_size - len(best), 0))
+    subset = min(options.host_subset_size, len(best))
+    if subset > 1 and not best[0][0].own_host:
+        best.insert(0, best.pop(options.random.randrange(subset)))
+    yield from best
+    yield from ranking
 
 
-def with_true_hints(
-    outcome: Outcome, specs: Sequence[RequestSpec], existing: Callable[[], Sequence[Existing]]
-) -> Outcome:
-    """Drop the hints about other devices for aliases that do match existing devices.
-
-    Such an alias is correct; its devices are just in use. ``existing`` is as in ``failure``, and is called only if no
-    host was found.
-    """
-    if outcome.selections is None:
-        right = {spec.instance_uuid: with_devices(spec.pci_requests, existing, _classes(spec)) for spec in specs}
-    else:
-        right = {spec.instance_uuid: frozenset(map(label, spec.pci_requests)) for spec in specs}
-    verdicts = {
-        uuid: tuple(_without_others(group, right[uuid]) for group in groups)
-        for uuid, groups in outcome.verdicts.items()
-    }
-    return replace(outcome, verdicts=verdicts)
-
-
-def _without_others(group: VerdictGroup, aliases: Collection[str]) -> VerdictGroup:
-    reason = group.reason
-    if reason is None or reason.rule != OTHER_DEVICES or reason.request not in aliases:
-        return group
-    return replace(group, reason=replace(reason, hint=None))
-
-
-def filter_hosts(
-    context: RequestContext | None,
-    fleet: Fleet,
-    spec: RequestSpec,
-    question: Question,
-    exclude_hosts: Collection[str] = (),
-) -> Judged:
-    """Run the filters on every host, or only on the forced host if there is one."""
-    tried = mask_of(fleet.named(exclude_hosts))
-    if spec.force_host is None:
-        answers = question.answers(fleet)
-    else:
-        answers = question.one_by_one(fleet, sorted(fleet.named([spec.force_host])))
-        tried &= union(places.mask for places in answers.values())
-    if tried:
-        answers = _without(answers, tried) | {_TRIED: Places(tried)}
-    judged = Judged(fleet, dict(sorted(answers.items(), key=lambda answered: answered[1].first)))
-    if context is not None:
-        refusing = {answer.filter for answer in answers}
-        names = [one.name for one in question.filters if one.name in refusing or not isinstance(one, SubsetFilter)]
-        _log(context, spec, [TRIED, *names] if exclude_hosts else names, judged)
-    return judged
+def _masks_by_rank(
+    fleet: Fleet, results: Results, spec: RequestSpec, weighing: WeigherOptions, own_host: int
+) -> dict[Rank, int]:
+    weighed = [(each.weight, each.has_traits, mask) for each, mask in results.items() if each.weight is not None]
+    group, members = spec.constraints.group, spec.constraints.members_by_host
+    if group is not None:
+        by_count = {
+            count: fleet.named(host for host in members if members[host] == count) for count in set(members.values())
+        }
+        by_count[0] = fleet.all ^ union(by_count.values())
+        weighed = [
+            (weight._replace(preference=group_preference(group.policy, count, weight, first=not members)), traits, both)
+            for weight, traits, mask in weighed
+            for count, hosts in by_count.items()
+            if (both := mask & hosts)
+        ]
+    masks: dict[Rank, int] = {}
+    for score, (_, traits, mask) in zip(scores([each[0] for each in weighed], weighing), weighed, strict=True):
+        if mask & own_host:
+            masks[Rank(True, traits, score)] = mask & own_host
+            mask &= ~own_host
+        rank = Rank(False, traits, score)
+        masks[rank] = masks.get(rank, 0) | mask
+    return masks
 
 
-def _without(answers: Mapping[Answer, Places], hosts: int) -> dict[Answer, Places]:
-    return {answer: Places(left) for answer, places in answers.items() if (left := places.mask & ~hosts)}
+def _first_allocated(
+    ranking: Iterator[tuple[Rank, HostState]], allocate: Allocate, refused: dict[str, Reason]
+) -> tuple[Rank, HostState, Selection] | None:
+    """Try the hosts in order until one is allocated. Add the others to ``refused``."""
+    for rank, state in ranking:
+        result = allocate(state)
+        if isinstance(result, Selection):
+            return rank, state, result
+        refused[state.host] = result
+    return None
 
 
-def grouped(judged: Judged) -> tuple[VerdictGroup, ...]:
-    """Group the hosts by filter and reason. Groups are in order of first appearance, and hosts in fleet order."""
-    found: dict[_Decision, int] = {}
-    for answer, places in judged.answers.items():
-        decision = answer.filter, answer.reason
-        found[decision] = found.get(decision, 0) | places.mask
+def _accept(state: HostState) -> Selection:
+    return Selection(state.host, state.compute_node_id, state.generation)
+
+
+# --- verdicts and log lines ---
+
+
+def group_hosts(fleet: Fleet, results: Results, refused: Mapping[str, Reason]) -> tuple[VerdictGroup, ...]:
+    """Group the hosts by filter and reason. ``refused`` are those that passed the filters and failed in Placement."""
+    masks: dict[tuple[str | None, Reason | None], int] = {}
+    for result, mask in restricted(results, fleet.all ^ fleet.named(refused)).items():
+        masks[result.filter, result.reason] = masks.get((result.filter, result.reason), 0) | mask
+    for host, reason in refused.items():
+        masks[PLACEMENT, reason] = masks.get((PLACEMENT, reason), 0) | fleet.named([host])
     return tuple(
-        VerdictGroup(filter, reason, mask.bit_count(), _names(judged.fleet, mask))
-        for (filter, reason), mask in found.items()
+        VerdictGroup(*key, mask.bit_count(), tuple(each.host for each in islice(fleet.states(mask), MAX_HOSTS_NAMED)))
+        for key, mask in masks.items()
     )
 
 
-def _names(fleet: Fleet, mask: int) -> tuple[str, ...]:
-    return tuple(fleet[place].host for place in islice(Places(mask), MAX_HOSTS_NAMED))
+def _why_chosen(
+    state: HostState,
+    selection: Selection,
+    spec: RequestSpec,
+    packing: bool,
+    rank: Rank,
+    runner_up: tuple[Rank, HostState] | None,
+) -> Reason:
+    """Name the server's PCI devices, and why the next host lost. That host is not named: tenants can read the text."""
+    fitted = fitted_on(state, spec, packing, selection.providers) if spec.pci_requests else None
+    text = f"chosen: {explained(spec.pci_requests, fitted.choice)}" if fitted and fitted.choice.takes else "chosen"
+    if runner_up is None:
+        return Reason(CHOSEN, text)
+    other, _ = runner_up
+    if rank.own_host:
+        weigher, phrase = "own_host", "would need a move to another host"
+    elif rank.has_traits > other.has_traits:
+        weigher, phrase = "traits", "has no card that is known to have the requested traits"
+    else:
+        weigher, phrase = advantage(rank.score, other.score)
+    return Reason(CHOSEN, f"{text}; the next best host {phrase}", weigher=weigher)
 
 
-def _choice(chosen: HostState, selection: Selection, spec: RequestSpec, packing: bool) -> str:
-    """Describe the devices that the server gets on the chosen host, and why."""
-    fitted = fitted_on(chosen, spec, packing, selection.providers) if spec.pci_requests else None
-    return f": {explained(spec.pci_requests, fitted.choice)}" if fitted is not None and fitted.choice.takes else ""
-
-
-def _why(devices: str, score: Score, others: Sequence[tuple[Score, int]]) -> Reason:
-    """Explain why the next best host lost. That host is not named, because the server's owner can read the text."""
-    if not others:
-        return Reason("chosen", f"chosen{devices}")
-    weigher, phrase = advantage(score, others[0][0])
-    return Reason("chosen", f"chosen{devices}; the next best host {phrase}", weigher=weigher)
-
-
-def _with_choice(
-    groups: Sequence[VerdictGroup], chosen: HostState, why: Reason, rest: Reason | None
-) -> tuple[VerdictGroup, ...]:
-    """Split the chosen host into its own group. ``rest`` is the reason shown for the other hosts that passed."""
-    told: list[VerdictGroup] = []
-    for group in groups:
-        if group.passed:
-            told.append(VerdictGroup(None, why, 1, (chosen.host,)))
-            if group.host_count == 1:
-                continue
-            others = tuple(host for host in group.hosts if host != chosen.host)
-            group = replace(group, host_count=group.host_count - 1, hosts=others, reason=rest)
-        told.append(group)
-    return tuple(told)
-
-
-def with_refusals(groups: Sequence[VerdictGroup], refused: Mapping[str, Reason]) -> tuple[VerdictGroup, ...]:
-    """Move the hosts that Placement refused out of the group that passed, into groups by reason."""
-    if not refused:
-        return tuple(groups)
-    told: dict[Reason, list[str]] = {}
-    for host, reason in refused.items():
-        told.setdefault(reason, []).append(host)
-    kept = []
-    for group in groups:
-        if group.filter is None:
-            left = tuple(host for host in group.hosts if host not in refused)
-            group = VerdictGroup(None, None, group.host_count - len(refused), left)
-        if group.host_count:
-            kept.append(group)
-    more = [
-        VerdictGroup(PLACEMENT, reason, len(names), tuple(names[:MAX_HOSTS_NAMED])) for reason, names in told.items()
-    ]
-    return (*kept, *more)
-
-
-def in_order(judged: Judged, spec: RequestSpec, choosing: Choosing) -> Iterator[tuple[Score, int]]:
-    """Yield the score and place of each host that passed, best first. Equal hosts keep their order unless shuffled."""
-    weighed = _weighed(judged, spec)
-    values = scores([weight for weight, _ in weighed], choosing.weighing)
-    masks: dict[Score, int] = {}
-    for score, (_, mask) in zip(values, weighed, strict=True):
-        masks[score] = masks[score] | mask if score in masks else mask
-    ranked = ((score, place) for score in sorted(masks, reverse=True) for place in Places(masks[score]))
-    first: list[tuple[Score, int]] = []
-    if choosing.shuffle_best and masks:
-        first += islice(ranked, masks[max(masks)].bit_count())
-        choosing.random.shuffle(first)
-    first += islice(ranked, max(choosing.host_subset_size - len(first), 0))
-    subset = min(choosing.host_subset_size, len(first))
-    if subset > 1:
-        first.insert(0, first.pop(choosing.random.randrange(subset)))
-    yield from first
-    yield from ranked
-
-
-def _weighed(judged: Judged, spec: RequestSpec) -> list[tuple[Weight, int]]:
-    """Return each weight with the mask of its hosts, including the preference of the server's group."""
-    weighed = [(answer.weight, places.mask) for answer, places in judged.answers.items() if answer.weight is not None]
-    group, members = spec.constraints.group, spec.constraints.members_by_host
-    if group is None:
-        return weighed
-    by_count = {
-        count: mask_of(judged.fleet.named(host for host in members if members[host] == count))
-        for count in set(members.values())
-    }
-    by_count[0] = judged.fleet.all ^ union(by_count.values())
-    return [
-        (weight._replace(preference=group_preference(group.policy, count, weight, first=not members)), mask & hosts)
-        for weight, mask in weighed
-        for count, hosts in by_count.items()
-        if mask & hosts
-    ]
-
-
-def _log(context: RequestContext, spec: RequestSpec, filters: Sequence[str], judged: Judged) -> None:
-    """Log one line for each filter that had hosts left to check."""
-    refused: Counter[str | None] = Counter()
-    for answer, places in judged.answers.items():
-        refused[answer.filter] += len(places)
-    left = refused.total()
-    for name in filters:
-        if not left:
-            break
-        left -= refused[name]
-        logger.info(
-            "[%s] [instance: %s] Filter %s returned %d hosts", context.request_id, spec.instance_uuid, name, left
+def _with_choice(groups: Sequence[VerdictGroup], host: str, why: Reason, spec: RequestSpec) -> tuple[VerdictGroup, ...]:
+    """Split the chosen host off the group that passed."""
+    at, passed = next((at, group) for at, group in enumerate(groups) if group.passed)
+    split = [VerdictGroup(None, why, 1, (host,))]
+    if passed.host_count > 1:
+        others = tuple(each for each in passed.hosts if each != host)
+        split.append(
+            VerdictGroup(None, NOT_CHECKED_IN_PLACEMENT if spec.groups else None, passed.host_count - 1, others)
         )
+    return (*groups[:at], *split, *groups[at + 1 :])
 
 
-def _log_refused(context: RequestContext, spec: RequestSpec, refused: Mapping[str, Reason]) -> None:
+def _log(
+    context: RequestContext,
+    spec: RequestSpec,
+    filters: Sequence[HostFilter],
+    results: Results,
+    refused: Mapping[str, Reason],
+) -> None:
+    """Log one line for each filter that had hosts left to check, and for the first hosts that Placement refused."""
+    prefix = context.request_id, spec.instance_uuid
+    counts: Counter[str | None] = Counter()
+    for result, mask in results.items():
+        counts[result.filter] += mask.bit_count()
+    left = counts.total()
+    names = [one.name for one in filters if one.name in counts or not isinstance(one, SubsetFilter)]
+    for name in [EXCLUDED, *names] if EXCLUDED in counts else names:
+        if left:
+            left -= counts[name]
+            logger.info("[%s] [instance: %s] Filter %s returned %d hosts", *prefix, name, left)
     for host, reason in islice(refused.items(), MAX_HOSTS_NAMED):
-        logger.info(
-            "[%s] [instance: %s] Placement: not host %s: %s", context.request_id, spec.instance_uuid, host, reason.text
-        )
-
-
-def _selection(state: HostState) -> Selection:
-    return Selection(state.host, state.compute_node_id, state.generation)
+        logger.info("[%s] [instance: %s] Placement: not host %s: %s", *prefix, host, reason.text)

@@ -9,10 +9,10 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import UNCONSTRAINED
+from jetbridge.scheduler.cache import FilterPass
 from jetbridge.scheduler.filters.load import NEED_POOLS, OWN, prefilters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Question
-from jetbridge.scheduler.select import Choosing, filter_hosts, in_order
+from jetbridge.scheduler.select import SelectionOptions, filter_hosts, rank_hosts
 from jetbridge.scheduler.weighers import WeigherOptions
 from tests.peer.process import peer
 from tests.peer.scheduling import NOVA_FILTERS, host_for_nova, request_for_nova
@@ -37,8 +37,8 @@ def cases(count):
 
 
 def passing(filters, fleet, spec):
-    results = Question(filters, spec).answers(fleet).items()
-    return sorted(fleet[place].host for result, places in results if result.filter is None for place in places)
+    results = FilterPass(filters, spec).run(fleet).items()
+    return sorted(state.host for result, mask in results if result.filter is None for state in fleet.states(mask))
 
 
 def test_each_filter_passes_the_same_hosts(nova):
@@ -71,8 +71,11 @@ def test_the_multipliers_rank_hosts_in_the_same_order(nova):
     for (rng, fleet, spec, case), values in zip(cases(125), product([-2, -1, 0, 1, 3.5], repeat=3), strict=True):
         spec = replace(spec, constraints=UNCONSTRAINED)
         weights = nova.ask("ask_weights", options=dict(zip(MULTIPLIERS, values, strict=True)), **case)
-        judged = filter_hosts(None, fleet, spec, Question([], spec))
-        ranked = in_order(
-            judged, spec, Choosing((), rng, weighing=WeigherOptions(1.0, tuple(zip(MULTIPLIERS, values, strict=True))))
+        results = filter_hosts(fleet, FilterPass([], spec))
+        ranked = rank_hosts(
+            fleet,
+            results,
+            spec,
+            SelectionOptions((), rng, weighing=WeigherOptions(1.0, tuple(zip(MULTIPLIERS, values, strict=True)))),
         )
-        assert [weights[fleet[place].host] for _, place in ranked] == pytest.approx(sorted(weights.values())[::-1])
+        assert [weights[state.host] for _, state in ranked] == pytest.approx(sorted(weights.values())[::-1])

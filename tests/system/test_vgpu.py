@@ -169,7 +169,7 @@ def made_on(cloud: Cloud, name: str) -> set[str]:
 def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(clean: Cloud) -> None:
     servers = boot(clean, "whole", ONE, 17)
     assert statuses(servers) == ["ACTIVE"] * 16 + ["ERROR"]
-    assert "Placement has no free VGPU: card pci_0000_3b_00_0 has 0 of 16 VGPU free" in refusal(servers)
+    assert "the host has no free VGPU: card pci_0000_3b_00_0 has 0 of 16 VGPU free" in refusal(servers)
     assert usages(clean)["whole_pci_0000_3b_00_0"] == (16, 16)
     for server in servers:
         if server["status"] == "ACTIVE":

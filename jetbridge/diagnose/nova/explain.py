@@ -24,10 +24,10 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy, ServerGroup
 from jetbridge.reasons import OTHER_DEVICES, Reason, some
+from jetbridge.scheduler.explain import refusal_finding
 from jetbridge.scheduler.filters.base import HostFilter
-from jetbridge.scheduler.filters.compute import AvailabilityZoneFilter
+from jetbridge.scheduler.filters.host import AvailabilityZoneFilter
 from jetbridge.scheduler.filters.load import OWN, prefilters
-from jetbridge.scheduler.findings import refusal_finding
 from jetbridge.scheduler.select import PLACEMENT
 
 

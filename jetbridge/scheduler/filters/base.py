@@ -11,7 +11,7 @@ from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
 
-MOST_TEXTS = 3
+MAX_TEXTS = 3
 """The maximum number of one host's reasons that are merged into one message."""
 
 
@@ -52,6 +52,6 @@ FilterFactory = Callable[[Settings], HostFilter]
 def merged(reasons: Sequence[Reason]) -> Reason:
     """Merge reasons into one, with the first one's rule and the joined texts and hints."""
     first, *rest = reasons
-    texts = list(dict.fromkeys(reason.text for reason in reasons))[:MOST_TEXTS]
-    hints = list(dict.fromkeys(reason.hint for reason in reasons if reason.hint))[:MOST_TEXTS]
+    texts = list(dict.fromkeys(reason.text for reason in reasons))[:MAX_TEXTS]
+    hints = list(dict.fromkeys(reason.hint for reason in reasons if reason.hint))[:MAX_TEXTS]
     return replace(first, text="; ".join(texts), hint="; ".join(hints) or None) if rest else first

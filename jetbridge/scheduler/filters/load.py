@@ -12,10 +12,9 @@ from jetbridge.model.aggregate import TENANT_KEY
 from jetbridge.pci.parsing import nearest
 from jetbridge.scheduler.filters import affinity, aggregate, counts, hypervisor
 from jetbridge.scheduler.filters.base import FilterFactory, HostFilter
-from jetbridge.scheduler.filters.compute import AvailabilityZoneFilter, ComputeFilter
+from jetbridge.scheduler.filters.devices import DeviceFilter, PciPassthroughFilter
+from jetbridge.scheduler.filters.host import AvailabilityZoneFilter, ComputeFilter, ResourceFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
-from jetbridge.scheduler.filters.pci import PciPassthroughFilter
-from jetbridge.scheduler.filters.resource import ResourceFilter
 
 logger = logging.getLogger(__name__)
 
@@ -48,7 +47,7 @@ NEED_POOLS = frozenset({"PciPassthroughFilter", "NUMATopologyFilter"})
 # Nova filters that Jetbridge does not implement. ``require_filters`` decides which of them prevent a start.
 OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
 
-BUILT_IN = frozenset({ResourceFilter.name, "RetryFilter", "AllHostsFilter"})
+BUILT_IN = frozenset({ResourceFilter.name, DeviceFilter.name, "RetryFilter", "AllHostsFilter"})
 """Names that change nothing when listed: the scheduler always behaves this way."""
 
 ON_REBUILD = frozenset({"ImagePropertiesFilter", "AggregateImagePropertiesIsolation"})
@@ -118,7 +117,7 @@ def prefilters(settings: Settings) -> list[HostFilter]:
 
 
 def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
-    """Return the prefilters, the implied filters and the enabled filters, in that order.
+    """Return the prefilters, the implied filters, the enabled filters and ``DeviceFilter``, in that order.
 
     An implied filter acts only on an explicit demand of a flavor, image or hint. It runs even if it is not listed, so
     that the demand is never ignored.
@@ -135,7 +134,7 @@ def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -
     if ComputeFilter.name not in settings.enabled_filters:
         implied.append(AvailabilityZoneFilter())
     unlisted = (one for one in implied if one.name not in settings.enabled_filters)
-    return (*prefilters(settings), *unlisted, *load_filters(settings, installed))
+    return (*prefilters(settings), *unlisted, *load_filters(settings, installed), DeviceFilter())
 
 
 def skipped_filters(settings: Settings, installed: Collection[str]) -> list[str]:

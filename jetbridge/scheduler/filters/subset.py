@@ -12,8 +12,7 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.places import Places, mask_of
+from jetbridge.scheduler.fleet import Fleet, positions_of
 
 Refusals = Mapping[Reason, int]
 """The mask of the hosts that are refused for each reason."""
@@ -45,8 +44,8 @@ class SubsetFilter(ABC):
 
     def check_named(self, fleet: Fleet, spec: RequestSpec, hosts: Collection[str]) -> Refusals:
         """Check each named host. All other hosts must have the same result."""
-        named = mask_of(fleet.named(hosts))
-        return self.check_groups(fleet, spec, [fleet.all ^ named, *(1 << place for place in Places(named))])
+        named = fleet.named(hosts)
+        return self.check_groups(fleet, spec, [fleet.all ^ named, *(1 << position for position in positions_of(named))])
 
 
 class ProfileFilter(SubsetFilter):

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from jetbridge.model.host_state import HostState
+from jetbridge.db import providers
+from jetbridge.model.host_state import VGPU, DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.pci.pool import Pool
@@ -17,9 +18,8 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import flavor_groups, pci_groups
 from jetbridge.placement.records import ProviderRecord
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.cards import MOST_ASKED_ABOUT, Card
-from jetbridge.scheduler.offers import Offer
-from jetbridge.scheduler.placement import HOSTS_ASKED_ONE_BY_ONE, Placing
+from jetbridge.scheduler.allocation import MAX_HOST_QUERIES, Allocator
+from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN
 from tests.contract.placement.conftest import RunningPlacement
 from tests.unit.scheduler.build import CONTEXT, FLAVOR, new_id, pool, request, spec, state
 
@@ -91,7 +91,7 @@ def request_spec(*requests: PciRequest, **extra_specs: str) -> RequestSpec:
 
 
 def place(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> Selection | Reason:
-    return Placing(placement.client, CONTEXT, wanted, packing=False).place(host.state)
+    return Allocator(placement.client, CONTEXT, wanted, packing=False).allocate(host.state)
 
 
 def placed(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> dict[str, dict[str, int]]:
@@ -133,19 +133,23 @@ def test_the_number_of_requests_does_not_grow_with_the_devices(placement: Runnin
     assert what == ["GET /resource_providers", f"PUT /allocations/{wanted.instance_uuid}"]
 
 
-def test_stale_offers_are_corrected_by_placement(placement: RunningPlacement) -> None:
-    host = make_host(placement.client, devices=3)
-    offers = [Offer(device.uuid, GPU, 1, frozenset({"OWNER_NOVA"})) for device in host.devices[:2]]
+def test_providers_are_chosen_from_the_database_and_placement_corrects_a_stale_choice(
+    placement: RunningPlacement,
+) -> None:
+    host = make_host(placement.client, devices=2)
+    inventories, traits = {GPU: {"total": 1}}, frozenset({"OWNER_NOVA"})
+    records = [
+        providers.ProviderRecord(each.uuid, 1, "pci", each.name, 1, inventories, traits) for each in host.devices
+    ]
     chosen, methods = set(), []
     for _ in host.devices:
         before = len(placement.events)
-        selection = Placing(placement.client, CONTEXT, request_spec(request(1)), packing=False).place(
-            host.state, offers
-        )
+        allocator = Allocator(placement.client, CONTEXT, request_spec(request(1)), packing=False)
+        selection = allocator.allocate(host.state, allocator.plan(host.state, lambda: records))
         chosen.update(*selection.providers.values())
         methods.append(" ".join(event.what.split()[0] for event in placement.events[before:]))
     assert chosen == {device.uuid for device in host.devices}
-    assert methods == ["PUT", "PUT PUT", "PUT PUT GET PUT"]
+    assert methods == ["PUT", "PUT GET PUT"]
 
 
 def test_a_reserved_or_allocated_device_is_not_chosen(placement: RunningPlacement) -> None:
@@ -174,11 +178,11 @@ def test_a_refusal_explains_devices_left_out_of_placement_for_their_physical_net
 ) -> None:
     """Every host gives this reason, including those refused by the fleet-wide query."""
     wired = replace(pool(product_id=product_id), tags={"physical_network": "n1"})
-    hosts = [make_host(placement.client, f"h{at}", devices=0) for at in range(HOSTS_ASKED_ONE_BY_ONE + 1)]
-    placing = Placing(
+    hosts = [make_host(placement.client, f"h{at}", devices=0) for at in range(MAX_HOST_QUERIES + 1)]
+    allocator = Allocator(
         placement.client, CONTEXT, request_spec(request(name="GPU", product_id=product_id)), packing=False
     )
-    results = {placing.place(host_state(host.root, (wired,))) for host in hosts}
+    results = {allocator.allocate(host_state(host.root, (wired,))) for host in hosts}
     assert {(result.text, result.hint) for result in results if isinstance(result, Reason)} == {
         (
             f"Placement {known} CUSTOM_PCI_10DE_{product_id.upper()}: 1 device of GPU has a physical_network, so that only ports get it",
@@ -307,27 +311,27 @@ def test_after_three_refused_hosts_one_query_covers_the_fleet(placement: Running
     hosts = [make_host(placement.client, f"h{number}", devices=1) for number in range(6)]
     for host in hosts[:5]:
         placement.client.put_allocations(new_id(), {host.devices[0].uuid: {GPU: 1}}, "p", "u")
-    placing = Placing(placement.client, CONTEXT, request_spec(request()), packing=False)
+    allocator = Allocator(placement.client, CONTEXT, request_spec(request()), packing=False)
     placement.events.clear()
-    results = [placing.place(host.state) for host in hosts]
+    results = [allocator.allocate(host.state) for host in hosts]
     assert [isinstance(result, Selection) for result in results] == [False] * 5 + [True]
     # Two requests per host (free and reserved devices), and one for the server's own allocations. Then two fleet-wide
     # queries (devices and sizes), none for the hosts that they exclude, and two for the last host.
-    assert len(placement.events) == 2 * HOSTS_ASKED_ONE_BY_ONE + 1 + 2 + 2
+    assert len(placement.events) == 2 * MAX_HOST_QUERIES + 1 + 2 + 2
 
 
 def test_a_host_in_the_aggregate_is_found_among_all(placement: RunningPlacement) -> None:
     hosts = [make_host(placement.client, f"h{number}", devices=1) for number in range(5)]
     set_aggregates(placement, hosts[4].root, AGGREGATE)
     wanted = request_spec(request(), **{f"member_of__{AGGREGATE}": "required"})
-    placing = Placing(placement.client, CONTEXT, wanted, packing=False)
-    results = [placing.place(host.state) for host in hosts]
+    allocator = Allocator(placement.client, CONTEXT, wanted, packing=False)
+    results = [allocator.allocate(host.state) for host in hosts]
     assert [isinstance(result, Selection) for result in results] == [False] * 4 + [True]
 
 
 def test_a_dry_run_records_nothing(placement: RunningPlacement) -> None:
     host, wanted = make_host(placement.client), request_spec(request())
-    result = Placing(placement.client, CONTEXT, wanted, packing=False, write=False).place(host.state)
+    result = Allocator(placement.client, CONTEXT, wanted, packing=False, write=False).allocate(host.state)
     assert isinstance(result, Selection)
     assert placement.client.allocations(wanted.instance_uuid).by_provider == {}
 
@@ -341,18 +345,17 @@ def make_vgpu_host(placement: RunningPlacement, *totals: int, name: str = "h") -
     cards = tuple(
         child(placement.client, f"{name}_pci_{number}", {"VGPU": total}, root) for number, total in enumerate(totals)
     )
-    return Host(root, cards, host_state(root, ()))
+    inventories = tuple(
+        DeviceInventory(VGPU, f"pci_{number}", "VGPU", total, total, frozenset({"OWNER_NOVA"}), card.uuid)
+        for number, (card, total) in enumerate(zip(cards, totals, strict=True))
+    )
+    return Host(root, cards, replace(host_state(root, ()), inventories=inventories))
 
 
-def cards_of_host(host: Host) -> tuple[Card, ...]:
-    return tuple(Card(each.uuid, each.name.removeprefix("h_"), frozenset({"VGPU"})) for each in host.devices)
-
-
-def not_placed(placement: RunningPlacement, host: Host, wanted: RequestSpec) -> str:
-    placing = Placing(placement.client, CONTEXT, wanted, packing=False, cards=lambda state: cards_of_host(host))
-    result = placing.place(host.state)
-    assert isinstance(result, Reason), result
-    return result.text
+def test_a_vgpu_goes_to_the_fullest_card_that_fits(placement: RunningPlacement) -> None:
+    host = make_vgpu_host(placement, 4, 1, 2)
+    assert placed(placement, host, request_spec(resources__VGPU="2")) == {"h": SIZES, "h_pci_2": {"VGPU": 2}}
+    assert placed(placement, host, request_spec(resources1__VGPU="1")) == {"h": SIZES, "h_pci_1": {"VGPU": 1}}
 
 
 def test_the_cards_that_are_too_small_or_full_are_named(placement: RunningPlacement) -> None:
@@ -360,16 +363,16 @@ def test_the_cards_that_are_too_small_or_full_are_named(placement: RunningPlacem
     placement.client.put_allocations(new_id(), {host.devices[0].uuid: {"VGPU": 3}}, "p", "u")
     message = ": card pci_0 has 1 of 4 VGPU free, card pci_1 has 2 of 2 VGPU free"
     split = request_spec(resources__VGPU="4")
-    assert not_placed(placement, host, split) == f"Placement has no free 4 VGPU{message}"
+    assert refused(placement, host, split) == f"Placement has no free 4 VGPU{message}"
     of_one = request_spec(resources1__VGPU="3")
-    assert not_placed(placement, host, of_one) == f"Placement has no free 3 VGPU{message}"
+    assert refused(placement, host, of_one) == f"Placement has no free 3 VGPU{message}"
     apart = request_spec(resources1__VGPU="2", resources2__VGPU="2", group_policy="isolate")
-    assert not_placed(placement, host, apart).endswith(f"as group_policy isolate asks{message}")
+    assert refused(placement, host, apart).endswith(f"as group_policy isolate asks{message}")
     placement.client.put_allocations(
         new_id(), {each.uuid: {"VGPU": n} for each, n in zip(host.devices, (1, 2), strict=True)}, "p", "u"
     )
     full = ": card pci_0 has 0 of 4 VGPU free, card pci_1 has 0 of 2 VGPU free"
-    assert not_placed(placement, host, request_spec(resources__VGPU="1")) == f"Placement has no free VGPU{full}"
+    assert refused(placement, host, request_spec(resources__VGPU="1")) == f"Placement has no free VGPU{full}"
 
 
 def test_a_refusal_names_each_cards_missing_and_forbidden_traits(placement: RunningPlacement) -> None:
@@ -377,7 +380,7 @@ def test_a_refusal_names_each_cards_missing_and_forbidden_traits(placement: Runn
     add_traits(placement.client, host.devices[0], "CUSTOM_OLD")
     placement.client.ensure_trait("CUSTOM_FAST")
     wanted = request_spec(resources1__VGPU="1", trait1__CUSTOM_FAST="required", trait1__CUSTOM_OLD="forbidden")
-    assert not_placed(placement, host, wanted).endswith(
+    assert refused(placement, host, wanted).endswith(
         ": card pci_0 has 4 of 4 VGPU free and lacks trait CUSTOM_FAST and has trait CUSTOM_OLD,"
         " card pci_1 has 2 of 2 VGPU free and lacks trait CUSTOM_FAST"
     )
@@ -387,38 +390,37 @@ def test_capacity_that_an_operator_reserved_on_a_card_is_not_free(placement: Run
     host = make_vgpu_host(placement, 4)
     generation, _ = placement.client.inventories(host.devices[0].uuid)
     placement.client.set_inventories(host.devices[0].uuid, generation, {"VGPU": {"total": 4, "reserved": 3}})
-    assert not_placed(placement, host, request_spec(resources__VGPU="2")).endswith(": card pci_0 has 1 of 4 VGPU free")
+    assert refused(placement, host, request_spec(resources__VGPU="2")).endswith(": card pci_0 has 1 of 4 VGPU free")
 
 
 def test_a_refusal_details_a_few_cards_and_counts_the_rest(placement: RunningPlacement) -> None:
-    host = make_vgpu_host(placement, *([1] * (MOST_ASKED_ABOUT + 2)))
+    host = make_vgpu_host(placement, *([1] * (MAX_CARDS_SHOWN + 2)))
     placement.events.clear()
-    assert not_placed(placement, host, request_spec(resources1__VGPU="2")).endswith(
+    assert refused(placement, host, request_spec(resources1__VGPU="2")).endswith(
         "card pci_3 has 1 of 1 VGPU free, and 2 other cards"
     )
-    assert len(placement.events) == 1 + 2 * MOST_ASKED_ABOUT + 1  # the last reads the server's own allocations
+    assert len(placement.events) == 1 + 2 * MAX_CARDS_SHOWN + 2  # the last two read the server's own allocations
 
 
 def test_a_card_that_placement_does_not_have_any_more_is_left_out(placement: RunningPlacement) -> None:
     host = make_vgpu_host(placement, 4, 2)
     placement.client.delete_provider(host.devices[0].uuid)
-    assert not_placed(placement, host, request_spec(resources__VGPU="3")).endswith(
+    assert refused(placement, host, request_spec(resources__VGPU="3")).endswith(
         " VGPU: card pci_1 has 2 of 2 VGPU free"
     )
 
 
 def test_card_details_are_fetched_only_for_a_refusal_of_their_class(placement: RunningPlacement) -> None:
     host = make_vgpu_host(placement, 4)
-    assert not_placed(placement, host, request_spec(resources__PGPU="1")) == "Placement has no free PGPU"
+    assert refused(placement, host, request_spec(resources__PGPU="1")) == "Placement has no free PGPU"
     placement.events.clear()
-    placing = Placing(
+    allocator = Allocator(
         placement.client,
         CONTEXT,
         request_spec(resources1__VGPU="4"),
         packing=False,
-        cards=lambda state: cards_of_host(host),
     )
-    assert isinstance(placing.place(host.state), Selection)
+    assert isinstance(allocator.allocate(host.state), Selection)
     assert len(placement.events) == 2
 
 
@@ -429,7 +431,7 @@ def test_a_flavors_own_resources_are_not_served_by_the_accelerator_service(place
     placement.client.set_traits(theirs.uuid, generation, frozenset({"OWNER_CYBORG"}))
     assert placed(placement, host, request_spec(resources__VGPU="1")) == {"h": SIZES, "h_pci_0": {"VGPU": 1}}
     for key in ("resources__VGPU", "resources1__VGPU"):
-        assert refused(placement, host, request_spec(**{key: "1"})) == "Placement has no free VGPU"
+        assert refused(placement, host, request_spec(**{key: "1"})).startswith("Placement has no free VGPU")
 
 
 def test_the_fleet_wide_query_also_excludes_the_accelerator_services_providers(placement: RunningPlacement) -> None:
@@ -438,9 +440,8 @@ def test_the_fleet_wide_query_also_excludes_the_accelerator_services_providers(p
         generation, _ = placement.client.traits(host.devices[0].uuid)
         placement.client.set_traits(host.devices[0].uuid, generation, frozenset({"OWNER_CYBORG"}))
     for key in ("resources__VGPU", "resources1__VGPU"):
-        placing = Placing(placement.client, CONTEXT, request_spec(**{key: "1"}), packing=False)
-        results = {str(placing.place(host.state)) for host in hosts}
-        assert len(results) == 1
+        allocator = Allocator(placement.client, CONTEXT, request_spec(**{key: "1"}), packing=False)
+        assert all(isinstance(allocator.allocate(host.state), Reason) for host in hosts)
         placement.events.clear()
-        placing.place(hosts[4].state)
+        allocator.allocate(hosts[4].state)
         assert placement.events == []  # cached from the fleet-wide query

@@ -16,10 +16,12 @@ from uuid import uuid4
 
 import pytest
 
+from jetbridge.accelerator.profile import request_groups
 from jetbridge.config.settings import Settings
-from jetbridge.db import compute_nodes, operations, pci_devices
+from jetbridge.db import claims, compute_nodes, operations, pci_devices, server_arqs
 from jetbridge.errors import NoValidHost, PlacementUnavailable
 from jetbridge.journey.spans import HopTracer
+from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.events import HopEvent
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.placement.client import PlacementClient
@@ -28,6 +30,7 @@ from jetbridge.placement.transport import RETRY_SECONDS, Transport
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.contract.placement.conftest import RunningPlacement
+from tests.contract.placement.test_allocation import child
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
 TOGETHER_SECONDS = 30.0
@@ -100,7 +103,7 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     uuids = [cloud.server(spec(request())) for _ in range(2)]
     with ThreadPoolExecutor(2) as pool:
-        chosen = list(pool.map(lambda uuid: scheduler.select(CONTEXT, [uuid])[0][0].host, uuids))
+        chosen = list(pool.map(lambda uuid: scheduler.select(CONTEXT, [uuid])[0].host, uuids))
     assert not meeting.broken
     assert sorted(chosen) == ["h1", "h2"]
 
@@ -118,7 +121,7 @@ def test_two_concurrent_requests_for_one_server_both_get_a_host(cloud: Cloud, pl
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     server_uuid = cloud.server(spec(request()))
     with ThreadPoolExecutor(2) as pool:
-        chosen = list(pool.map(lambda _: scheduler.select(CONTEXT, [server_uuid])[0][0].host, range(2)))
+        chosen = list(pool.map(lambda _: scheduler.select(CONTEXT, [server_uuid])[0].host, range(2)))
     assert chosen == ["h1", "h1"]
 
 
@@ -133,8 +136,8 @@ def test_a_failed_request_leaves_no_pending_reservation(cloud: Cloud, placement:
         scheduler.select(CONTEXT, [cloud.server(spec(request()))])
     transport.adapter.endpoint_override = placement.server.url
     # h1 is the tightest fit, and no pending server is counted on it.
-    (hosts,) = scheduler.select(CONTEXT, [cloud.server(spec(request()))])
-    assert hosts[0].host == "h1"
+    (selection,) = scheduler.select(CONTEXT, [cloud.server(spec(request()))])
+    assert selection.host == "h1"
 
 
 def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, placement: RunningPlacement) -> None:
@@ -143,8 +146,8 @@ def test_a_failed_multi_server_request_reserves_nothing(cloud: Cloud, placement:
     scheduler = scheduler_of(cloud, transport_of(placement))
     with pytest.raises(NoValidHost):
         scheduler.select(CONTEXT, [cloud.server(spec(request(2)), index) for index in range(2)])
-    (hosts,) = scheduler.select(CONTEXT, [cloud.server(spec(request(2)))])
-    assert hosts[0].host == "h2"
+    (selection,) = scheduler.select(CONTEXT, [cloud.server(spec(request(2)))])
+    assert selection.host == "h2"
 
 
 def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, placement: RunningPlacement) -> None:
@@ -153,8 +156,8 @@ def test_a_rescheduled_server_may_reuse_its_own_allocation(cloud: Cloud, placeme
     scheduler = scheduler_of(cloud, transport_of(placement))
     server_uuid = building_server(cloud, gpus=2)
     for _ in range(2):
-        (hosts,) = scheduler.select(CONTEXT, [server_uuid])
-        assert hosts[0].host == "h1"
+        (selection,) = scheduler.select(CONTEXT, [server_uuid])
+        assert selection.host == "h1"
         assert len(placement.client.allocations(server_uuid).by_provider) == 3
 
 
@@ -197,12 +200,12 @@ def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocati
         if event.what.startswith("PUT /allocations") and not others:
             others.append("")
             with ThreadPoolExecutor(1) as pool:
-                others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0][0].host).result(TOGETHER_SECONDS)
+                others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0].host).result(TOGETHER_SECONDS)
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     alone = building_server(cloud, gpus=1)
     chosen = scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
-    assert [hosts[0].host for hosts in chosen] == ["h1", "h1"]
+    assert [selection.host for selection in chosen] == ["h1", "h1"]
     assert others == ["h2"]
 
 
@@ -227,7 +230,7 @@ def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud
             placement.client.delete_allocations(holder)
             with ThreadPoolExecutor(1) as pool:
                 chosen = pool.submit(lambda: scheduler.select(CONTEXT, two)).result(TOGETHER_SECONDS)
-            others[0] = [hosts[0].host for hosts in chosen]
+            others[0] = [selection.host for selection in chosen]
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
     first, two = building_server(cloud, gpus=1), [building_server(cloud, 1, index) for index in range(2)]
@@ -246,7 +249,7 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
 
         def on_event(event: HopEvent) -> None:
             if event.what.startswith("PUT /allocations") and not alone:
-                alone.append(pool.submit(lambda: scheduler.select(CONTEXT, [single])[0][0].host))
+                alone.append(pool.submit(lambda: scheduler.select(CONTEXT, [single])[0].host))
                 with suppress(TimeoutError):
                     alone[0].result(1)  # by now it has failed or is waiting
 
@@ -255,3 +258,47 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
         with pytest.raises(NoValidHost):
             scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
         assert alone[0].result(TOGETHER_SECONDS) == "h1"
+
+
+def test_an_external_cyborgs_accelerators_are_packed_from_a_cached_view(
+    cloud: Cloud, placement: RunningPlacement
+) -> None:
+    """The scheduler sees only the providers that Cyborg reports; it never contacts the service."""
+    client, sent = placement.client, list[str]()
+
+    def report(name: str, cards: int) -> None:
+        add_host(cloud, placement, name, gpus=0)
+        for number in range(cards):
+            card = child(client, f"{name}_card{number}", {"PGPU": 1}, client.provider_named(name))
+            client.set_traits(card.uuid, client.traits(card.uuid)[0], frozenset({"OWNER_CYBORG"}))
+
+    def boot(cards: int) -> tuple[str, str]:
+        uuid = cloud.server(spec(groups=request_groups([{"resources:PGPU": "1"}] * cards)[0]))
+        cloud.database.write(lambda conn: operations.start(conn, uuid, "conductor"))
+        sent.clear()
+        return uuid, scheduler.select(CONTEXT, [uuid])[0].host
+
+    for name, cards in {"large": 4, "small": 2, "plain": 0}.items():
+        report(name, cards)
+    transport = transport_of(placement, lambda event: sent.append(event.what.split()[0]))
+    scheduler = scheduler_of(cloud, transport, cyborg_endpoint_override=placement.server.url)
+    assert boot(0)[1] == "plain"
+    first, host = boot(1)
+    assert (host, sent) == ("small", ["PUT"])
+
+    with cloud.database.read() as conn:
+        node = compute_nodes.of_host(conn, "small")
+    cloud.place(first, node)
+    (provider,) = client.allocations(first).by_provider.keys() - {node.uuid}
+
+    def bind(conn) -> None:
+        (claim,) = claims.of_node(conn, node.id)
+        server_arqs.insert(conn, [ServerArq(first, 0, "one", "p", rp_uuid=provider, claim_uuid=claim.uuid)])
+
+    cloud.database.write(bind)
+    assert (boot(1)[1], sent) == ("small", ["PUT"])
+    assert boot(4)[1] == "large"
+    with pytest.raises(NoValidHost, match="the host has no free PGPU"):
+        boot(1)
+    report("new", 1)
+    assert boot(1)[1] == "new"

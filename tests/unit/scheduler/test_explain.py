@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.explain import MOST_CHARACTERS, summary
+from jetbridge.scheduler.explain import MAX_CHARACTERS, summary
 
 
 def refused(host: str, by: str, reason: Reason) -> VerdictGroup:
@@ -81,7 +81,7 @@ def test_an_empty_fleet_advises_starting_an_agent() -> None:
 def test_a_long_summary_is_truncated() -> None:
     verdicts = [refused("a", f"Filter{at}", Reason("r", "x" * 200)) for at in range(20)]
     text = summary(verdicts)
-    assert len(text) == MOST_CHARACTERS
+    assert len(text) == MAX_CHARACTERS
     assert text.endswith("…")
 
 
@@ -127,7 +127,7 @@ def test_enough_free_devices_split_over_hosts_are_explained() -> None:
     known = {"T4": "8 devices of T4 in all, 5 of them free"}
     assert summary(verdicts, known).endswith(". 8 devices of T4 in all, 5 of them free, at most 4 on one host")
     assert summary([*verdicts, refused("c", "G", DISABLED)], known).endswith("5 of them free")
-    assert summary(verdicts, known, beside_others=True).endswith("5 of them free")
+    assert summary(verdicts, known, with_pending=True).endswith("5 of them free")
 
 
 def test_hints_for_hosts_with_the_requested_devices_come_first() -> None:

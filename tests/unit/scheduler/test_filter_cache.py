@@ -13,12 +13,13 @@ from hypothesis import strategies as st
 from jetbridge.config.settings import Settings
 from jetbridge.model.aggregate import Membership
 from jetbridge.model.host_state import DeviceInventory, HostState
+from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.request import NumaPolicy
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.cache import FilterCache, FilterPass, FilterResult, request_key
 from jetbridge.scheduler.filters.load import load_filters
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Answer, Memo, Question, asked
+from jetbridge.scheduler.fleet import Fleet, positions_of
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import FLAVOR, gpus, new_id, pool, request, spec, state
 
@@ -43,13 +44,13 @@ class CountingByValue(Counting):
         return state.memory_mb_used
 
 
-def answers(question: Question, states: Sequence[HostState]) -> list[Answer]:
+def answers(filters: FilterPass, states: Sequence[HostState]) -> list[FilterResult]:
     """Return one result per host, in order."""
-    by_place = {place: answer for answer, places in question.answers(Fleet(states)).items() for place in places}
+    by_place = {place: answer for answer, mask in filters.run(Fleet(states)).items() for place in positions_of(mask)}
     return [by_place[place] for place in range(len(states))]
 
 
-def refusals(answers: list[Answer]) -> list[tuple[str | None, Reason | None]]:
+def refusals(answers: list[FilterResult]) -> list[tuple[str | None, Reason | None]]:
     return [(answer.filter, answer.reason) for answer in answers]
 
 
@@ -113,7 +114,7 @@ def test_equal_requests_of_different_servers_have_the_same_cache_key() -> None:
     same = replace(
         one, instance_uuid=new_id(), project_id="p2", pci_requests=(replace(one.pci_requests[0], request_id=new_id()),)
     )
-    assert asked(one) == asked(same)
+    assert request_key(one) == request_key(same)
 
 
 @pytest.mark.parametrize(
@@ -133,11 +134,12 @@ def test_equal_requests_of_different_servers_have_the_same_cache_key() -> None:
         spec(request(), availability_zone="z"),
         spec(request(), networks=("lab",)),
         spec(request(), hints={"a": ("b",)}),
+        spec(request(), groups=(RequestGroup("", {"VGPU": 1}),)),
         spec(),
     ],
 )
 def test_different_requests_have_different_cache_keys(other: RequestSpec) -> None:
-    assert asked(other) != asked(spec(request()))
+    assert request_key(other) != request_key(spec(request()))
 
 
 # --- cached results ---
@@ -145,11 +147,11 @@ def test_different_requests_have_different_cache_keys(other: RequestSpec) -> Non
 
 def test_a_filter_runs_once_per_distinct_key() -> None:
     counting = CountingByValue()
-    memo = Memo([counting])
+    cache = FilterCache([counting])
     states = [state(f"h{at}", at, memory_mb_used=at % 3, vcpus_used=at % 5) for at in range(60)]
-    first = answers(memo.question(spec()), states)
+    first = answers(cache.get(spec()), states)
     assert refusals(first) == [("Counting", Reason("odd", "odd")) if at % 3 == 1 else (None, None) for at in range(60)]
-    assert answers(memo.question(spec()), states) == first
+    assert answers(cache.get(spec()), states) == first
     assert counting.asked == 3  # its key is the used memory, which has three values
 
 
@@ -160,46 +162,46 @@ def test_a_filter_that_raises_leaves_the_cache_consistent() -> None:
                 raise ArithmeticError
             return super().check(state, spec)
 
-    memo = Memo([Raising()])
+    cache = FilterCache([Raising()])
     states = [state(f"h{at}", at, memory_mb_used=0) for at in range(4)]
-    answers(memo.question(spec()), states)
+    answers(cache.get(spec()), states)
     changed = [replace(one, memory_mb_used=used) for one, used in zip(states, (1, 0, 99, 3), strict=True)]
     with pytest.raises(ArithmeticError):
-        answers(memo.question(spec()), changed)
+        answers(cache.get(spec()), changed)
     changed[2] = replace(changed[2], memory_mb_used=5)
     odd = ("Counting", Reason("odd", "odd"))
-    assert refusals(answers(memo.question(spec()), changed)) == [odd, (None, None), odd, odd]
+    assert refusals(answers(cache.get(spec()), changed)) == [odd, (None, None), odd, odd]
 
 
 def test_uncacheable_filters_run_for_every_host_every_time() -> None:
     counting, by_value = Counting(), CountingByValue()
-    memo = Memo([by_value, counting])
+    cache = FilterCache([by_value, counting])
     states = [state(f"h{at}", at) for at in range(4)]
     for _ in range(2):
-        assert refusals(answers(memo.question(spec()), states)) == [(None, None)] * 4
+        assert refusals(answers(cache.get(spec()), states)) == [(None, None)] * 4
     assert (by_value.asked, counting.asked) == (1, 8)
 
 
 def test_the_cache_size_is_bounded() -> None:
     """The least recently used requests are evicted first. A request that exceeds the limit alone is evicted too."""
-    memo = Memo(FILTERS, most_answers=30)
+    cache = FilterCache(FILTERS, max_results=30)
     states = [state(f"h{at}", at, vcpus_used=at) for at in range(10)]
     for vcpus in range(1, 9):
-        answers(memo.question(spec(flavor=replace(FLAVOR, vcpus=vcpus))), states)
-        assert len(memo) <= 30 + 12
-    kept = memo.question(spec(flavor=replace(FLAVOR, vcpus=8)))
-    assert kept is memo.question(spec(flavor=replace(FLAVOR, vcpus=8)))
+        answers(cache.get(spec(flavor=replace(FLAVOR, vcpus=vcpus))), states)
+        assert len(cache) <= 30 + 12
+    kept = cache.get(spec(flavor=replace(FLAVOR, vcpus=8)))
+    assert kept is cache.get(spec(flavor=replace(FLAVOR, vcpus=8)))
     many = [state(f"h{at}", at, vcpus_used=at) for at in range(100)]
     assert len(answers(kept, many)) == 100
-    assert memo.question(spec(flavor=replace(FLAVOR, vcpus=8))) is not kept
-    assert len(memo) == 0
+    assert cache.get(spec(flavor=replace(FLAVOR, vcpus=8))) is not kept
+    assert len(cache) == 0
 
 
 def test_a_limit_of_zero_disables_the_cache() -> None:
     counting = CountingByValue()
-    memo = Memo([counting], most_answers=0)
-    answers(memo.question(spec()), [state(), state()])
-    assert (counting.asked, len(memo)) == (2, 0)
+    cache = FilterCache([counting], max_results=0)
+    answers(cache.get(spec()), [state(), state()])
+    assert (counting.asked, len(cache)) == (2, 0)
 
 
 states_of_hosts = st.builds(
@@ -230,9 +232,9 @@ specs = st.builds(
 @settings(max_examples=150, deadline=None)
 @given(st.lists(states_of_hosts, max_size=6), st.lists(specs, max_size=4))
 def test_cached_results_equal_uncached_results(states: list[HostState], wanted: list[RequestSpec]) -> None:
-    memo = Memo(FILTERS)
+    cache = FilterCache(FILTERS)
     for one in [*wanted, *wanted]:
-        remembered = answers(memo.question(one), states)
-        fresh = answers(Question(FILTERS, one, remember=False), states)
+        remembered = answers(cache.get(one), states)
+        fresh = answers(FilterPass(FILTERS, one, cached=False), states)
         assert refusals(remembered) == refusals(fresh)
         assert [answer.weight for answer in remembered] == [answer.weight for answer in fresh]

@@ -14,11 +14,10 @@ from jetbridge.pci.device import DeviceType
 from jetbridge.pci.request import NumaPolicy
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
-from jetbridge.scheduler.filters.compute import ComputeFilter
+from jetbridge.scheduler.filters.devices import PciPassthroughFilter
+from jetbridge.scheduler.filters.host import ComputeFilter, ResourceFilter
 from jetbridge.scheduler.filters.load import OWN, load_filters, needs_pools
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
-from jetbridge.scheduler.filters.pci import PciPassthroughFilter
-from jetbridge.scheduler.filters.resource import ResourceFilter
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import gpus, pool, request, spec, state
 

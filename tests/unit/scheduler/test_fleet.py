@@ -6,7 +6,6 @@ import random
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -15,12 +14,12 @@ from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import MAX_HOSTS_NAMED
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.load import load_filters
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
-from jetbridge.scheduler.select import TRIED, Choosing, filter_hosts, grouped, in_order
+from jetbridge.scheduler.fleet import Fleet, differences
+from jetbridge.scheduler.select import EXCLUDED, HostLimits, SelectionOptions, filter_hosts, group_hosts, rank_hosts
 from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores
-from tests.unit.scheduler.build import CONTEXT, gpus, request, spec, state
+from tests.unit.scheduler.build import gpus, request, spec, state
 
 FILTERS = load_filters(Settings(), {})
 
@@ -54,7 +53,7 @@ def check_each_host(
                 break
         name, words = refused[0], refused[1].text if refused[1] else None
         if each.host in excluded:
-            name, words = TRIED, "the build already failed there"
+            name, words = EXCLUDED, "the build already failed there"
         found.setdefault((name, words), []).append(each)
     return found
 
@@ -66,7 +65,6 @@ def check_each_host(
     st.integers(0, 2),
     st.sampled_from([None, "h3", "nowhere"]),
     st.sampled_from([(), ("h2",), ("h3", "h5", "gone")]),
-    st.integers(0, 3),
 )
 def test_cached_filtering_matches_checking_each_host(
     first: list[Facts],
@@ -74,20 +72,19 @@ def test_cached_filtering_matches_checking_each_host(
     wanted: int,
     forced: str | None,
     excluded: tuple[str, ...],
-    alternates: int,
 ) -> None:
     """Hosts, reasons, names and order all match, with one cache and one fleet reused across the changes."""
     one = spec(*([request(wanted)] if wanted else []), force_host=forced)
-    choosing = Choosing(FILTERS, random.Random(1), alternates)
+    selection_options = SelectionOptions(FILTERS, random.Random(1))
     fleet = Fleet(host(at, facts) for at, facts in enumerate(first))
-    memo = Memo(FILTERS)
+    cache = FilterCache(FILTERS)
     for change in [{}, *changes]:
-        fleet = fleet.changed({at: host(at, facts) for at, facts in change.items() if at < len(first)})
-        judged = filter_hosts(CONTEXT, fleet, one, memo.question(one), excluded)
+        fleet = fleet.changed(host(at, facts) for at, facts in change.items() if at < len(first))
+        results = filter_hosts(fleet, cache.get(one), HostLimits(excluded))
         plain = check_each_host(list(fleet), one, excluded)
         assert [
             ((group.filter, group.reason and group.reason.text), group.host_count, list(group.hosts))
-            for group in grouped(judged)
+            for group in group_hosts(fleet, results, {})
         ] == [
             (answer, len(states), [each.host for each in states][:MAX_HOSTS_NAMED]) for answer, states in plain.items()
         ]
@@ -95,7 +92,7 @@ def test_cached_filtering_matches_checking_each_host(
         weights = [Weigher(one).weight(each) for each in passed]
         values = scores(weights, WeigherOptions())
         ranked = sorted(zip(values, passed, strict=True), key=lambda pair: pair[0], reverse=True)
-        assert [fleet[place] for _, place in in_order(judged, one, choosing)] == [each for _, each in ranked]
+        assert [each for _, each in rank_hosts(fleet, results, one, selection_options)] == [each for _, each in ranked]
 
 
 @settings(max_examples=200, deadline=None)
@@ -107,29 +104,23 @@ def test_an_updated_fleet_equals_one_built_from_its_hosts(first: list[Facts], ch
     for change in changes:
         fresh: Mapping[int, HostState] = {at: host(at, facts) for at, facts in change.items() if at < len(states)}
         before, was = fleet, list(fleet)
-        fleet = fleet.changed(fresh)
+        fleet = fleet.changed(fresh.values())
         states = [fresh.get(at, each) for at, each in enumerate(states)]
-        assert (fleet.looks, list(fleet)) == (Fleet(states).looks, states)
-        assert (before.looks, list(before)) == (Fleet(was).looks, was)
+        assert (fleet.fingerprints, list(fleet)) == (Fleet(states).fingerprints, states)
+        assert (before.fingerprints, list(before)) == (Fleet(was).fingerprints, was)
         differ = {
             at for at, (old, new) in enumerate(zip(was, states, strict=True)) if old.fingerprint != new.fingerprint
         }
-        assert differ <= {moved.place for moved in fleet.moved(before.looks)} <= fresh.keys()
+        assert differ <= {at for at, _, _ in differences(before.fingerprints, fleet.fingerprints)} <= fresh.keys()
 
 
 def test_an_empty_update_returns_the_same_fleet() -> None:
     fleet = Fleet([state()])
-    assert fleet.changed({}) is fleet
+    assert fleet.changed([]) is fleet
 
 
 def test_a_new_generation_alone_does_not_count_as_a_changed_host() -> None:
     fleet = Fleet([state("h1", 1), state("h2", 2)])
-    later = fleet.changed({1: replace(fleet[1], generation=9)})
-    assert list(later.moved(fleet.looks)) == []
+    later = fleet.changed([replace(fleet[1], generation=9)])
+    assert list(differences(fleet.fingerprints, later.fingerprints)) == []
     assert later[1].generation == 9
-
-
-def test_replacing_a_host_with_another_one_is_refused() -> None:
-    fleet = Fleet([state("h1", 1), state("h2", 2)])
-    with pytest.raises(ValueError, match="h2 is not the host at place 0"):
-        fleet.changed({0: fleet[1]})

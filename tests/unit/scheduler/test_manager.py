@@ -34,28 +34,19 @@ def manager(cloud: Cloud, **options: Any) -> SchedulerManager:
     return SchedulerManager(cloud.database, settings, snapshot=snapshot, installed={}, rng=random.Random(1))
 
 
-def ask(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[list[Selection]]:
+def ask(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[Selection]:
     handler = scheduler.handlers()["select_destinations"]
     answer = handler(CONTEXT, {"server_uuids": list(server_uuids), "exclude_hosts": list(exclude)})
     assert answer is not None
-    return [[Selection.from_message(message) for message in server] for server in answer["selections"]]
+    return [Selection.from_message(message) for (message,) in answer["selections"]]
 
 
-def test_each_server_gets_a_host_and_alternates(cloud: Cloud) -> None:
+def test_each_server_gets_a_host(cloud: Cloud) -> None:
     nodes = {name: cloud.host(name, gpus=free) for name, free in {"h1": 3, "h2": 1, "h3": 0, "h4": 2}.items()}
     uuids = [cloud.server(spec(request()), index) for index in range(2)]
     first, second = ask(manager(cloud), *uuids)
-    assert [selection.host for selection in first] == ["h2", "h4", "h1"]
-    assert [selection.host for selection in second] == ["h4", "h1"]
-    assert first[0] == Selection("h2", nodes["h2"].id, nodes["h2"].generation)
-
-
-def test_max_attempts_limits_the_alternates(cloud: Cloud) -> None:
-    for number in range(4):
-        cloud.host(f"h{number}", gpus=1)
-    uuid = cloud.server(spec(request()))
-    assert len(ask(manager(cloud, max_attempts=1), uuid)[0]) == 1
-    assert len(ask(manager(cloud, max_attempts=9), uuid)[0]) == 4
+    assert second.host == "h4"
+    assert first == Selection("h2", nodes["h2"].id, nodes["h2"].generation)
 
 
 def test_a_second_request_sees_devices_claimed_since_the_first(cloud: Cloud) -> None:
@@ -63,9 +54,9 @@ def test_a_second_request_sees_devices_claimed_since_the_first(cloud: Cloud) -> 
     cloud.host("h2", gpus=2)
     scheduler = manager(cloud)
     uuids = [cloud.server(spec(request())) for _ in range(2)]
-    assert ask(scheduler, uuids[0])[0][0].host == "h1"
+    assert ask(scheduler, uuids[0])[0].host == "h1"
     cloud.take_devices(node, uuids[0], 1)
-    assert [selection.host for selection in ask(scheduler, uuids[1])[0]] == ["h2"]
+    assert ask(scheduler, uuids[1])[0].host == "h2"
 
 
 def test_no_valid_host_reports_counts_and_reasons_by_filter(cloud: Cloud) -> None:
@@ -170,11 +161,14 @@ def test_the_chosen_host_is_stored_apart_from_others_for_a_server_without_device
     for name in ("h1", "h2", "h3"):
         cloud.host(name)
     uuid = cloud.server(spec())
-    [[chosen, *_]] = ask(manager(cloud), uuid)
+    [chosen] = ask(manager(cloud), uuid)
     with cloud.database.read() as conn:
         kept = {stored.group.hosts: stored.group.reason for stored in verdicts.of_server(conn, uuid)}
     others = tuple(name for name in ("h1", "h2", "h3") if name != chosen.host)
-    assert kept == {(chosen.host,): Reason("chosen", "chosen; the next best host is as good"), others: None}
+    assert kept == {
+        (chosen.host,): Reason("chosen", "chosen; the next best host is as good", weigher="tie"),
+        others: None,
+    }
 
 
 def test_two_aliases_for_one_device_find_no_valid_host(cloud: Cloud) -> None:
@@ -201,7 +195,7 @@ def test_pools_are_not_read_without_a_device_filter(cloud: Cloud) -> None:
     )
     seen: list[str] = []
     with cloud.database.statement_hook(seen.append):
-        assert ask(scheduler, uuid)[0][0].host == "h1"
+        assert ask(scheduler, uuid)[0].host == "h1"
     assert not [text for text in seen if "pci_devices" in text]
 
 
@@ -223,7 +217,7 @@ def test_the_chosen_host_is_logged_with_request_and_server(cloud: Cloud, caplog:
     uuid = cloud.server(spec())
     with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"):
         ask(manager(cloud), uuid)
-    assert f"[{CONTEXT.request_id}] [instance: {uuid}] Selected host h1, alternates: h2" in caplog.messages
+    assert f"[{CONTEXT.request_id}] [instance: {uuid}] Selected host h1" in caplog.messages
 
 
 @pytest.mark.parametrize("seconds", [0.0, 0.3])
@@ -237,7 +231,7 @@ def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, 
     ending = Timer(seconds, cloud.delete, [leaving, node])
     ending.start()
     try:
-        assert ask(scheduler, wanted)[0][0].host == "h1"
+        assert ask(scheduler, wanted)[0].host == "h1"
     finally:
         ending.join()
 
@@ -245,7 +239,7 @@ def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, 
 @pytest.fixture
 def endless_wait(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make the scheduler wait an hour for a pending delete, so that a test which waits at all times out."""
-    monkeypatch.setattr("jetbridge.scheduler.manager.LEAVING_SECONDS", 3600)
+    monkeypatch.setattr("jetbridge.scheduler.coordinator.DELETE_WAIT_SECONDS", 3600)
 
 
 @pytest.mark.usefixtures("endless_wait")

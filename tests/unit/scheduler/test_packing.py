@@ -23,7 +23,7 @@ from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.filters.load import active_filters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.select import Choosing, select_destinations
+from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.scheduler.weighers import WeigherOptions
 from tests.unit.scheduler.build import FLAVOR, gpus, pool, request, spec, state
 
@@ -63,7 +63,9 @@ def server(kind: str, count: int = 1, gib: int = 16, vcpus: int = 2) -> RequestS
 
 def boot(hosts: list[HostState], *servers: RequestSpec, settings: Settings = DEFAULTS) -> list[tuple[str, str | None]]:
     """Schedule the servers in turn. Return each one's host and the weigher that decided."""
-    options = Choosing(active_filters(settings, {}), random.Random(1), weighing=WeigherOptions.from_settings(settings))
+    options = SelectionOptions(
+        active_filters(settings, {}), random.Random(1), weighing=WeigherOptions.from_settings(settings)
+    )
     hosts = [replace(one, compute_node_id=at) for at, one in enumerate(hosts)]
     found = []
     for one in servers:

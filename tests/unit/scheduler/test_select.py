@@ -1,4 +1,4 @@
-"""Scheduling whole requests: filters, ranking, alternates, and the resources that earlier servers consume."""
+"""Scheduling whole requests: filters, ranking, and the resources that earlier servers consume."""
 
 from __future__ import annotations
 
@@ -22,14 +22,23 @@ from jetbridge.pci.existing import Existing
 from jetbridge.pci.fit import Choice, fit
 from jetbridge.pci.pool import Group, Level
 from jetbridge.placement.groups import pci_groups
+from jetbridge.scheduler.cache import FilterPass
 from jetbridge.scheduler.consume import consumed, without
+from jetbridge.scheduler.explain import Explainer, failure
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Question
-from jetbridge.scheduler.select import Choosing, Outcome, Place, failure, filter_hosts, in_order, select_destinations
+from jetbridge.scheduler.select import (
+    Allocate,
+    HostLimits,
+    Outcome,
+    SelectionOptions,
+    filter_hosts,
+    rank_hosts,
+    select_destinations,
+)
 from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores
 from tests.unit.numa.build import guest, host, host_cell
-from tests.unit.scheduler.build import CONTEXT, FLAVOR, gpus, pool, request, spec, state
+from tests.unit.scheduler.build import CONTEXT, FLAVOR, Cloud, gpus, pool, request, spec, state
 
 FILTERS = load_filters(Settings(), {})
 PAIR = tuple(replace(each, groups=(Group(Level.SWITCH, "0000:80:00.0", 2),)) for each in gpus(2))
@@ -39,26 +48,40 @@ def choose(
     states: Sequence[HostState], specs: Sequence[RequestSpec], exclude: Collection[str] = (), **options: Any
 ) -> Outcome:
     known: dict[str, Any] = {"filters": FILTERS, "random": random.Random(1)}
-    return select_destinations(CONTEXT, Fleet(states), specs, Choosing(**{**known, **options}), exclude)
+    return select_destinations(
+        CONTEXT, Fleet(states), specs, SelectionOptions(**{**known, **options}), HostLimits(exclude)
+    )
 
 
-def hosts(outcome: Outcome) -> list[list[str]]:
+def hosts(outcome: Outcome) -> list[str]:
     assert outcome.selections is not None, outcome.verdicts
-    return [[selection.host for selection in server] for server in outcome.selections]
+    return [selection.host for selection in outcome.selections]
 
 
-def test_the_best_host_and_distinct_alternates_are_returned_in_order() -> None:
+def ranking(states: Sequence[HostState], wanted: RequestSpec, own_host: str | None = None, **options: Any) -> list[str]:
+    fleet, known = Fleet(states), {"filters": FILTERS, "random": random.Random(1), **options}
+    results = filter_hosts(fleet, FilterPass(FILTERS, wanted))
+    return [one.host for _, one in rank_hosts(fleet, results, wanted, SelectionOptions(**known), own_host)]
+
+
+def test_the_hosts_that_pass_are_ranked_best_first() -> None:
     states = [state(f"h{free}", free, pools=gpus(free)) for free in (4, 2, 0, 3, 1)]
-    assert hosts(choose(states, [spec(request())])) == [["h1", "h2", "h3"]]
-    assert hosts(choose(states, [spec(request())], alternates=0)) == [["h1"]]
-    assert hosts(choose(states, [spec(request())], alternates=9)) == [["h1", "h2", "h3", "h4"]]
-    assert hosts(choose(states, [spec(request(3))])) == [["h3", "h4"]]
+    assert hosts(choose(states, [spec(request())])) == ["h1"]
+    assert ranking(states, spec(request())) == ["h1", "h2", "h3", "h4"]
+    assert ranking(states, spec(request(3))) == ["h3", "h4"]
+
+
+def test_a_resized_server_stays_on_its_host_if_it_fits() -> None:
+    states = [state(f"h{free}", free, pools=gpus(free)) for free in (1, 2, 3)]
+    for seed in range(5):
+        assert ranking(states, spec(request()), "h3", host_subset_size=3, random=random.Random(seed))[0] == "h3"
+    assert ranking(states, spec(request(2)), "h1") == ["h2", "h3"]
 
 
 def test_a_selection_carries_the_host_generation() -> None:
     outcome = choose([state("h1", 7, generation=42)], [spec()])
     assert outcome.selections is not None
-    ((chosen,),) = outcome.selections
+    (chosen,) = outcome.selections
     assert (chosen.host, chosen.compute_node_id, chosen.generation) == ("h1", 7, 42)
 
 
@@ -66,7 +89,7 @@ def test_several_servers_fill_hosts_exactly() -> None:
     """Three servers with one device each fill two hosts that have two devices and one."""
     states = [state("two", 1, pools=gpus(2)), state("one", 2, pools=gpus(1))]
     chosen = hosts(choose(states, [spec(request()) for _ in range(3)]))
-    assert Counter(server[0] for server in chosen) == {"two": 2, "one": 1}
+    assert Counter(chosen) == {"two": 2, "one": 1}
 
 
 def test_more_servers_than_devices_and_none_gets_a_host() -> None:
@@ -82,12 +105,11 @@ def test_more_servers_than_devices_and_none_gets_a_host() -> None:
     assert not any(verdict.passed for verdict in outcome.verdicts[asked[3].instance_uuid])
 
 
-def test_earlier_servers_of_a_failed_request_record_why_they_are_not_built() -> None:
+def test_earlier_servers_of_a_failed_request_record_why_they_are_not_built(cloud: Cloud) -> None:
     asked = [spec(request()) for _ in range(2)]
     outcome = choose([state("one", 1, pools=gpus(1))], asked)
-    assert failure(outcome, asked).endswith(
-        ". 1 server before it in the request counted as built: a request is scheduled as a whole"
-    )
+    outcome, message = Explainer(cloud.database, lambda: Fleet(())).explain(outcome, asked)
+    assert message.endswith(". 1 server before it in the request counted as built: a request is scheduled as a whole")
     (first,) = outcome.verdicts[asked[0].instance_uuid]
     assert first.reason is not None
     assert first.reason.text.endswith("; not built, since server 2 of the request found none")
@@ -169,7 +191,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
     states = [state("h1", 1), state("h2", 2)]
     asked = spec()
     outcome = choose(states, [asked], exclude=["h1"])
-    assert hosts(outcome) == [["h2"]]
+    assert hosts(outcome) == ["h2"]
     assert [(group.hosts, group.filter) for group in outcome.verdicts[asked.instance_uuid]] == [
         (("h1",), "RetryFilter"),
         (("h2",), None),
@@ -183,7 +205,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
 
 def test_only_the_forced_host_is_checked() -> None:
     states = [state("h1", 1), state("h2", 2)]
-    assert hosts(choose(states, [spec(force_host="h2")])) == [["h2"]]
+    assert hosts(choose(states, [spec(force_host="h2")])) == ["h2"]
     asked = [spec(force_host="h2")]
     refused = choose([state("h1", 1), state("h2", 2, enabled=False)], asked)
     assert failure(refused, asked).startswith("1 host considered: 1 refused by ComputeFilter (disabled")
@@ -255,7 +277,7 @@ def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -
     specs = [spec(asked, groups=pci_groups([asked])) for _ in range(2)]
     left: list[list[str]] = []
 
-    def placer(one: RequestSpec) -> Place:
+    def allocator(one: RequestSpec) -> Allocate:
         def place(on: HostState) -> Selection:
             left.append([each.address for each in on.pools or ()])
             return Selection(on.host, on.compute_node_id, on.generation, {one.groups[0].requester_id: ("rp-02",)})
@@ -263,7 +285,7 @@ def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -
         return place
 
     outcome = select_destinations(
-        CONTEXT, Fleet([state(pools=cards)]), specs, Choosing(FILTERS, random.Random(1)), placer=placer
+        CONTEXT, Fleet([state(pools=cards)]), specs, SelectionOptions(FILTERS, random.Random(1)), allocator=allocator
     )
     (result,) = outcome.verdicts[specs[0].instance_uuid]
     assert result.reason is not None
@@ -275,37 +297,33 @@ def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -
 @given(
     st.lists(st.tuples(st.integers(0, 3), st.integers(0, 3)), max_size=12),
     st.booleans(),
-    st.integers(1, 4),
     st.integers(0, 2),
 )
 def test_host_order_matches_sorting_all_hosts_by_score(
-    free: list[tuple[int, int]], devices: bool, enough: int, multiplier: int
+    free: list[tuple[int, int]], devices: bool, multiplier: int
 ) -> None:
-    """The number of alternates does not affect the order."""
     states = [
         state(f"h{at}", at, memory_mb_used=1000 * used, pools=gpus(count)) for at, (count, used) in enumerate(free)
     ]
     asked = spec(request()) if devices else spec()
-    question = Question(FILTERS, asked)
-    options = Choosing(FILTERS, random.Random(1), enough - 1, WeigherOptions(multiplier))
-    judged = filter_hosts(CONTEXT, Fleet(states), asked, question)
+    filters = FilterPass(FILTERS, asked)
+    options = SelectionOptions(FILTERS, random.Random(1), WeigherOptions(multiplier))
+    fleet = Fleet(states)
+    results = filter_hosts(fleet, filters)
     passed = [one for one in states if all(each.check(one, asked) is None for each in FILTERS)]
     values = scores([Weigher(asked).weight(one) for one in passed], options.weighing)
     ranked = sorted(zip(values, passed, strict=True), key=lambda pair: pair[0], reverse=True)
-    assert [states[place] for _, place in in_order(judged, asked, options)] == [one for _, one in ranked]
+    assert [one for _, one in rank_hosts(fleet, results, asked, options)] == [one for _, one in ranked]
 
 
 def test_equal_hosts_keep_their_order() -> None:
     states = [state(f"h{number}", number) for number in range(5)]
-    assert hosts(choose(states, [spec()], alternates=4)) == [["h0", "h1", "h2", "h3", "h4"]]
+    assert ranking(states, spec()) == ["h0", "h1", "h2", "h3", "h4"]
 
 
 def test_shuffle_best_randomises_only_the_equally_best_hosts() -> None:
     states = [state(f"h{number}", number) for number in range(5)] + [state("full", 9, memory_mb_used=9000)]
-    seen = {
-        tuple(hosts(choose(states, [spec()], alternates=5, shuffle_best=True, random=random.Random(seed)))[0])
-        for seed in range(20)
-    }
+    seen = {tuple(ranking(states, spec(), shuffle_best=True, random=random.Random(seed))) for seed in range(20)}
     assert len(seen) > 1
     assert all(order[-1] == "full" for order in seen)
 
@@ -318,11 +336,11 @@ def test_host_subset_size_picks_randomly_among_the_best() -> None:
         outcome = choose(states, [asked], host_subset_size=3, random=random.Random(seed))
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
-        reasons_by_host.setdefault(hosts(outcome)[0][0], set()).add(why.text)
+        reasons_by_host.setdefault(hosts(outcome)[0], set()).add(why.text)
     less = "chosen; the next best host ranks lower by free memory, CPUs and disk"
     turns = "chosen; the next best host is better, but several of the best take turns"
     assert reasons_by_host == {"h0": {less}, "h1": {turns}, "h2": {turns}}
-    (order,) = hosts(choose(states, [spec()], host_subset_size=99, alternates=9))
+    order = ranking(states, spec(), host_subset_size=99)
     assert sorted(order) == ["h0", "h1", "h2", "h3", "h4"]
 
 
@@ -358,8 +376,7 @@ def test_selection_never_overcommits_devices_and_is_repeatable(free: list[int], 
         return
     given_out: Counter[str] = Counter()
     for count, server in zip(wanted, outcome.selections, strict=True):
-        given_out[server[0].host] += count
-        assert len({selection.host for selection in server}) == len(server)
+        given_out[server.host] += count
     assert all(given_out[one.host] <= len(one.pools or ()) for one in states)
     assert choose(states, asked).selections == outcome.selections
 

@@ -7,10 +7,10 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.conditions import satisfies
 from jetbridge.scheduler.filters.load import OWN, active_filters
-from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.memo import Memo
+from jetbridge.scheduler.fleet import Fleet, positions_of
 from tests.unit.scheduler.build import FLAVOR, spec, state
 from tests.unit.scheduler.generated import random_fleet, random_host, random_request
 
@@ -29,13 +29,15 @@ def test_the_first_refusing_filter_is_named_while_hosts_and_projects_change(seed
     )
     filters = active_filters(settings, {})
     aggregates, states, _ = random_fleet(rng)
-    memo, fleet = Memo(filters), Fleet(states)
+    cache, fleet = FilterCache(filters), Fleet(states)
     for step in range(60):
         if step % 7 == 0:
-            fleet = fleet.changed({step % 8: random_host(rng, step % 8, aggregates)[0]})
+            fleet = fleet.changed([random_host(rng, step % 8, aggregates)[0]])
         request = random_request(rng, aggregates)
-        answers = memo.question(request).answers(fleet).items()
-        found = sorted((place, answer.filter, answer.reason) for answer, places in answers for place in places)
+        answers = cache.get(request).run(fleet).items()
+        found = sorted(
+            (place, answer.filter, answer.reason) for answer, mask in answers for place in positions_of(mask)
+        )
         assert found == [(place, *first_refusal(filters, host, request)) for place, host in enumerate(fleet)]
 
 
@@ -46,8 +48,8 @@ def test_an_uncached_plugin_sees_the_current_project():
         def check(self, state, spec):
             return None if spec.project_id == "p1" else Reason("project", "another project")
 
-    memo, fleet = Memo([OnlyFirst()]), Fleet([state()])
-    results = [answer.filter for name in ("p1", "p2") for answer in memo.question(spec(project_id=name)).answers(fleet)]
+    cache, fleet = FilterCache([OnlyFirst()]), Fleet([state()])
+    results = [answer.filter for name in ("p1", "p2") for answer in cache.get(spec(project_id=name)).run(fleet)]
     assert results == [None, "OnlyFirst"]
 
 

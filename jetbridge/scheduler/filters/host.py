@@ -1,10 +1,52 @@
-"""ComputeFilter: refuses hosts that are disabled, down or in another availability zone."""
+"""The filters that every server needs: a host that is in Placement, has the capacity, and is in service."""
 
 from __future__ import annotations
 
+from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.filters.base import merged
+
+
+class PlacementFilter:
+    """Requires that the host's agent has reported its resource providers. Always runs first when Placement is used."""
+
+    name = "PlacementFilter"
+
+    def sees(self, state: HostState) -> bool:
+        return state.reported
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        if state.reported:
+            return None
+        return Reason(
+            "placement.unreported",
+            "the host is not in Placement yet",
+            hint="the host's agent reports it after its start and tries again with each periodic pass; the agent's log says why it can't",
+        )
+
+
+class ResourceFilter:
+    """Checks the CPU, memory and disk that Nova leaves to Placement. Always runs before the configured filters."""
+
+    name = "ResourceFilter"
+
+    def sees(self, state: HostState) -> None:
+        return None
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        reasons = [*capacity_refusals(state, spec.flavor, spec.numa_topology, pins_memory=spec.pins_memory)]
+        missing = sorted(set(spec.networks) - state.networks)
+        if missing:
+            reasons.append(
+                Reason(
+                    "network",
+                    f"the host has no network {', '.join(missing)}",
+                    hint="define the network or bridge on the host, or use one that it has",
+                )
+            )
+        return merged(reasons) if reasons else None
 
 
 class AvailabilityZoneFilter:

@@ -14,14 +14,14 @@ from jetbridge.errors import NoValidHost
 from jetbridge.model.server import VmState
 from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.inflight import LONGEST_WAIT_SECONDS, InFlight
 from jetbridge.scheduler.manager import SchedulerManager
+from jetbridge.scheduler.pending import CLAIM_TIMEOUT_SECONDS, PendingServers
 from tests.unit.scheduler.build import Cloud, gpus, request, spec, state
 from tests.unit.scheduler.test_manager import ask, manager
 
 
 def first_host(scheduler: SchedulerManager, uuid: str) -> str:
-    return ask(scheduler, uuid)[0][0].host
+    return ask(scheduler, uuid)[0].host
 
 
 def test_many_in_flight_are_spread_over_the_hosts_that_have_devices(cloud: Cloud) -> None:
@@ -109,45 +109,45 @@ def test_a_rescheduled_server_is_not_counted_against_itself(cloud: Cloud) -> Non
 
 def test_a_pending_server_is_forgotten_after_the_timeout() -> None:
     now = 0.0
-    in_flight = InFlight(packing=False, monotonic=lambda: now)
+    pending = PendingServers(packing=False, monotonic=lambda: now)
     sent = spec(request())
     host = state(pools=gpus(1))
-    in_flight.add(host.compute_node_id, sent)
-    assert in_flight.applied(Fleet([host]))[0].pools == ()
-    now = LONGEST_WAIT_SECONDS
-    in_flight.keep_only({sent.instance_uuid})
-    assert list(in_flight.applied(Fleet([host]))) == [host]
-    assert in_flight.servers == frozenset()
+    pending.add(host.compute_node_id, sent)
+    assert pending.applied(Fleet([host]))[0].pools == ()
+    now = CLAIM_TIMEOUT_SECONDS
+    pending.keep_only({sent.instance_uuid})
+    assert list(pending.applied(Fleet([host]))) == [host]
+    assert pending.servers == frozenset()
 
 
 def test_a_pending_server_consumes_the_devices_of_its_placement_providers() -> None:
     """This holds even if it was first counted before Placement responded."""
-    in_flight, asked = InFlight(packing=False), request()
+    pending, asked = PendingServers(packing=False), request()
     sent = spec(asked, groups=pci_groups([asked]))
     cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(2))
     host = state(pools=cards)
 
     def left() -> list[str]:
-        return [each.address for each in in_flight.applied(Fleet([host]))[0].pools or ()]
+        return [each.address for each in pending.applied(Fleet([host]))[0].pools or ()]
 
-    in_flight.add(host.compute_node_id, sent)
+    pending.add(host.compute_node_id, sent)
     assert len(left()) == 1
     for card in cards:
-        in_flight.add(host.compute_node_id, sent, {sent.groups[0].requester_id: (str(card.rp_uuid),)})
+        pending.add(host.compute_node_id, sent, {sent.groups[0].requester_id: (str(card.rp_uuid),)})
         assert left() == [each.address for each in cards if each is not card]
 
 
 def test_pending_servers_are_reapplied_to_a_changed_host_and_other_hosts_are_reused() -> None:
-    in_flight = InFlight(packing=False)
+    pending = PendingServers(packing=False)
     sent = [spec(request()) for _ in range(3)]
     host, other = state("h1", 1, pools=gpus(4)), state("h2", 2)
     for number, one in enumerate(sent, start=1):
-        in_flight.add(1, one)
-        first, second = in_flight.applied(Fleet([host, other]))
+        pending.add(1, one)
+        first, second = pending.applied(Fleet([host, other]))
         assert first.pools is not None
         assert (len(first.pools), first.vcpus_used) == (4 - number, 2 * number)
         assert second is other
     moved = state("h1", 1, pools=gpus(3), generation=2)
-    assert len(in_flight.applied(Fleet([moved]))[0].pools or ()) == 0
-    in_flight.keep_only({sent[2].instance_uuid})
-    assert len(in_flight.applied(Fleet([moved]))[0].pools or ()) == 2
+    assert len(pending.applied(Fleet([moved]))[0].pools or ()) == 0
+    pending.keep_only({sent[2].instance_uuid})
+    assert len(pending.applied(Fleet([moved]))[0].pools or ()) == 2
