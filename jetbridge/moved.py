@@ -69,6 +69,7 @@ MOVED = {
     "jetbridge.compute.one_time_use": "jetbridge.compute.devices.pci.one_time_use",
     "jetbridge.compute.outdated": "jetbridge.compute.reporting.outdated",
     "jetbridge.compute.pci_source": "jetbridge.compute.devices.pci.providers",
+    "jetbridge.compute.operations.regenerate": "jetbridge.compute.operations.power",
     "jetbridge.compute.power": "jetbridge.compute.operations.power",
     "jetbridge.compute.provider_source": "jetbridge.compute.devices.base",
     "jetbridge.compute.provider_sources": "jetbridge.compute.devices.registry",
