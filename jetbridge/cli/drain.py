@@ -1,7 +1,8 @@
-"""jetbridge hosts drain: disable a host and cold-migrate its servers through the Compute API."""
+"""jetbridge hosts drain: start, watch and cancel the drain of a host."""
 
 from __future__ import annotations
 
+import signal
 import sys
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -12,13 +13,14 @@ import typer
 
 from jetbridge.cli import completion
 from jetbridge.cli.client import Client, connect, segment
-from jetbridge.cli.failures import FAILURE, UNREACHABLE, CliError
+from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.cli.output import cell, note, print_json, print_table
+from jetbridge.cli.output import cell, note, print_json, print_table, warn
 from jetbridge.reasons import counted
 
 COMPUTE = "/compute/v2.1"
 POLL_SECONDS = 0.5
+UNDER_WAY = ("waiting", "moving", "confirming")
 
 
 def drain(
@@ -26,6 +28,9 @@ def drain(
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Show the plan and change nothing.")] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask on a terminal before moving servers.")] = False,
     reason: Annotated[str | None, typer.Option(help="Why the host is disabled. `jetbridge hosts` shows it.")] = None,
+    no_wait: Annotated[bool, typer.Option("--no-wait", help="Return when the drain has started.")] = False,
+    status: Annotated[bool, typer.Option("--status", help="Show the host's latest drain.")] = False,
+    cancel: Annotated[bool, typer.Option("--cancel", help="Stop the drain after its current move.")] = False,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
@@ -38,41 +43,131 @@ def drain(
     copy of the disk. A server that cannot move stays as it is, and the exit
     code is then 1. The command can be repeated.
 
+    The service runs the drain, so it continues if this command is killed.
+    Repeat the command to watch it again. Ctrl-C stops the drain after its
+    current move.
+
     [bold]Examples[/bold]
 
       jetbridge hosts drain gpu001 --dry-run
 
       jetbridge hosts drain gpu001 --reason 'replace a GPU'
+
+      jetbridge hosts drain gpu001 --status
     """
-    client = connect(url, state_dir, user, password)
-    servers = _plan(client, host)
-    if not as_json:
-        _print_plan(host, servers)
+    if dry_run + no_wait + status + cancel > 1 or (reason and (status or cancel)):
+        raise CliError(
+            "give only one of --dry-run, --no-wait, --status and --cancel; the last two take no --reason", USAGE
+        )
+    client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/hosts/{segment(host)}/drain"
+    if status or cancel:
+        _print_drain(host, client.send("DELETE" if cancel else "GET", path, {})["drain"], as_json)
+        return
     if dry_run:
+        servers = _show_plan(client, path, as_json)
+        result = {"host": host, "servers": servers}
         remaining = sum(server["destination"] is None for server in servers)
     else:
-        if sys.stdin.isatty() and not yes:
+        result = client.get(path)["drain"]
+        attach = result is not None and result["running"]
+        if attach:
+            note(f"{host} is already being drained" + (", so --reason is not applied" if reason else ""))
+        servers = [] if attach else _show_plan(client, path, as_json)
+        if sys.stdin.isatty() and not yes and not attach:
             restarts = counted(sum(server["restarts"] for server in servers), "server")
             typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
-        _disable(client, host, reason)
-        _move_all(client, host, servers)
-        remaining = len(_plan(client, host))  # includes servers that arrived before the host was disabled
+        with _cancel_on_interrupt(client, path, host):
+            if not attach:
+                result = _start(client, path, servers, reason)
+                note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
+            if no_wait:
+                _print_drain(host, result, as_json)
+                return
+            result = _watch(client, path, result)
+        remaining = len(client.get(f"{path}-plan")["servers"])  # includes servers that arrived after the plan
     if as_json:
-        print_json({"host": host, "dry_run": dry_run, "remaining": remaining, "servers": servers})
+        print_json({**result, "dry_run": dry_run, "remaining": remaining})
     if remaining:
         problem = "cannot leave" if dry_run else "did not leave"
-        raise CliError(
-            f"{counted(remaining, 'server')} {problem} {host}. Fix the causes and repeat the command", FAILURE
-        )
+        fix = "The drain was cancelled" if result.get("cancelled") else "Fix the causes and repeat the command"
+        raise CliError(f"{counted(remaining, 'server')} {problem} {host}. {fix}", FAILURE)
     if not dry_run and not as_json:
         print(f"{host} is empty")
 
 
-def _plan(client: Client, host: str) -> list[dict[str, Any]]:
-    return list(client.get(f"/jetbridge/v1/hosts/{segment(host)}/drain-plan")["servers"])
+@contextmanager
+def _cancel_on_interrupt(client: Client, path: str, host: str) -> Iterator[None]:
+    try:
+        yield
+    except KeyboardInterrupt:
+        client.send("DELETE", path, {})
+        note(f"the drain stops after its current move. See: jetbridge hosts drain {host} --status")
+        raise
 
 
-def _print_plan(host: str, servers: Sequence[Mapping[str, Any]]) -> None:
+def _start(client: Client, path: str, servers: Sequence[Mapping[str, Any]], reason: str | None) -> Any:
+    """Start the drain. Ctrl-C is delayed until then, because an earlier cancellation would find nothing to cancel."""
+    moves = {server["id"]: server["destination"] for server in servers if server["destination"]}
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+    try:
+        return client.post(path, {"reason": reason, "moves": moves})["drain"]
+    finally:
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})
+
+
+def _watch(client: Client, path: str, drain: Any) -> Any:
+    """Print the progress and the result of each move. Return the drain when it has ended."""
+
+    def poll() -> Any:
+        time.sleep(POLL_SECONDS)
+        try:
+            latest = client.get(path)["drain"]
+        except CliError as error:
+            raise CliError(
+                f"{error.message}. The drain is not cancelled. Repeat the command to watch it", error.code
+            ) from None
+        if latest["id"] != drain["id"]:
+            raise CliError("the drain has ended and another has started. Repeat the command to watch that one")
+        return latest
+
+    movable = [index for index, server in enumerate(drain["servers"]) if server["destination"]]
+    for number, index in enumerate(movable, 1):
+        server, reason = drain["servers"][index], None
+        label = f"[{number}/{len(movable)}] {cell(server['name'])}"
+        if server["state"] in UNDER_WAY:
+            with progress_bar(f"{label}: moving to {server['destination']}") as show:
+                while server["state"] in UNDER_WAY:
+                    show(server["progress"])
+                    if server["reason"] not in (None, reason):
+                        warn(reason := server["reason"])
+                    drain = poll()
+                    server = drain["servers"][index]
+        print(f"{label}: {_outcome(server)}", file=sys.stderr)
+    while drain["running"]:
+        drain = poll()
+    return drain
+
+
+def _outcome(server: Mapping[str, Any]) -> str:
+    state = "done" if server["moved"] else str(server["state"])
+    return f"{state}: {cell(server['reason'])}" if server["reason"] else state
+
+
+def _print_drain(host: str, drain: Mapping[str, Any] | None, as_json: bool) -> None:
+    if drain is None:
+        raise CliError(f"no drain of {host} is recorded", NOT_FOUND)
+    if as_json:
+        print_json(drain)
+        return
+    running, ended = (
+        ("stops after its current move", "was cancelled") if drain["cancelled"] else ("is running", "has ended")
+    )
+    print(f"the drain of {host} {running if drain['running'] else ended}")
+    rows = [(server["name"], server["destination"], _outcome(server)) for server in drain["servers"]]
+    print_table(("SERVER", "DESTINATION", "STATE"), rows, empty=f"{host} had no servers")
+
+
+def _show_plan(client: Client, path: str, as_json: bool) -> list[dict[str, Any]]:
     def action(server: Mapping[str, Any]) -> str:
         if server["destination"] is None:
             return f"cannot move: {server['reason']}"
@@ -82,56 +177,12 @@ def _print_plan(host: str, servers: Sequence[Mapping[str, Any]]) -> None:
             else f"moves to {server['destination']}, stays off"
         )
 
-    rows = [(server["name"], server["status"], server["flavor"], action(server)) for server in servers]
-    print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{host} has no servers")
-    sys.stdout.flush()
-
-
-def _disable(client: Client, host: str, reason: str | None) -> None:
-    (service,) = client.get(f"{COMPUTE}/os-services", host=host, binary="nova-compute")["services"]
-    body = {
-        "host": host,
-        "binary": "nova-compute",
-        "disabled_reason": reason or service["disabled_reason"] or "drained",
-    }
-    client.send("PUT", f"{COMPUTE}/os-services/disable-log-reason", {}, body)
-    note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
-
-
-def _move_all(client: Client, host: str, servers: Sequence[dict[str, Any]]) -> None:
-    """Carry out the plan, and add ``moved`` to each server. One failure does not stop the other moves."""
-    for server in servers:
-        server["moved"] = False
-    movable = [server for server in servers if server["destination"] is not None]
-    for number, server in enumerate(movable, 1):
-        label = f"[{number}/{len(movable)}] {cell(server['name'])}"
-        unfinished = (
-            f"the move of {server['id']} continues. Afterwards run: openstack server resize confirm {server['id']}"
-        )
-        try:
-            if client.get(f"{COMPUTE}/servers/{server['id']}")["server"].get("OS-EXT-SRV-ATTR:host", host) != host:
-                server["reason"] = f"it has already left {host}"
-                print(f"{label}: skipped: {server['reason']}", file=sys.stderr)
-                continue
-            with progress_bar(f"{label}: moving to {server['destination']}") as show:
-                _run_action(client, server["id"], {"migrate": {"host": server["destination"]}}, show)
-                _run_action(client, server["id"], {"confirmResize": None}, show)
-            server["moved"] = True
-        except KeyboardInterrupt:
-            note(unfinished)
-            raise
-        except CliError as error:
-            if error.code == UNREACHABLE:
-                note(unfinished)
-                raise
-            server["reason"] = error.message
-        print(f"{label}: {'done' if server['moved'] else 'failed: ' + cell(server['reason'])}", file=sys.stderr)
-
-
-def _run_action(client: Client, server_id: str, action: Mapping[str, Any], show: Callable[[int], None]) -> None:
-    """Start a server action and wait for its end. Raises ``CliError`` with the action's message."""
-    client.post(f"{COMPUTE}/servers/{server_id}/action", action, version="2.56")
-    wait_for_action(client, server_id, next(iter(action)), show)
+    plan = client.get(f"{path}-plan")
+    if not as_json:
+        rows = [(server["name"], server["status"], server["flavor"], action(server)) for server in plan["servers"]]
+        print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{plan['host']} has no servers")
+        sys.stdout.flush()
+    return list(plan["servers"])
 
 
 def wait_for_action(client: Client, server_id: str, name: str, show: Callable[[int], None]) -> None:

@@ -35,7 +35,7 @@ def status(
     """Show the service's health.
 
     Reports hosts up and down, services by version, Placement, devices and
-    servers by state, and failed device discovery.
+    servers by state, running drains, and failed device discovery.
 
     [bold]Examples[/bold]
 
@@ -87,6 +87,11 @@ def status(
     if conditions := {name: count for name, count in report["conditions"].items() if name != "ok" and count}:
         out.print(f"devices  not offered: {cell(conditions)}. See `jetbridge devices`", style="yellow", markup=False)
     out.print(f"servers  {cell(report['servers'])}", markup=False)
+    for drain in report.get("drains", ()):
+        moved = sum(server["moved"] for server in drain["servers"])
+        out.print(
+            f"drain    {drain['host']}: {moved} of {counted(len(drain['servers']), 'server')} moved", markup=False
+        )
     space = report.get("space", {})
     for each in space.get("file_systems", ()):
         name = f"{each['use']} on {each['host']}" if each["host"] else each["use"]

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.conductor import deadlines, orphans
 from jetbridge.conductor.operations.build import BuildSteps
+from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.config.settings import Settings
 from jetbridge.db import operations, servers
@@ -57,6 +58,7 @@ class Conductor:
             "switch-back": move.switch_back,
             "release": move.release,
             "finish": move.finish,
+            "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time
         return Runner(self.database, self.bus, None, self.owner, steps, ServerLocks(), down_time, self.observe)
@@ -82,7 +84,7 @@ class Conductor:
         """Redirect the operations whose server is being deleted or whose host is down."""
         down_time = self.settings.service_down_time
         with self.database.read() as conn:
-            loaded = (workflows.load(conn, each) for each in operations.unfinished(conn))
+            loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in operations.unfinished(conn))
             stuck = [each for server, each in loaded if workflows.detour(conn, server, each, down_time)]
         for seen in stuck:
             operation = self.database.write(partial(workflows.divert, seen=seen, down_time=down_time))

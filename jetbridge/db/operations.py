@@ -12,6 +12,7 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.connection import is_writer
 from jetbridge.db.tables import builds
 from jetbridge.errors import NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
@@ -57,6 +58,13 @@ def get(conn: Connection, operation_id: int) -> Operation:
     if row is None:
         raise NotFound(noun="Operation", key=operation_id)
     return _operation(row)
+
+
+def lock(conn: Connection, operation_id: int) -> Operation:
+    """Like ``get``, and a writer holds the row's lock. For an operation that has no server to lock."""
+    if is_writer(conn):
+        conn.execute(_ONE.with_for_update(), {"operation": operation_id})
+    return get(conn, operation_id)
 
 
 def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:

@@ -1,4 +1,4 @@
-"""Every operation on a server, as a table of steps.
+"""Every operation, as a table of steps.
 
 Each step is idempotent and runs at one site. After a crash the recorded step runs again. A failure leads to other steps,
 which roll back. The source's disk is deleted only by ``clean``, after ``release`` has recorded that decision.
@@ -113,6 +113,9 @@ class Details:
     failure: BuildFailure | None = None
     suspects: list[str] = field(default_factory=list)  # the devices that a failed start named
     nic: dict[str, Any] = field(default_factory=dict)  # the NIC that is being attached or detached
+    moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
+    cancelled: bool = False
+    parent: int | None = None  # the operation to wake when this one ends or waits for the user
     error: str | None = None
     error_code: str | None = None  # the class of the first error
     fault_code: int = 500
@@ -293,6 +296,8 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "snapshot": _long(states.SNAPSHOT, _SNAPSHOT),
     "recovery": _long(states.RECOVER, _RECOVER),
     "rebuild": _long(states.REBUILD, _REBUILD),
+    # A drain belongs to a host and has no server. It starts a migration for each of the host's servers.
+    "drain": Workflow(states.MIGRATE, {"move-servers": _step(_C)}),
 }
 """By the operation's kind."""
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
-from jetbridge.db import claims, operations, servers
+from jetbridge.db import claims, operations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -34,13 +34,13 @@ class Interrupted(Exception):
 
 @dataclass
 class Job:
-    """One run of a step. ``server`` and ``claims`` are as they were when it began."""
+    """One run of a step. ``subject`` and ``claims`` are as they were when it began. A drain has neither."""
 
     runner: Runner
     context: RequestContext
     operation: Operation
     details: Details
-    server: Server
+    subject: Server | None
     claims: Mapping[str | None, Claim]
     resumed: bool
     """Whether an earlier run of this step was interrupted, and may have made some of its changes."""
@@ -54,6 +54,11 @@ class Job:
     @property
     def database(self) -> Database:
         return self.runner.database
+
+    @property
+    def server(self) -> Server:
+        assert self.subject is not None
+        return self.subject
 
     @property
     def source(self) -> Claim:
@@ -76,9 +81,9 @@ class Job:
         yield
         self.runner.observe(name, Moment.CHANGED)
 
-    def check(self, conn: Connection) -> tuple[Server, Operation]:
+    def check(self, conn: Connection) -> tuple[Server | None, Operation]:
         """Read the server and the operation. Raises ``Interrupted`` if the step may no longer change anything."""
-        server, stored = workflows.load(conn, self.operation)
+        server, stored = workflows.lock(conn, self.operation.instance_uuid, self.operation.id)
         if not self.owns(stored) or (workflows.is_deleting(server) and not workflows.step_of(stored).always):
             raise Interrupted
         return server, stored
@@ -103,11 +108,15 @@ class Job:
         self.database.write(write)
         self.details = replace(self.details, **changes)
 
-    def complete(self, conn: Connection, **changes: Any) -> None:
-        """Like ``save``, and record the step's success in this transaction, which must be the step's last change."""
+    def complete(self, conn: Connection, *, again: bool = False, **changes: Any) -> None:
+        """Like ``save``, and record the step's success in this transaction, which must be the step's last change.
+
+        With ``again``, the step is queued once more. A child operation or the periodic pass wakes it.
+        """
         server, stored = self.check(conn)
         stored = replace(stored, details={**stored.details, **changes})
-        self.completed = self.runner.advance(conn, self, server, stored, workflows.step_of(stored).then)
+        following = stored.step if again else workflows.step_of(stored).then
+        self.completed = self.runner.advance(conn, self, server, stored, following)
 
     def owns(self, stored: Operation) -> bool:
         mine = self.operation
@@ -155,7 +164,7 @@ class Runner:
         self,
         conn: Connection,
         job: Job,
-        server: Server,
+        server: Server | None,
         stored: Operation,
         name: str | None,
         cause: Exception | None = None,
@@ -177,17 +186,19 @@ class Runner:
         here = operation.state in IN_PROGRESS and operation.host == self.host
         return here and workflows.step_of(operation).site is not Site.LEADER
 
-    def _take(self, conn: Connection, context: RequestContext | None, server: Server, operation: Operation) -> Job:
+    def _take(
+        self, conn: Connection, context: RequestContext | None, server: Server | None, operation: Operation
+    ) -> Job:
         resumed, details = operation.state == "running", Details(**operation.details)
         operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
         if context is None or context.request_id != details.context["request_id"]:
             context = RequestContext.from_message(details.context)
-        held = claims.of_server(conn, server) if server.launched_at or server.host else ()
+        held = claims.of_server(conn, server) if server and (server.launched_at or server.host) else ()
         return Job(self, context, operation, details, server, {claim.uuid: claim for claim in held}, resumed)
 
     def _run(self, context: RequestContext | None, uuid: str, operation_id: int, dead_owners: Collection[str]) -> None:
         def take(conn: Connection) -> Job | None:
-            server, operation = servers.get(conn, uuid, deleted_too=True), operations.get(conn, operation_id)
+            server, operation = workflows.lock(conn, uuid, operation_id)
             # This thread holds the lock, so no other thread of this process runs the step.
             timed_out = operation.heartbeat < utcnow() - timedelta(seconds=self.service_down_time)
             abandoned = operation.owner in (self.owner, *dead_owners) or timed_out
@@ -207,16 +218,21 @@ class Runner:
                 logger.info("The %s of server %s has ended: %s", operation.kind, uuid, operation.state, extra=fields)
             if moved and isinstance(after, Operation):
                 self.send(job.context, after)
+            if job.details.parent and operation.state not in IN_PROGRESS:
+                with self.database.read() as conn:
+                    parent = operations.get(conn, job.details.parent)
+                self.send(job.context, parent)
             job = after if isinstance(after, Job) else None
 
     def _run_step(self, job: Job) -> Job | Operation:
         operation, name, step = job.operation, str(job.operation.step), workflows.step_of(job.operation)
-        fields = {"request_id": job.context.request_id, "server": job.server.uuid}
-        subject = f"Step {name} of the {operation.kind} of server {job.server.uuid} on {self.host or 'the conductor'}"
+        fields = {"request_id": job.context.request_id, "server": operation.instance_uuid}
+        target = f"server {job.subject.uuid}" if job.subject else f"host {job.details.source_host}"
+        subject = f"Step {name} of the {operation.kind} of {target} on {self.host or 'the conductor'}"
         logger.info("%s starts", subject, extra=fields)
         following, cause = step.then, None
         try:
-            if workflows.is_deleting(job.server) and not step.always:
+            if workflows.is_deleting(job.subject) and not step.always:
                 raise Interrupted
             self.observe(name, Moment.RECORDED)
             self.steps[name](job)
@@ -240,7 +256,7 @@ class Runner:
             cause = error if following != name and name not in CLEANUP else None
 
         def advance(conn: Connection) -> Job | Operation:
-            server, stored = workflows.load(conn, operation)
+            server, stored = workflows.lock(conn, operation.instance_uuid, operation.id)
             if job.owns(stored):
                 return self.advance(conn, job, server, stored, following, cause)
             return job.completed if isinstance(job.completed, Job) and job.completed.owns(stored) else stored

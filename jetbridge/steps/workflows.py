@@ -13,9 +13,10 @@ from uuid import uuid4
 
 from jetbridge.db import actions, claims, consumers, faults, operations, servers, services
 from jetbridge.db.clock import utcnow
+from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, JetbridgeError, UnknownDestination
+from jetbridge.errors import Conflict, JetbridgeError, ServerNotFound, UnknownDestination
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import UNFINISHED, Operation
@@ -86,6 +87,13 @@ def begin_builds(
     return [begin(conn, context, created[0], "build", followers=ids, binds_arqs=binds_arqs), *followers]
 
 
+def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, moves: list[dict[str, Any]]) -> Operation:
+    """Queue a drain. It is stored under the compute node's UUID, in place of a server's."""
+    caller = replace(context, token=None).to_message()
+    details = Details(str(uuid4()), caller, "drain", False, context.project, 0, source_host=node.host, moves=moves)
+    return go_to(conn, None, operations.new(node.uuid, "drain"), details, "move-servers")
+
+
 def proceed(conn: Connection, context: RequestContext, server: Server, transition: Transition) -> Operation:
     """Continue the workflow that waits for the user to confirm or revert."""
     transition.check(server)
@@ -148,14 +156,16 @@ def _start_action(
     return go_to(conn, server, operation, details, step)
 
 
-def go_to(conn: Connection, server: Server, operation: Operation, details: Details, name: str | None) -> Operation:
+def go_to(
+    conn: Connection, server: Server | None, operation: Operation, details: Details, name: str | None
+) -> Operation:
     """Store the operation at the named step, or end it."""
     return operations.save(conn, moved_to(conn, server, operation, details, name))
 
 
 def moved_to(
     conn: Connection,
-    server: Server,
+    server: Server | None,
     operation: Operation,
     details: Details,
     name: str | None,
@@ -167,20 +177,21 @@ def moved_to(
         operation, details=vars(details), reason=details.error, attempts=len(failed), tried_hosts=failed
     )
     if name is None or name == END:
-        end_action(conn, server, operation, result or workflow.result(server, details.error is not None))
+        if server is not None:
+            end_action(conn, server, operation, result or workflow.result(server, details.error is not None))
         return replace(operation, state="failed" if details.error else "done")
     step = workflow.steps[name]
     host = details.host_of(step.site)
-    if (step.site in _ON_A_HOST and host is None) or not step.when(server, details):
+    if (step.site in _ON_A_HOST and host is None) or (server and not step.when(server, details)):
         return moved_to(conn, server, operation, details, step.then, result)
     if step.site is Site.USER:
         end_action(conn, server, operation, states.to_state(VmState.RESIZED))
     return replace(operation, step=name, host=host, state="waiting" if step.site is Site.USER else "queued")
 
 
-def end_action(conn: Connection, server: Server, operation: Operation, result: Transition | None) -> None:
+def end_action(conn: Connection, server: Server | None, operation: Operation, result: Transition | None) -> None:
     """Give the server its final state, and finish the user's action with the operation's error, if it has one."""
-    if server.deleted:  # the delete has finished all actions
+    if server is None or server.deleted:  # the delete has finished all actions
         return
     details, long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
@@ -199,8 +210,8 @@ def end_action(conn: Connection, server: Server, operation: Operation, result: T
         actions.set_message(conn, uuid, request_id, note)
 
 
-def is_deleting(server: Server) -> bool:
-    return bool(server.deleted) or server.task_state is TaskState.DELETING
+def is_deleting(server: Server | None) -> bool:
+    return server is not None and (bool(server.deleted) or server.task_state is TaskState.DELETING)
 
 
 def step_of(operation: Operation) -> WorkflowStep:
@@ -212,7 +223,17 @@ def load(conn: Connection, seen: Operation) -> tuple[Server, Operation]:
     return servers.get(conn, seen.instance_uuid, deleted_too=True), operations.get(conn, seen.id)
 
 
-def detour(conn: Connection, server: Server, operation: Operation, down_time: int) -> tuple[str, str | None] | None:
+def lock(conn: Connection, uuid: str, operation_id: int) -> tuple[Server | None, Operation]:
+    """Like ``load``, but also for an operation on a host, whose own row is locked instead."""
+    try:
+        return servers.get(conn, uuid, deleted_too=True), operations.get(conn, operation_id)
+    except ServerNotFound:
+        return None, operations.lock(conn, operation_id)
+
+
+def detour(
+    conn: Connection, server: Server | None, operation: Operation, down_time: int
+) -> tuple[str, str | None] | None:
     """Return another step and an error if the present step cannot run: the server is being deleted, or the host is down."""
     if operation.state not in UNFINISHED:
         return None
@@ -231,7 +252,7 @@ def detour(conn: Connection, server: Server, operation: Operation, down_time: in
     return step.if_down, operation.reason or error
 
 
-def diverted(conn: Connection, server: Server, operation: Operation, down_time: int) -> Operation:
+def diverted(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
     """Follow all detours. The caller stores the operation."""
     while found := detour(conn, server, operation, down_time):
         details = replace(Details(**operation.details), error=found[1])

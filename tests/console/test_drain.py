@@ -4,6 +4,7 @@ from playwright.sync_api import expect
 
 from tests.console.steps import confirm, link, serious_violations, visit
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.test_drain import held_drain
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
@@ -27,7 +28,7 @@ def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
 
         moves = page.locator("main [role=status]")
         confirm(page, "Drain")
-        expect(moves.locator(".badge")).to_have_text(["Failed", "Moved"])
+        expect(moves.locator(".badge")).to_have_text(["Blocked", "Failed", "Moved"])
         expect(moves).to_contain_text("No space left on device")
         expect(page.locator("tr", has_text="Restarts on new")).to_have_count(1)
         assert hosts() == ["old", "old", "new"]
@@ -38,11 +39,29 @@ def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
         cloud.act(servers["small"], "confirmResize")
         cloud.wait(servers["small"], "ACTIVE")
         confirm(page, "Drain")
-        expect(moves.locator(".badge")).to_have_text(["Skipped"])
+        expect(moves.locator(".badge")).to_have_text(["Blocked", "Skipped"])
         assert hosts() == ["old", "new", "new"]
 
         link(page, "old").click()
         expect(page.locator(".heading .badge")).to_have_text("Disabled")
         confirm(page, "Enable")
         expect(page.locator(".heading .badge")).to_have_text("Up")
+        page.goto("about:blank")
+
+
+def test_a_drain_outlives_its_page_and_is_cancelled_from_another(page, tmp_path):
+    with held_drain(tmp_path) as held:
+        visit(page, held.cloud, "hosts/h1/drain")
+        confirm(page, "Drain")
+        held.wait_until_held()
+        page.goto("about:blank")
+
+        visit(page, held.cloud, "hosts/h1/drain")
+        states = page.locator("main [role=status] .badge")
+        expect(states).to_have_text(["Moving", "Waiting"])
+        confirm(page, "Stop drain")
+        assert serious_violations(page) == []
+        assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
+        expect(states).to_have_text(["Moved", "Cancelled"])
+        expect(page.locator("tr", has_text="Restarts on h2")).to_have_count(1)
         page.goto("about:blank")

@@ -77,7 +77,7 @@ def name(kill_point: KillPoint) -> str:
 def test_every_flow_has_a_kill_test() -> None:
     """A new flow needs its own kill test."""
     short = {kind for kind, workflow in WORKFLOWS.items() if not workflow.long}  # test_moves has the others
-    assert short == {*PARTS, *POWER}  # attach and detach are in test_ports
+    assert short == {*PARTS, *POWER, "drain"}  # attach and detach are in test_ports, and drain in test_drain
     assert set(ACTIONS) == set(POWER)
 
 

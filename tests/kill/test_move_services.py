@@ -54,6 +54,17 @@ def test_a_move_continues_when_the_service_is_back(cloud, guest, role, step):
     assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
 
 
+def test_a_drain_continues_when_the_conductor_is_back(cloud, guest):
+    url = f"{cloud.url}/jetbridge/v1/hosts/h1/drain"
+    arguments = cloud.arm("conductor", KillPoint("move-servers", Moment.RECORDED, skip=1))
+    cloud.client.post(url, json={}).raise_for_status()
+    cloud.restart_killed("conductor", arguments, Journals(cloud))
+    cloud.until(lambda: not cloud.client.get(url).json()["drain"]["running"], "the drain has ended")
+    [(service,)] = cloud.sql("SELECT uuid FROM services WHERE disabled")
+    cloud.client.put(f"/os-services/{service}", json={"status": "enabled"}).raise_for_status()
+    assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id)
+
+
 def test_a_move_rolls_back_when_the_destination_dies_while_copying(cloud, guest):
     cloud.arm(TARGET, KillPoint("copy-disks", Moment.CHANGED))
     assert (guest.attempt("migrate"), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)

@@ -2,16 +2,177 @@
 
 import io
 import json
+import signal
+import subprocess
+import sys
+import threading
+from contextlib import contextmanager, redirect_stderr
 
 import pytest
 
 from jetbridge.cli.main import run
-from tests.system.cloud import fleet, gpu, host
-from tests.system.moves import Guest, check_agreement
+from jetbridge.steps.observer import Moment
+from tests.system.cloud import DEADLINE, Cloud, fleet, gpu, host
+from tests.system.moves import Guest, check_agreement, force_down
 
 
 def gpus(count):
     return {"pci_passthrough:alias": f"GPU:{count}"}
+
+
+class HeldDrain:
+    """Two servers on h1, and a cloud that holds the first migration in one step until ``release`` is called."""
+
+    def __init__(self, cloud, step):
+        self.cloud, self.step = cloud, step
+        self.url = ""
+        self.guests = []
+        self._reached, self._released = threading.Event(), threading.Event()
+
+    def observe(self, step, moment):
+        if (step, moment) == (self.step, Moment.RECORDED) and not self._reached.is_set():
+            self._reached.set()
+            self._released.wait(DEADLINE)
+
+    def wait_until_held(self):
+        assert self._reached.wait(DEADLINE)
+
+    def release(self):
+        self._released.set()
+
+    def states(self):
+        return [server["state"] for server in self.cloud.client.get(self.url).json()["drain"]["servers"]]
+
+    def wait_until_ended(self):
+        self.cloud.until(lambda: not self.cloud.client.get(self.url).json()["drain"]["running"], "the drain has ended")
+
+    def finish(self):
+        """Return the status and the host of each server after the drain."""
+        self.release()
+        self.wait_until_ended()
+        return [(guest.settle(), guest.host) for guest in self.guests]
+
+
+@contextmanager
+def held_drain(folder, step="copy-disks"):
+    cloud = Cloud(folder)
+    held = HeldDrain(cloud, step)
+    cloud.write_fleet(fleet(host("h1", [gpu(1)]), host("h2", [gpu(2)])))
+    cloud.start(held.observe)
+    try:
+        held.url = f"{cloud.url}/jetbridge/v1/hosts/h1/drain"
+        held.guests = [Guest.boot(cloud, specs) for specs in (gpus(1), {})]
+        yield held
+    finally:
+        held.release()
+        cloud.stop()
+
+
+@pytest.fixture
+def held(tmp_path):
+    with held_drain(tmp_path) as held:
+        yield held
+
+
+def command(held, *options):
+    return ["hosts", "drain", "h1", "--yes", "--url", held.cloud.url, *options]
+
+
+def interrupt_client(held, number):
+    """Send the signal to a client during the first move. Return its exit code and its stderr."""
+    arguments = [sys.executable, "-m", "jetbridge.cli.main", *command(held)]
+    with subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as client:
+        held.wait_until_held()
+        client.send_signal(number)
+        return client.wait(DEADLINE), client.stderr.read()
+
+
+def test_a_drain_finishes_after_its_client_is_killed(held):
+    assert interrupt_client(held, signal.SIGKILL)[0] == -signal.SIGKILL
+    assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h2")]
+    check_agreement(held.cloud)
+
+
+def test_ctrl_c_stops_a_drain_after_it_has_confirmed_the_current_move(held):
+    code, stderr = interrupt_client(held, signal.SIGINT)
+    assert (code, "stops after its current move" in stderr) == (130, True)
+    assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
+    assert held.states() == ["moved", "cancelled"]
+
+
+def test_a_running_drain_is_listed_and_watched_again_but_not_started_twice(held, capsys):
+    assert run(command(held, "--status")) == 3
+    assert run(command(held, "--no-wait", "--json")) == 0
+    started = json.loads(capsys.readouterr().out)
+    held.wait_until_held()
+    assert held.cloud.client.post(held.url, json={}).status_code == 409
+    assert run(["status", "--url", held.cloud.url]) == run(command(held, "--status")) == 0
+    output = capsys.readouterr().out
+    assert all(text in output for text in ("drain    h1: 0 of 2 servers moved", "is running", "moving", "waiting"))
+
+    class ReleasingOutput(io.StringIO):
+        def write(self, text):
+            if "already being drained" in text:
+                held.release()
+            return super().write(text)
+
+    with redirect_stderr(ReleasingOutput()):
+        assert run(command(held, "--json")) == 0
+    result = json.loads(capsys.readouterr().out)
+    assert (result["id"], result["remaining"]) == (started["id"], 0)
+    assert [server["moved"] for server in result["servers"]] == [True, True]
+
+
+def test_a_cancelled_drain_can_be_repeated(held, capsys):
+    assert run(command(held, "--no-wait")) == 0
+    held.wait_until_held()
+    assert run(command(held, "--cancel")) == 0
+    assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
+    assert run(command(held)) == 0
+    assert capsys.readouterr().out.endswith("h1 is empty\n")
+
+
+def test_a_server_that_is_rebuilt_before_its_turn_stays(held):
+    held.cloud.client.post(held.url, json={}).raise_for_status()
+    held.wait_until_held()
+    held.guests[1].do("createImage", {"name": "new"})
+    [(image,)] = held.cloud.sql("SELECT id FROM images WHERE name = 'new'")
+    held.guests[1].do("rebuild", {"imageRef": image})
+    assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
+    assert "changed since the plan" in held.cloud.client.get(held.url).text
+
+
+def test_a_drain_continues_when_the_moving_server_is_deleted(held):
+    held.cloud.client.post(held.url, json={}).raise_for_status()
+    held.wait_until_held()
+    held.cloud.delete(held.guests.pop(0).id)
+    assert held.finish() == [("ACTIVE", "h2")]
+    assert held.states() == ["failed", "moved"]
+
+
+def test_a_server_outside_the_confirmed_plan_stays(held):
+    held.cloud.client.post(held.url, json={"moves": {held.guests[1].id: "h2"}}).raise_for_status()
+    assert held.finish() == [("ACTIVE", "h1"), ("ACTIVE", "h2")]
+
+
+def test_the_old_disk_is_kept_while_the_destination_is_down(tmp_path):
+    with held_drain(tmp_path, "allocate") as held:
+        cloud, guest = held.cloud, held.guests[0]
+        cloud.client.post(held.url, json={}).raise_for_status()
+        held.wait_until_held()
+        force_down(cloud, "h2")
+        held.release()
+        cloud.until(lambda: "Host h2 is down" in cloud.client.get(held.url).text, "the drain waits for h2")
+        assert (guest.settle(), held.states()) == ("VERIFY_RESIZE", ["moving", "waiting"])
+        guest.do("revertResize")
+        assert held.finish() == [("ACTIVE", "h1"), ("ACTIVE", "h1")]
+        assert (held.states(), guest.read()) == (["failed", "failed"], guest.id)
+        force_down(cloud, "h2", False)
+
+
+@pytest.mark.parametrize("options", [["--status", "--cancel"], ["--dry-run", "--no-wait"], ["--cancel", "--reason=x"]])
+def test_contradicting_options_are_refused(options):
+    assert run(["hosts", "drain", "h1", "--state-dir", "/nonexistent", *options]) == 2
 
 
 @pytest.mark.parametrize("in_placement", [True, pytest.param(False, marks=pytest.mark.slow)])

@@ -1,52 +1,129 @@
-"""/jetbridge/v1/hosts/HOST/drain-plan: where each server on a host would go. The request changes nothing."""
+"""Routes that plan, start, show and cancel the drain of a host. The conductor carries it out."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import asdict, replace
 from typing import Any
 
 from fastapi import APIRouter
+from pydantic import Field
 
-from jetbridge.api.call import ComputeCall
+from jetbridge.api import fields
+from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import status
 from jetbridge.api.compute.server_workflows import next_spec, subject
 from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import claims, compute_nodes, request_specs
+from jetbridge.db import claims, compute_nodes, operations, request_specs, servers
+from jetbridge.db import services as service_rows
+from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
 from jetbridge.model.claim import Role
+from jetbridge.model.drain import Move
+from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.steps import workflows
+
+DELEGATED_RULES = (
+    "os-services:update",
+    "os-migrate-server:migrate",
+    "os-migrate-server:migrate:host",
+    "servers:confirm_resize",
+)
+"""The Compute API actions that a drain performs for its caller."""
+
+
+class NewDrain(fields.Body):
+    """``moves`` has the destination of each server in the plan that the user confirmed. Other servers then stay."""
+
+    reason: fields.Line | None = None
+    moves: dict[fields.Uuid, fields.HostName] | None = Field(None, max_length=10_000)
 
 
 def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+    routes = APIRouter(prefix=f"{PREFIX}/hosts", include_in_schema=False, dependencies=[needs("jetbridge:hosts:drain")])
 
-    @routes.get("/hosts/{host}/drain-plan", dependencies=[needs("jetbridge:hosts:drain")])
-    def drain_plan(host: str, call: ComputeCall) -> Any:
+    @routes.get("/{host}/drain-plan")
+    def plan(host: str, call: ComputeCall) -> Any:
+        return {"host": host, "servers": [_move_view(move) for move in _plan(call, host)]}
+
+    @routes.get("/{host}/drain")
+    def show(host: str) -> Any:
         with services.database.read() as conn:
+            latest = _latest(conn, host)
+            return {"drain": latest and view(conn, latest)}
+
+    @routes.post("/{host}/drain", status_code=202)
+    def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
+        for rule in DELEGATED_RULES:
+            call.require(f"os_compute_api:{rule}")
+        moves = [asdict(move) for move in _plan(call, host, body.moves)]
+
+        def write(conn: Connection) -> Operation:
             node = compute_nodes.of_host(conn, host)
-            held = claims.of_node(conn, node.id)
-            kept = unused_disks.retained(conn, node.host)
-        servers = {claim.server.uuid: claim.server for claim in held if claim.role is not Role.RETAINED}
-        owners = {claim.server.uuid: claim.server for claim in held}
-        specs, blocked = [], []
-        for server in servers.values():
-            try:
-                _require_settled(server, node.host)
-                specs.append(request_specs.to_json(next_spec(call, *subject(call, server.uuid, "migration"))))
-            except (Conflict, Forbidden, Invalid, NotFound) as error:
-                blocked.append(_view(server, None, error.message))
-        planned = services.bus.call(
-            call.context, "scheduler", "plan_drain", {"host": node.host, "specs": specs}, source="api"
-        )
-        moves = [_view(servers[move["server"]], move["destination"], move["reason"]) for move in planned["moves"]]
-        for disk in kept:
-            reason = f"Its old disk {disk.id} is still on {node.host}. {disk.advice}"
-            blocked.append(_view(owners[str(disk.server)], None, reason))
-        return {"host": node.host, "servers": [*moves, *blocked]}
+            compute_nodes.lock(conn, node.id)
+            if (latest := _latest(conn, host)) and latest.state in UNFINISHED:
+                raise Conflict(f"Host {host} is already being drained. Wait for that drain, or cancel it.")
+            agent = service_rows.find(conn, host, service_rows.COMPUTE)
+            service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
+            return workflows.begin_drain(conn, call.context, node, moves)
+
+        workflows.announce(services.bus, call.context, services.database.write(write), "api")
+        return show(host)
+
+    @routes.delete("/{host}/drain", status_code=202)
+    def cancel(host: str, call: ComputeCall) -> Any:
+        def write(conn: Connection) -> Operation | None:
+            latest = _latest(conn, host)
+            drain = latest and operations.lock(conn, latest.id)
+            if drain is None or drain.state not in UNFINISHED:
+                return None
+            return operations.save(conn, replace(drain, details={**drain.details, "cancelled": True}))
+
+        if cancelled := services.database.write(write):
+            workflows.announce(services.bus, call.context, cancelled, "api")
+        return show(host)
 
     return routes
+
+
+def _latest(conn: Connection, host: str) -> Operation | None:
+    return next(reversed(operations.of_server(conn, compute_nodes.of_host(conn, host).uuid)), None)
+
+
+def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> list[Move]:
+    """Return a move for each server and each retained disk on the host. Nothing is reserved."""
+    with call.services.database.read() as conn:
+        held = claims.of_node(conn, compute_nodes.of_host(conn, host).id)
+        kept = unused_disks.retained(conn, host)
+        present = {claim.server.uuid: claim.server for claim in held if claim.role is not Role.RETAINED}
+        departed = servers.get_many(conn, (confirmed or {}).keys() - present.keys())
+    specs, blocked = {}, []
+    for server in present.values():
+        try:
+            _require_settled(server, host)
+            specs[server.uuid] = next_spec(call, *subject(call, server.uuid, "migration"))
+        except (Conflict, Forbidden, Invalid, NotFound) as error:
+            blocked.append(_move(server, reason=error.message))
+    request = {"host": host, "specs": [request_specs.to_json(spec) for spec in specs.values()]}
+    moves = []
+    for planned in call.services.bus.call(call.context, "scheduler", "plan_drain", request, source="api")["moves"]:
+        uuid, destination, reason = planned["server"], planned["destination"], planned["reason"]
+        if destination and confirmed is not None:
+            destination = confirmed.get(uuid)
+            reason = None if destination else "It is not in the confirmed plan."
+        spec = request_specs.to_json(replace(specs[uuid], force_host=destination)) if destination else None
+        moves.append(_move(present[uuid], destination, reason, spec))
+    if confirmed:  # the conductor reports these as skipped
+        moves += [_move(each, confirmed[uuid]) for uuid, each in departed.items() if call.context.sees(each.project_id)]
+    owners = {claim.server.uuid: claim.server for claim in held}
+    for disk in kept:
+        reason = f"Its old disk {disk.id} is still on {host}. {disk.advice}"
+        blocked.append(_move(owners[str(disk.server)], reason=reason))
+    return [*moves, *blocked]
 
 
 def _require_settled(server: Server, host: str) -> None:
@@ -56,14 +133,42 @@ def _require_settled(server: Server, host: str) -> None:
         raise Conflict(f"An unfinished move holds resources on {host}. Retry when it has ended.")
 
 
-def _view(server: Server, destination: str | None, reason: str | None) -> dict[str, Any]:
-    return {
-        "id": server.uuid,
+def _move(
+    server: Server, destination: str | None = None, reason: str | None = None, spec: dict[str, Any] | None = None
+) -> Move:
+    summary = {
         "name": server.display_name,
         "project_id": server.project_id,
         "status": status(server),
         "flavor": server.flavor.name,
         "destination": destination,
         "restarts": destination is not None and server.vm_state is not VmState.STOPPED,
-        "reason": reason,
+    }
+    nics = [nic.id for nic in server.networks]
+    return Move(server.uuid, summary, "waiting" if destination else "blocked", reason, spec, nics)
+
+
+def _move_view(move: Move) -> dict[str, Any]:
+    return {"id": move.server, **move.summary, "reason": move.reason}
+
+
+def view(conn: Connection, drain: Operation) -> dict[str, Any]:
+    moves = [Move(**each) for each in drain.details["moves"]]
+    moving = servers.get_many(conn, [move.server for move in moves if move.state == "moving"])
+    progress = {uuid: server.progress for uuid, server in moving.items()}
+    return {
+        "id": drain.id,
+        "host": drain.details["source_host"],
+        "running": drain.state in UNFINISHED,
+        "cancelled": drain.details["cancelled"],
+        "started_at": f"{drain.created_at:%Y-%m-%dT%H:%M:%SZ}",
+        "servers": [
+            {
+                **_move_view(move),
+                "state": move.state,
+                "moved": move.state == "moved",
+                "progress": progress.get(move.server),
+            }
+            for move in moves
+        ],
     }

@@ -11,11 +11,11 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge import space
+from jetbridge.api.jetbridge import drain, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import fleet_health, servers
+from jetbridge.db import fleet_health, operations, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
@@ -36,6 +36,7 @@ def router(services: ApiServices) -> APIRouter:
         now, down_time = utcnow(), services.settings.service_down_time
         cutoff = now - timedelta(seconds=down_time)
         with services.database.read() as conn:
+            drains = [drain.view(conn, each) for each in operations.unfinished(conn) if each.kind == "drain"]
             fleet = fleet_health.read(conn, cutoff)
             control_services = service_rows.control_services(conn)
             versions = _versions(*service_rows.versions(conn, cutoff))
@@ -58,6 +59,7 @@ def router(services: ApiServices) -> APIRouter:
                 for row in control_services
             ],
             "space": disks,
+            "drains": drains,
             "paused_on_full_disk": fleet.paused_on_full_disk,
             "report_errors": fleet.report_errors,
             "probe_errors": fleet.probe_errors,

@@ -8,7 +8,7 @@ import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 
 /** An empty reason keeps the stored one. @param {string} host @param {"enabled" | "disabled"} status @param {string} [reason] */
-export async function setService(host, status, reason) {
+async function setService(host, status, reason) {
   const [service] = (await get(`${COMPUTE}/os-services`, { host, binary: "nova-compute" })).services;
   const disabled_reason = (status === "disabled" && (reason || service.disabled_reason)) || undefined;
   await send("PUT", url(COMPUTE, "os-services", service.id), { status, disabled_reason });

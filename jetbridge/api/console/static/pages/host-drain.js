@@ -1,57 +1,59 @@
-// Draining a host: the plan, then one cold migration after another.
+// Draining a host: the plan, and the progress of the drain that the service runs.
 
 import { dialog, field } from "../components/forms.js";
-import { live, messageOf, refreshAll } from "../components/live.js";
+import { live, refreshAll } from "../components/live.js";
 import { badge, button, card, empty, heading, hint, link, notice, table } from "../components/ui.js";
-import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
-import { fill, h } from "../lib/dom.js";
-import { counted } from "../lib/format.js";
-import { setService } from "./host-actions.js";
+import { get, OURS, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { counted, time, words } from "../lib/format.js";
 
 /** @typedef {{id: string, name: string, flavor: string, destination: string | null, restarts: boolean, reason: string | null}} Move */
+/** @typedef {{running: boolean, cancelled: boolean, started_at: string, servers: (Move & {state: string, progress: number | null})[]}} Drain */
 
-const POLL_MS = 1000;
+/** @type {Record<string, Tone>} */
+const TONES = { moving: "info", confirming: "info", moved: "good", failed: "bad", blocked: "warn" };
 
 /** @param {Visit} visit */
 export default function drainPage({ params: [host], signal }) {
-  const progress = h("div", { role: "status" });
-
-  /** @param {Move[]} moves */
-  async function drain(moves) {
-    /** @type {Child[][]} */
-    const rows = moves.map((move) => [serverLink(move), move.destination, badge("Waiting", "quiet")]);
-    /** @param {Event} event */
-    const warn = (event) => event.preventDefault();
-    addEventListener("beforeunload", warn);
-    fill(planned);
-    for (const [index, move] of moves.entries()) {
-      if (signal.aborted) break;
-      await migrate(host, move, (state) => {
-        rows[index][2] = state;
-        fill(progress, card("Moves", table(["Server", "Destination", "State"], rows)));
-      });
-    }
-    removeEventListener("beforeunload", warn);
-    await plan.refresh();
-    fill(planned, plan);
-  }
+  const path = url(OURS, "hosts", host, "drain");
 
   /** @param {Move[]} moves */
   function ask(moves) {
     const restarts = counted(moves.filter((move) => move.restarts).length, "server");
     const body = [
       h("p", "", `This disables the host and restarts ${restarts}. Each move deletes the old copy of the disk.`),
-      h("p", "", "Keep this page open. If you leave it, no further move starts."),
+      h("p", "", "The drain continues if you close this page."),
       field("Reason", h("input", { name: "reason" })),
     ];
-    dialog(`Drain ${host}`, body, "Drain", async ({ reason }) => {
-      await setService(host, "disabled", reason);
-      drain(moves);
-    });
+    const confirmed = Object.fromEntries(moves.map((move) => [move.id, move.destination]));
+    dialog(`Drain ${host}`, body, "Drain", ({ reason }) =>
+      send("POST", path, { reason, moves: confirmed }).then(refreshAll),
+    );
   }
 
-  /** @param {{servers: Move[]}} data */
-  function render({ servers }) {
+  /** @param {Drain} drain */
+  function progress({ running, cancelled, started_at, servers }) {
+    const rows = servers.map((move) => [
+      serverLink(move),
+      move.destination,
+      [
+        badge(words(move.state) + (move.progress ? `: ${move.progress}%` : ""), TONES[move.state] ?? "quiet"),
+        hint(move.reason),
+      ],
+    ]);
+    const effect = h("p", "", "The current move finishes and no other starts. The host stays disabled.");
+    const cancel = () =>
+      dialog(`Stop draining ${host}`, effect, "Stop drain", () => send("DELETE", path).then(refreshAll));
+    const control = cancelled ? badge("Stops after the current move", "warn") : button("Stop drain", cancel);
+    return card(
+      running ? "Moves" : "Last drain",
+      h("div", { role: "status" }, table(["Server", "Destination", "State"], rows)),
+      h("div", "row", hint("Started ", time(started_at)), running && control),
+    );
+  }
+
+  /** @param {Move[]} servers */
+  function plan(servers) {
     if (!servers.length)
       return card("Plan", empty(`${host} has no servers`, link("Back to the host", ["hosts", host])));
     const moves = servers.filter((move) => move.destination);
@@ -72,11 +74,19 @@ export default function drainPage({ params: [host], signal }) {
     ];
   }
 
-  const load = () => get(url(OURS, "hosts", host, "drain-plan"));
-  const plan = live(signal, load, render, () => 0);
-  const planned = h("div", "", plan);
+  /** @returns {Promise<{drain: Drain | null, servers?: Move[]}>} */
+  async function load() {
+    const { drain } = await get(path);
+    return { drain, servers: drain?.running ? undefined : (await get(`${path}-plan`)).servers };
+  }
+  const content = live(
+    signal,
+    load,
+    ({ drain, servers }) => [drain && progress(drain), servers && plan(servers)],
+    ({ drain }) => (drain?.running ? 1 : 0),
+  );
   const trail = [link("Fleet", ["fleet"]), link(host, ["hosts", host])];
-  return h("div", "stack", heading(`Drain ${host}`, { trail }), progress, planned);
+  return h("div", "stack", heading(`Drain ${host}`, { trail }), content);
 }
 
 /** @param {Move} move */
@@ -86,40 +96,4 @@ const serverLink = (move) => link(move.name, ["servers", move.id]);
 function outlook({ destination, restarts, reason }) {
   if (!destination) return [badge("Cannot move", "warn"), hint(reason)];
   return restarts ? `Restarts on ${destination}` : `Moves to ${destination} and stays off`;
-}
-
-/** @param {string} host @param {Move} move @param {(state: Child) => void} show */
-async function migrate(host, move, show) {
-  try {
-    const { server } = await get(url(COMPUTE, "servers", move.id));
-    const { "OS-EXT-SRV-ATTR:host": current = host } = server;
-    if (current !== host) return show([badge("Skipped", "quiet"), hint(`It has already left ${host}.`)]);
-    show(badge("Moving", "info"));
-    await runAction(move.id, "migrate", { host: move.destination }, (percent) =>
-      show(badge(`Moving: ${percent}%`, "info")),
-    );
-    await runAction(move.id, "confirmResize", null);
-    show(badge("Moved", "good"));
-  } catch (error) {
-    show([badge("Failed", "bad"), hint(messageOf(error))]);
-  }
-}
-
-/**
- * Starts a server action and waits for its end. Throws the message of a failed action.
- * @param {string} id @param {string} action @param {unknown} argument @param {(percent: number) => void} [report]
- */
-async function runAction(id, action, argument, report) {
-  const path = url(COMPUTE, "servers", id);
-  await send("POST", `${path}/action`, { [action]: argument });
-  for (;;) {
-    const { server } = await get(path);
-    if (!server["OS-EXT-STS:task_state"]) break;
-    if (server.progress) report?.(server.progress);
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  }
-  /** @type {{instanceActions: {action: string, message: string | null}[]}} */
-  const { instanceActions } = await get(`${path}/os-instance-actions`);
-  const message = instanceActions.find((each) => each.action === action)?.message;
-  if (message?.startsWith("Error")) throw new Error(message.replace(/^Error: /, ""));
 }

@@ -1,0 +1,110 @@
+"""The step of a drain, which migrates a host's servers one at a time and confirms each migration.
+
+Each run continues from the stored moves, and returns its worker as soon as it has to wait for a migration.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from operator import attrgetter
+from uuid import uuid4
+
+from jetbridge.db import operations, request_specs, servers, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, NotFound
+from jetbridge.model import states
+from jetbridge.model.context import RequestContext
+from jetbridge.model.drain import Move
+from jetbridge.model.operation import IN_PROGRESS, Operation
+from jetbridge.model.server import Server
+from jetbridge.model.workflow import Details
+from jetbridge.steps import workflows
+from jetbridge.steps.runner import Job
+
+UNDER_WAY = ("moving", "confirming")
+
+
+def move_servers(job: Job) -> None:
+    # Each migration and each confirmation is a request of its own in the server's history.
+    context = replace(job.context, request_id=f"req-{uuid4()}")
+
+    def write(conn: Connection) -> Operation | None:
+        _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
+        details, hosts_up = Details(**stored.details), services.up(conn, utcnow(), job.runner.service_down_time)
+        moves = [Move(**each) for each in details.moves]
+        queued = _Drain(conn, context, stored.id, details, hosts_up).advance(moves)
+        job.complete(conn, again=any(move.state in UNDER_WAY for move in moves), moves=[vars(move) for move in moves])
+        return queued
+
+    if queued := job.database.write(write):
+        job.runner.send(context, queued)
+
+
+@dataclass(frozen=True)
+class _Drain:
+    """A drain within one transaction. Its methods update the moves, and return the migration if they queued a step of it."""
+
+    conn: Connection
+    context: RequestContext
+    operation_id: int
+    details: Details
+    hosts_up: frozenset[str]
+
+    def advance(self, moves: list[Move]) -> Operation | None:
+        for move in moves:
+            queued = None
+            try:
+                if move.state == "waiting":
+                    queued = self._start(move)
+                elif move.state in UNDER_WAY:
+                    queued = self._follow(move)
+            except (Conflict, NotFound) as error:
+                move.state, move.reason = "failed", error.message
+            if move.state in UNDER_WAY:
+                return queued
+        return None
+
+    def _start(self, move: Move) -> Operation | None:
+        if self.details.cancelled:
+            move.state = "cancelled"
+            return None
+        host, server = self.details.source_host, servers.get_many(self.conn, [move.server]).get(move.server)
+        if server is None or server.host != host:
+            move.state, move.reason = "skipped", f"it has already left {host}"
+            return None
+        if host not in self.hosts_up:
+            raise Conflict(f"Host {host} is down. Repeat the drain when it is back, or evacuate the server.")
+        if not self._is_as_planned(move, server):
+            raise Conflict("Its flavor, image or NICs have changed since the plan. Repeat the drain.")
+        queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
+        move.state, move.migration, move.spec = "moving", queued.id, None
+        return queued
+
+    def _is_as_planned(self, move: Move, server: Server) -> bool:
+        spec = request_specs.get(self.conn, server.uuid)
+        planned = move.spec and request_specs.from_json(move.spec)
+        fields = attrgetter("flavor", "image_ref", "image_properties")
+        return bool(planned) and fields(planned) == fields(spec) and move.nics == [nic.id for nic in server.networks]
+
+    def _follow(self, move: Move) -> Operation | None:
+        assert move.migration is not None
+        server, migration = workflows.load(self.conn, operations.get(self.conn, move.migration))
+        if migration.state in IN_PROGRESS:
+            return None
+        if migration.state != "waiting":
+            if migration.reason or server.host == self.details.source_host:
+                raise Conflict(migration.reason or "The migration was reverted.")
+            move.state, move.reason = "moved", None
+            return None
+        # A confirmation deletes the old disk, so the new one must be reachable.
+        advice = f"Confirm or revert it with: openstack server resize confirm|revert {server.uuid}"
+        if server.host not in self.hosts_up:
+            move.state, move.reason = "moving", f"Host {server.host} is down, so the migration is unconfirmed. {advice}"
+            if self.details.cancelled:
+                raise Conflict(move.reason)
+            return None
+        if move.state == "confirming":
+            raise Conflict(f"The confirmation failed: {migration.reason}. {advice}")
+        move.state, move.reason = "confirming", None
+        return workflows.proceed(self.conn, self.context, server, states.CONFIRM)
