@@ -73,10 +73,12 @@ def test_a_killed_build_resumes_and_leaks_no_vgpu(cloud: KillableCloud, kill_poi
         boot(cloud)
     server_id = cloud.only_server()
     cloud.start()
-    check_at_rest(cloud)
-    assert cloud.show(server_id)["status"] == "ACTIVE"
+    assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
+    assert cloud.sql("SELECT count(*) FROM vgpus WHERE instance_uuid IS NOT NULL") == [(2,)]
+    assert [domain["live_xml"].count("<hostdev") for domain in cloud.domains("h1").values()] == [2]
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
+    check_at_rest(cloud)
     check_no_vgpu_is_owned(cloud)
     again = cloud.boot(cloud.sql("SELECT flavorid FROM flavors WHERE name = 'g'")[0][0])
     assert cloud.wait(again, "ACTIVE", "ERROR")["status"] == "ACTIVE"

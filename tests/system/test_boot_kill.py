@@ -53,6 +53,20 @@ def test_a_killed_build_resumes_after_a_restart(cloud: KillableCloud, step: str,
     journals.check()
 
 
+@pytest.mark.parametrize("count", [1, 2])
+def test_a_resumed_build_gets_the_last_gpus_that_it_had_allocated(cloud: KillableCloud, count: int) -> None:
+    """The scheduler wrote the allocations, and the conductor died before it recorded the hosts."""
+    config = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
+    content = fleet(host("h1", [gpu(number) for number in range(count)]))
+    content["config"] = {**config, "pci": {**content["config"]["pci"], **config["pci"]}}
+    cloud.write_fleet(content)
+    with killed_at(cloud, KillPoint("select_destinations", SENT)):
+        cloud.boot(cloud.flavor("g", GPU), min_count=count, max_count=count)
+    cloud.start()
+    check_at_rest(cloud)
+    assert cloud.sql("SELECT vm_state FROM instances") == [("active",)] * count
+
+
 def test_a_build_that_is_done_is_not_undone(cloud: KillableCloud) -> None:
     with killed_at(cloud, KillPoint("activate", Moment.CHANGED)):
         cloud.boot(cloud.flavor("g", GPU))
