@@ -1,0 +1,60 @@
+"""The workflow table agrees with itself and with the step functions of the conductor and the hosts."""
+
+from __future__ import annotations
+
+import pytest
+
+from jetbridge.model.workflow import DECISIONS, END, FOLLOW, WORKFLOWS, Site, Workflow
+from tests.unit.conductor.harness import Harness
+
+KINDS = pytest.mark.parametrize("workflow", WORKFLOWS.values(), ids=WORKFLOWS)
+
+
+def successors(workflow: Workflow, name: str) -> set[str]:
+    step = workflow.steps[name]
+    decisions = DECISIONS.values() if step.site is Site.USER else ()
+    return {step.then or END, step.on_error, step.if_down, *decisions} - {None}
+
+
+def reachable(workflow: Workflow, *names: str) -> set[str]:
+    found, waiting = set(), list(names)
+    while waiting:
+        if (name := waiting.pop()) not in found:
+            found.add(name)
+            waiting += successors(workflow, name) if name != END else ()
+    return found
+
+
+@KINDS
+def test_every_successor_is_a_step_or_the_end(workflow: Workflow) -> None:
+    named = {workflow.on_delete}.union(*(successors(workflow, name) for name in workflow.steps))
+    assert END not in workflow.steps
+    assert named - {END, *workflow.steps} == set()
+
+
+@KINDS
+def test_every_step_can_be_reached_and_can_reach_the_end(workflow: Workflow) -> None:
+    first = next(iter(workflow.steps))
+    assert workflow.steps.keys() - {FOLLOW} - reachable(workflow, first, workflow.on_delete) == set()
+    assert [name for name in workflow.steps if END not in reachable(workflow, name)] == []
+
+
+@KINDS
+def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow) -> None:
+    on_hosts = {
+        name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, Site.USER, Site.LEADER)
+    }
+    assert [name for name, step in on_hosts.items() if step.if_down is None] == []
+
+
+@KINDS
+def test_the_steps_after_a_delete_run_despite_it(workflow: Workflow) -> None:
+    """Otherwise the delete would divert the operation again, without end."""
+    assert workflow.on_delete == END or workflow.steps[workflow.on_delete].always
+
+
+def test_every_step_has_one_function_at_its_site_and_every_function_has_a_step(harness: Harness) -> None:
+    steps = [(name, step.site) for workflow in WORKFLOWS.values() for name, step in workflow.steps.items()]
+    run = [(name, site) for name, site in steps if site not in (Site.USER, Site.LEADER)]
+    assert harness.conductor._runner.steps.keys() == {name for name, site in run if site is Site.CONDUCTOR}
+    assert harness.agents["a"]._runner.steps.keys() == {name for name, site in run if site is not Site.CONDUCTOR}
