@@ -24,7 +24,7 @@ def emit(tracing: Tracing) -> None:
     hops = HopTracer(tracer=tracing.tracer)
     with (
         hops.span(HopKind.REST, CLIENT, "api", "POST /servers", request_id="req-1", server="s1"),
-        hops.span(HopKind.CAST, "api", "conductor", "build_servers", request_id="req-1", attributes={"servers": "2"}),
+        hops.span(HopKind.CAST, "api", "conductor", "run_operation", request_id="req-1", attributes={"servers": "2"}),
     ):
         pass
 
@@ -85,7 +85,7 @@ def test_otel_environment_variables_are_ignored(monkeypatch: pytest.MonkeyPatch)
     tracing = Tracing(stored.extend, "jetbridge", "host1")
     emit(tracing)
     tracing.stop()
-    assert [span.what for span in stored] == ["build_servers", "POST /servers"]
+    assert [span.what for span in stored] == ["run_operation", "POST /servers"]
 
 
 @pytest.mark.parametrize(
