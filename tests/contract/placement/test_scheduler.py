@@ -18,7 +18,7 @@ import pytest
 
 from jetbridge.accelerator.profile import request_groups
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, compute_nodes, operations, pci_devices, server_arqs
+from jetbridge.db import claims, compute_nodes, pci_devices, server_arqs
 from jetbridge.errors import NoValidHost, PlacementUnavailable
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.accelerator import ServerArq
@@ -31,6 +31,7 @@ from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.contract.placement.conftest import RunningPlacement
 from tests.contract.placement.test_allocation import child
+from tests.records import running_operation
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
 TOGETHER_SECONDS = 30.0
@@ -63,7 +64,7 @@ def building_server(cloud: Cloud, gpus: int, index: int = 0) -> str:
     wanted = request(gpus)
     groups = tuple(RequestGroup(f"{wanted.request_id}-{at}", {"PGPU": 1}) for at in range(gpus))
     server_uuid = cloud.server(spec(wanted, groups=groups), index)
-    cloud.database.write(lambda conn: operations.start(conn, server_uuid, "conductor"))
+    cloud.database.write(lambda conn: running_operation(conn, server_uuid, "conductor"))
     return server_uuid
 
 
@@ -274,7 +275,7 @@ def test_an_external_cyborgs_accelerators_are_packed_from_a_cached_view(
 
     def boot(cards: int) -> tuple[str, str]:
         uuid = cloud.server(spec(groups=request_groups([{"resources:PGPU": "1"}] * cards)[0]))
-        cloud.database.write(lambda conn: operations.start(conn, uuid, "conductor"))
+        cloud.database.write(lambda conn: running_operation(conn, uuid, "conductor"))
         sent.clear()
         return uuid, scheduler.select(CONTEXT, [uuid])[0].host
 

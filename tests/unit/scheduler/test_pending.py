@@ -9,13 +9,13 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.db import servers
 from jetbridge.errors import NoValidHost
 from jetbridge.model.server import VmState
 from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.pending import CLAIM_TIMEOUT_SECONDS, PendingServers
+from tests.records import set_states
 from tests.unit.scheduler.build import Cloud, gpus, request, spec, state
 from tests.unit.scheduler.test_manager import ask, manager
 
@@ -95,7 +95,7 @@ def test_a_failed_server_is_no_longer_counted_as_pending(cloud: Cloud) -> None:
     uuid = cloud.server(spec(request()))
     assert first_host(scheduler, uuid) == "h1"
     assert first_host(scheduler, cloud.server(spec(request()))) == "h2"
-    cloud.database.write(lambda conn: servers.update(conn, uuid, vm_state=VmState.ERROR))
+    cloud.database.write(lambda conn: set_states(conn, uuid, vm_state=VmState.ERROR))
     assert first_host(scheduler, cloud.server(spec(request()))) == "h1"
 
 
