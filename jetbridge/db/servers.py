@@ -259,6 +259,8 @@ def place_for_build(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
     """Place a new server on a host and set it to spawning. Return False if it no longer awaits a host."""
+    if uuid not in waiting(conn, [uuid]):
+        return False
     return transition(conn, uuid, BUILD, now=now, host=host, node=node, compute_node_id=compute_node_id)
 
 

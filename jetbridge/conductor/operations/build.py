@@ -9,7 +9,7 @@ from typing import Any
 from jetbridge.accelerator.bindings import ServerBindings, requested_profiles
 from jetbridge.conductor.orphans import SOURCE, delete_allocation
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, compute_nodes, operations, request_specs
+from jetbridge.db import actions, compute_nodes, operations, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, MaxRetriesExceeded, NoValidHost, PlacementUnavailable
 from jetbridge.model import states
@@ -68,7 +68,12 @@ class BuildSteps:
         """Return the hosts to exclude from the next attempt. Raises if there is none."""
         details, uuid = job.details, job.server.uuid
         self._arqs(job).drop(uuid)
-        job.commit(lambda conn: actions.finish_events(conn, uuid, job.context.request_id, failed=True, details=reason))
+
+        def write(conn: Connection) -> None:
+            actions.finish_events(conn, uuid, job.context.request_id, failed=True, details=reason)
+            servers.transition(conn, uuid, states.CREATE)
+
+        job.commit(write)
         if details.failure == "aborted" or not _needs_host(job.server):
             raise JetbridgeError(reason)
         # A lost claim means that another server made progress. No host failed, so it does not count as an attempt.
