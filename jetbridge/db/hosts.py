@@ -3,74 +3,35 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
 
 import sqlalchemy as sa
 
-from jetbridge.db import (
-    accelerators,
-    aggregates,
-    claims,
-    compute_nodes,
-    device_health,
-    nvlink,
-    pci_devices,
-    servers,
-    services,
-    vgpu_cards,
-    vgpus,
-)
+from jetbridge.db import aggregates, claims, compute_nodes, device_health, servers, services, tables
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
+from jetbridge.db.kinds import KINDS
 from jetbridge.db.services import COMPUTE
-from jetbridge.db.tables import builds as _builds
-from jetbridge.db.tables import claims as _claims
-from jetbridge.db.tables import instances, server_arqs, virtual_interfaces
-from jetbridge.db.tables import pci_devices as _devices
-from jetbridge.db.tables import vgpus as _vgpus
 from jetbridge.errors import HostInUse, HostNotFound, NotFound
-from jetbridge.pci.device import OWNED, Condition
 from jetbridge.reasons import some
 
 MAX_NAMED = 5
 """How many servers a refusal names."""
 
-
-_NODE: sa.BindParameter[int] = sa.bindparam("node")
-_HOST: sa.BindParameter[str] = sa.bindparam("host")
-_taken = _devices.c
-_IN_USE = sa.select(
+_n, _i, _b = tables.compute_nodes.c, tables.instances.c, tables.builds.c
+_IN_USE = sa.select(_n.id).where(
+    _n.id == sa.bindparam("node"),
     sa.or_(
-        *(
-            sa.exists().where(*conditions)
-            for conditions in (
-                (instances.c.compute_node_id == _NODE, instances.c.deleted == 0),
-                (_claims.c.compute_node_id == _NODE,),
-                (
-                    _taken.compute_node_id == _NODE,
-                    _taken.deleted == 0,
-                    sa.or_(
-                        _taken.status.in_(sorted(status.value for status in OWNED)),
-                        _taken.condition == Condition.HELD.value,
-                    ),
-                ),
-                (_builds.c.state == "running", _builds.c.host == _HOST),
-                (_vgpus.c.compute_node_id == _NODE,),
-                (virtual_interfaces.c.host == _HOST,),
-                (server_arqs.c.hostname == sa.bindparam("hostname"),),
-            )
-        )
-    )
+        sa.exists().where(_i.compute_node_id == _n.id, _i.deleted == 0),
+        sa.exists().where(tables.claims.c.compute_node_id == _n.id),
+        sa.exists().where(_b.state == "running", _b.host == _n.host),
+        *(kind.in_use for kind in KINDS),
+    ),
 )
 
 
 def holds_nothing(conn: Connection, node: ComputeNode) -> bool:
-    """Return whether the host has no server, operation, NIC, accelerator request, vGPU, or owned or held device."""
-    return not conn.execute(_IN_USE, _parameters(node)).scalar()
-
-
-def _parameters(node: ComputeNode) -> dict[str, Any]:
-    return {"node": node.id, "host": node.host, "hostname": node.hypervisor_hostname}
+    """Return whether the host has no server, operation or device in use."""
+    return conn.execute(_IN_USE, {"node": node.id}).first() is None
 
 
 def all_in_one(conn: Connection) -> list[str]:
@@ -81,7 +42,7 @@ def all_in_one(conn: Connection) -> list[str]:
 
 
 def forget(conn: Connection, host: str, *, now: datetime) -> None:
-    """Remove a host with its compute service, devices, vGPUs and accelerators. An unknown host is ignored.
+    """Remove a host with its compute service and devices. An unknown host is ignored.
 
     Everything happens in the caller's transaction, so a crash cannot leave half a host. The host's providers become
     orphans (``providers.orphans``).
@@ -102,12 +63,9 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
         raise HostInUse(host=host, servers=some(held, MAX_NAMED))
     if node is not None:
         claims.forget_node(conn, node.id)
-        accelerators.remove_host(conn, node.id)
-        vgpus.forget_node(conn, node.id)
-        vgpu_cards.replace(conn, node.id, ())
+        for kind in KINDS:
+            kind.forget(conn, node.id, now)
         device_health.replace(conn, node.id, {})
-        nvlink.forget(conn, node.id)
-        pci_devices.forget_node(conn, node.id, now=now)
         aggregates.forget_host(conn, host)
         compute_nodes.delete(conn, node.id, now=now)
     try:

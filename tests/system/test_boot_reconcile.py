@@ -93,6 +93,13 @@ def test_a_foreign_domain_is_left_alone(launch: Launch) -> None:
     assert set(cloud.domains("h1")) == {"instance-0000abcd"}
 
 
+def define_foreign_guest(cloud: Cloud, devices: str) -> None:
+    hypervisor(cloud, "h1").define_domain(
+        f"<domain type='kvm'><name>foreign</name><uuid>{FOREIGN}</uuid><memory unit='KiB'>65536</memory><vcpu>1</vcpu>"
+        f"<os><type arch='x86_64' machine='q35'>hvm</type></os><devices>{devices}</devices></domain>"
+    )
+
+
 def foreign_guest(cloud: Cloud, *addresses: str) -> str:
     """Start a foreign domain with these devices and return its name."""
     devices = "".join(
@@ -100,10 +107,7 @@ def foreign_guest(cloud: Cloud, *addresses: str) -> str:
         f" slot='0x{address[8:10]}' function='0x{address[11]}'/></source></hostdev>"
         for address in addresses
     )
-    hypervisor(cloud, "h1").define_domain(
-        f"<domain type='kvm'><name>foreign</name><uuid>{FOREIGN}</uuid><memory unit='KiB'>65536</memory><vcpu>1</vcpu>"
-        f"<os><type arch='x86_64' machine='q35'>hvm</type></os><devices>{devices}</devices></domain>"
-    )
+    define_foreign_guest(cloud, devices)
     hypervisor(cloud, "h1").start_domain("foreign")
     return "foreign"
 
@@ -148,6 +152,33 @@ def test_device_health_tells_a_held_accelerator_from_a_disabled_one(launch: Laun
         ("0000:01:00.0", "held"),
         ("0000:02:00.0", "disabled"),
     ]
+
+
+def test_device_health_lists_the_vgpu_and_the_mediated_accelerator_that_a_foreign_guest_holds(launch: Launch) -> None:
+    cards = [gpu(bus, driver="nvidia", mdev_types={"nvidia-222": {"available": 2}}) for bus in (1, 2)]
+    line = {**T4, "address": "0000:02:00.0", "type": "GPU", "mdev_type": "nvidia-222", "mdev_count": 2}
+    options = {"devices": {"enabled_mdev_types": ["nvidia-222"]}, "accelerator": {"device_spec": [line]}}
+    cloud = launch(fleet(host("h1", cards), pci={"device_spec": []}, **options))
+    cloud.reported()
+    server = cloud.boot(cloud.flavor("v", {"resources:VGPU": "1"}))
+    assert cloud.wait(server, "ACTIVE", "ERROR")["status"] == "ACTIVE"
+    cloud.delete(server)
+    cloud.wait_gone(server)  # its mdev is kept for the next server
+    uuids = [cloud.sql(f"SELECT uuid FROM {table}")[0][0] for table in ("vgpus", "attach_handles")]
+
+    def listed() -> set[tuple[str, str]]:
+        cloud.update_resources("h1")
+        found = cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
+        return {(each["address"], each["condition"]) for each in found}
+
+    devices = "".join(
+        f"<hostdev mode='subsystem' type='mdev' model='vfio-pci'><source><address uuid='{uuid}'/></source></hostdev>"
+        for uuid in uuids
+    )
+    define_foreign_guest(cloud, devices)
+    assert listed() == {(uuid, "held") for uuid in uuids}
+    hypervisor(cloud, "h1").undefine_domain("foreign")
+    assert listed() == set()
 
 
 def test_an_owned_device_in_a_foreign_guest_keeps_its_owner_and_stays_withheld_after_the_delete(

@@ -1,25 +1,32 @@
-"""The contract of every device driver, and a test that a new device kind needs no change to the operations."""
+"""The contract of every device driver, and a test of "Add a device kind" in docs/architecture.md."""
 
 from __future__ import annotations
 
+import os
+import re
+import shutil
+import subprocess
+import sys
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from jetbridge.compute import ownership, store
-from jetbridge.compute.devices.base import DeviceDriver
 from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.config.settings import Settings
 from jetbridge.db import servers
+from jetbridge.db.migrations.head import HEAD
 from jetbridge.model.claim import Role
 from jetbridge.model.server import TaskState
-from jetbridge.service import agents
-from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.moves import EVERYTHING, HOSTS, Guest, delete_all, every_kind, prepare
+from jetbridge.virt.guest import GuestDevices
+from tests.system.cloud import running
+from tests.system.moves import EVERYTHING, Guest, delete_all, every_kind, prepare
 from tests.unit.compute.conftest import CONTEXT
 
 pytestmark = pytest.mark.all_in_one
+
+REPOSITORY = Path(__file__).parents[2]
 
 
 @pytest.fixture(scope="module")
@@ -104,30 +111,35 @@ class TestOrphans:
         cloud.until(freed, "the orphans are freed")  # a pass skips a server that the Placement report has locked
 
 
-def test_a_fifth_kind_needs_no_change_to_any_operation(tmp_path, monkeypatch):
-    dongle, unlocked = "0000:09:00.0", set()
+@pytest.mark.slow
+def test_a_kind_added_as_the_architecture_page_says_boots_moves_is_shown_audited_and_deleted(tmp_path):
+    package = shutil.copytree(REPOSITORY / "jetbridge", tmp_path / "jetbridge")
+    page = (REPOSITORY / "docs/architecture.md").read_text()
+    steps = page.partition("## Add a device kind")[2].partition("\n## ")[0]
 
-    class DongleDriver(DeviceDriver):
-        kind = step = "dongle"
+    def part(name):
+        return (REPOSITORY / "tests/data/dongle" / name).read_text()
 
-        def serves(self, claim):
-            return "site:dongle" in claim.spec.flavor.extra_specs
+    def add(folder, name, text):
+        assert f"`{folder}`" in steps
+        (package / folder / name).write_text(text)
 
-        def prepare(self, context, claim, check_cancelled):
-            unlocked.add(self.host.name)
+    def edit(path, pattern, replacement):
+        assert f"`{path}`" in steps
+        text, count = re.subn(pattern, replacement, (package / path).read_text(), count=1, flags=re.MULTILINE)
+        assert count == 1
+        (package / path).write_text(text)
 
-        def guest_devices(self, context, claim):
-            return GuestDevices((PciHostdev(managed=True, source=read_address(dongle)),))
+    add("db/tables/", "dongles.py", part("table.py"))
+    edit("db/tables/__init__.py", r"\Z", "from jetbridge.db.tables.dongles import *\n")
+    add("db/migrations/versions/", "9000_dongles.py", part("migration.py").replace("HEAD", HEAD))
+    edit("db/migrations/head.py", r"^HEAD = .*", 'HEAD = "9000"')
+    edit("db/kinds.py", r"^KINDS = \(", part("kind.py") + "KINDS = (_Dongle(), ")
+    add("compute/devices/", "dongle.py", part("driver.py"))
+    imported = "from jetbridge.compute.devices.dongle import DongleDriver\n"
+    edit("compute/devices/registry.py", r"^DRIVERS = \(", imported + "DRIVERS = (DongleDriver, ")
 
-        def teardown(self, context, claim):
-            unlocked.discard(self.host.name)
-
-    monkeypatch.setattr(agents, "DRIVERS", (*DRIVERS, DongleDriver))
-    with running(tmp_path, fleet(*(host(name, [gpu(9, product_id="0001")]) for name in HOSTS))) as cloud:
-        guest = Guest.boot(cloud, {"site:dongle": "yes"})
-        assert (guest.devices, unlocked) == ({dongle}, {"h1"})
-        guest.do("migrate")
-        guest.do("confirmResize")
-        assert (guest.devices, unlocked) == ({dongle}, {"h2"})
-        delete_all(cloud)
-        assert unlocked == set()
+    command = [sys.executable, REPOSITORY / "tests/data/dongle/scenario.py", tmp_path]
+    environment = {**os.environ, "PYTHONPATH": f"{tmp_path}{os.pathsep}{REPOSITORY}"}
+    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr[-4000:]
