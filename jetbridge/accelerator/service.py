@@ -386,13 +386,10 @@ def _delete(conn: Connection, uuid: str, context: RequestContext) -> bool:
 
 def _lock_host(conn: Connection, arq: Arq) -> int | None:
     """Lock the host of the ARQ's handle and return its id. This serialises with attaching the device to a guest."""
-    if arq.handle is None:
-        return None
-    for each in accelerators.listing(conn, hostname=arq.hostname):
-        if each.id == arq.handle.accelerator_id:
-            compute_nodes.lock(conn, each.compute_node_id)
-            return each.compute_node_id
-    return None
+    node_id = None if arq.handle is None else accelerators.node_of(conn, arq.handle.accelerator_id)
+    if node_id is not None:
+        compute_nodes.lock(conn, node_id)
+    return node_id
 
 
 def _release_handle(conn: Connection, arq: Arq, host: int | None) -> None:

@@ -33,6 +33,14 @@ def _queries(*conditions: sa.ColumnElement[bool]) -> tuple[Select[Any], Select[A
 
 
 _OF_HOST = _queries(_t.compute_node_id == sa.bindparam("node"))
+_BY_UUID = _queries(sa.or_(_t.uuid == sa.bindparam("key"), _t.device_uuid == sa.bindparam("key")))
+_BY_PROVIDER = _queries(_t.rp_uuid == sa.bindparam("key"))
+_HANDLE = sa.select(attach_handles).where(_h.uuid == sa.bindparam("key"))
+_HANDLE_OF = sa.select(attach_handles).where(_h.arq_uuid == sa.bindparam("key"))
+_NODE_OF = sa.select(_t.compute_node_id).where(_t.id == sa.bindparam("key"))
+_IN_USE = sa.select(_h.address, _t.address.label("card")).where(
+    _t.id == _h.accelerator_id, _t.compute_node_id == sa.bindparam("node"), _h.arq_uuid.is_not(None)
+)
 
 
 def of_host(conn: Connection, compute_node_id: int) -> tuple[Accelerator, ...]:
@@ -45,12 +53,12 @@ def listing(
 ) -> tuple[Accelerator, ...]:
     """Return the accelerators that match every given filter, by host and address."""
     wanted = ((_t.hostname, hostname), (_t.device_type, device_type), (_t.vendor_id, vendor))
-    return _find(conn, *(column == value for column, value in wanted if value is not None))
+    return _run_queries(conn, _queries(*(column == value for column, value in wanted if value is not None)), {})
 
 
 def get(conn: Connection, uuid: str) -> Accelerator:
     """Return an accelerator by its device UUID or deployable UUID. Raises ``NotFound``."""
-    found = _find(conn, sa.or_(_t.uuid == uuid, _t.device_uuid == uuid))
+    found = _run_queries(conn, _BY_UUID, {"key": uuid})
     if not found:
         raise NotFound(noun="Device", key=uuid)
     return found[0]
@@ -58,12 +66,16 @@ def get(conn: Connection, uuid: str) -> Accelerator:
 
 def by_provider(conn: Connection, rp_uuid: str) -> Accelerator | None:
     """Return the accelerator that a resource provider represents."""
-    found = _find(conn, _t.rp_uuid == rp_uuid)
+    found = _run_queries(conn, _BY_PROVIDER, {"key": rp_uuid})
     return found[0] if found else None
 
 
+def node_of(conn: Connection, accelerator_id: int) -> int | None:
+    return conn.execute(_NODE_OF, {"key": accelerator_id}).scalar()
+
+
 def handle_of(conn: Connection, arq_uuid: str) -> AttachHandle | None:
-    row = conn.execute(sa.select(attach_handles).where(_h.arq_uuid == arq_uuid)).first()
+    row = conn.execute(_HANDLE_OF, {"key": arq_uuid}).first()
     return None if row is None else _handle(row)
 
 
@@ -75,7 +87,7 @@ def handles_of(conn: Connection, arq_uuids: Collection[str]) -> Mapping[str, Att
 
 def handle(conn: Connection, uuid: str) -> AttachHandle | None:
     """Return a handle by its UUID. A mediated device's handle has the UUID of the device."""
-    row = conn.execute(sa.select(attach_handles).where(_h.uuid == uuid)).first()
+    row = conn.execute(_HANDLE, {"key": uuid}).first()
     return None if row is None else _handle(row)
 
 
@@ -175,14 +187,10 @@ def mark_relatives(conn: Connection, compute_node_id: int) -> None:
     A device cannot be assigned while an accelerator request holds a conflicting function of its card. Lock the host
     first (``compute_nodes.lock``).
     """
-    query = (
-        sa.select(_h.address, _t.address.label("card"))
-        .join(accelerators, _t.id == _h.accelerator_id)
-        .where(_t.compute_node_id == compute_node_id, _h.arq_uuid.is_not(None))
-    )
-    in_use = [(row.address, row.card) for row in conn.execute(query)]
+    devices = pci_devices.of_host(conn, compute_node_id)
+    in_use = conn.execute(_IN_USE, {"node": compute_node_id}).all() if devices else ()
     changed = []
-    for device in pci_devices.of_host(conn, compute_node_id):
+    for device in devices:
         blocked = any(_related(device, address, card) for address, card in in_use)
         if blocked and device.condition in (Condition.OK, Condition.HELD, Condition.CLEANING):
             changed.append(replace(device, condition=Condition.ACCELERATOR))
@@ -218,10 +226,6 @@ def _save_handle(conn: Connection, handle: AttachHandle, at: datetime) -> None:
         conn.execute(attach_handles.update().where(_h.id == handle.id).values(updated_at=at, **values))
     else:
         conn.execute(attach_handles.insert().values(uuid=handle.uuid, created_at=at, **values))
-
-
-def _find(conn: Connection, *conditions: sa.ColumnElement[bool]) -> tuple[Accelerator, ...]:
-    return _run_queries(conn, _queries(*conditions), {})
 
 
 def _run_queries(

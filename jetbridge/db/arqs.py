@@ -18,6 +18,8 @@ from jetbridge.model.accelerator import TRANSITIONS, Arq, ArqState, AttachHandle
 
 _t = accelerator_requests.c
 
+_BY_UUID = sa.select(accelerator_requests).where(_t.uuid == sa.bindparam("arq"))
+
 
 def create(conn: Connection, requests: Sequence[Arq], *, now: datetime | None = None) -> tuple[Arq, ...]:
     at = now or utcnow()
@@ -38,11 +40,8 @@ def create(conn: Connection, requests: Sequence[Arq], *, now: datetime | None = 
 
 def get(conn: Connection, uuid: str, *, project_id: str | None = None) -> Arq:
     """Return a request. Raises ``NotFound`` if it is missing, or if ``project_id`` is given and does not own it."""
-    query = sa.select(accelerator_requests).where(_t.uuid == uuid)
-    if project_id is not None:
-        query = query.where(_t.project_id == project_id)
-    row = conn.execute(query).first()
-    if row is None:
+    row = conn.execute(_BY_UUID, {"arq": uuid}).first()
+    if row is None or project_id not in (None, row.project_id):
         raise NotFound(noun="Accelerator request", key=uuid)
     return _arq(row, accelerators.handle_of(conn, uuid))
 

@@ -13,7 +13,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db import request_specs
 from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import canonical, decoded, from_row
+from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
 from jetbridge.db.tables import attach_handles, claims, device_holdings, server_arqs
 from jetbridge.model.accelerator import ServerArq
@@ -28,33 +28,21 @@ _CLAIMED = FilterableQuery(
     .group_by(_t.rp_uuid),
     claims.c.compute_node_id,
 )
+_OF_SERVER = sa.select(server_arqs).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
+_GUEST = sa.select(_t.instance_uuid).where(_t.arq_uuid == sa.bindparam("arq"), _t.attach_type.is_not(None))
+_UPDATE = server_arqs.update().where(_t.arq_uuid == sa.bindparam("arq"))
 
 
 def insert(conn: Connection, rows: Iterable[ServerArq], *, now: datetime | None = None) -> None:
-    at = now or utcnow()
     for arq in rows:
-        conn.execute(
-            server_arqs.insert().values(
-                instance_uuid=arq.instance_uuid,
-                build_id=arq.build_id,
-                profile=arq.profile,
-                project_id=arq.project_id,
-                requester_id=arq.requester_id,
-                port_id=arq.port_id,
-                arq_uuid=arq.arq_uuid,
-                hostname=arq.hostname,
-                rp_uuid=arq.rp_uuid,
-                claim_uuid=arq.claim_uuid,
-                attach_info=canonical(dict(arq.attach_info)),
-                created_at=at,
-            )
-        )
+        values = to_row(server_arqs, arq, attach_info=canonical(dict(arq.attach_info)), created_at=now or utcnow())
+        del values["id"]
+        conn.execute(server_arqs.insert(), values)
 
 
 def of_server(conn: Connection, instance_uuid: str) -> tuple[ServerArq, ...]:
     """Return the server's requests, oldest first, including those about to be created."""
-    query = sa.select(server_arqs).where(_t.instance_uuid == instance_uuid).order_by(_t.id)
-    return tuple(_arq(row) for row in conn.execute(query))
+    return tuple(_arq(row) for row in conn.execute(_OF_SERVER, {"server": instance_uuid}))
 
 
 def assign(conn: Connection, instance_uuid: str, claim_uuid: str) -> None:
@@ -85,8 +73,7 @@ def everything(conn: Connection) -> tuple[ServerArq, ...]:
 
 def bound_to(conn: Connection, arq_uuid: str, hostname: str, rp_uuid: str, *, now: datetime | None = None) -> None:
     """Record the host and provider that the request is about to be bound to."""
-    query = server_arqs.update().where(_t.arq_uuid == arq_uuid)
-    conn.execute(query.values(hostname=hostname, rp_uuid=rp_uuid, updated_at=now or utcnow()))
+    conn.execute(_UPDATE, {"arq": arq_uuid, "hostname": hostname, "rp_uuid": rp_uuid, "updated_at": now or utcnow()})
 
 
 def note_event(
@@ -113,17 +100,8 @@ def note_attached(
     now: datetime | None = None,
 ) -> None:
     """Record the device that is about to be attached to the guest for this request."""
-    conn.execute(
-        server_arqs.update()
-        .where(_t.arq_uuid == arq_uuid)
-        .values(
-            attach_type=attach_type,
-            attach_info=canonical(dict(attach_info)),
-            handle_uuid=handle_uuid,
-            identity=identity,
-            updated_at=now or utcnow(),
-        )
-    )
+    device = {"attach_type": attach_type, "attach_info": canonical(dict(attach_info)), "handle_uuid": handle_uuid}
+    conn.execute(_UPDATE, {"arq": arq_uuid, **device, "identity": identity, "updated_at": now or utcnow()})
     if (server := guest_of(conn, arq_uuid)) is not None:
         _HISTORY.sync(conn, now or utcnow(), server=server)
 
@@ -137,8 +115,7 @@ def note_returned(conn: Connection, instance_uuid: str, *, now: datetime | None 
 
 def guest_of(conn: Connection, arq_uuid: str) -> str | None:
     """Return the server whose guest may hold the request's device."""
-    query = sa.select(_t.instance_uuid).where(_t.arq_uuid == arq_uuid, _t.attach_type.is_not(None))
-    return conn.execute(query).scalar()
+    return conn.execute(_GUEST, {"arq": arq_uuid}).scalar()
 
 
 def forget(conn: Connection, ids: Collection[int]) -> None:
