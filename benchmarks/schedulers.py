@@ -18,9 +18,9 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Part, Pool, assembled
 from jetbridge.placement.groups import ACCELERATOR_TRAIT, OWNER_TRAIT, pci_groups
+from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.names import resource_class_name
 from jetbridge.placement.records import ProviderSummary
-from jetbridge.placement.sizes import server_resources
 from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.scheduler.allocation import Allocator
 from jetbridge.scheduler.cache import FilterCache

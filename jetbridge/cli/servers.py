@@ -9,14 +9,18 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli import completion
-from jetbridge.cli.dry_run import show_dry_run
 from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.findings import exit_on_error, print_findings
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES
+from jetbridge.cli.output import cell, print_json
+from jetbridge.findings import Finding
+from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
 Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
+
+MAX_HOSTS_SHOWN = 10
 
 
 def servers(
@@ -194,3 +198,19 @@ def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[s
         more = f", and {count - 10} more" if count > 10 else ""
         lines.append((f"    {shown}{more}", "dim"))
     return lines
+
+
+def show_dry_run(result: Mapping[str, Any], *, as_json: bool) -> None:
+    """Print at most one screen of text. Exit with 1 if the servers do not fit."""
+    findings = [Finding.from_message(each) for each in result["findings"]]
+    if as_json:
+        print_json(result)
+    else:
+        if result["fits"]:
+            print(cell(result["summary"]))
+            for each in result["placements"][:MAX_HOSTS_SHOWN]:
+                print(f"  {each['host']}: {counted(each['servers'], 'server')}")
+            if rest := result["placements"][MAX_HOSTS_SHOWN:]:
+                print(f"  and {counted(len(rest), 'more host')} (--json lists them)")
+        print_findings(findings)
+    exit_on_error(findings)

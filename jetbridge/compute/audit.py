@@ -20,8 +20,8 @@ from jetbridge.model.disk import DiskKind, UnusedDisk, revert_advice
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.server import VmState
 from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.records import Resources
-from jetbridge.placement.sizes import server_resources
 from jetbridge.rpc import replies
 from jetbridge.virt.connection import DomainInfo
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from jetbridge.config.auth_options import AuthOptions
@@ -13,6 +14,7 @@ from jetbridge.config.neutron_options import NeutronOptions
 from jetbridge.config.process_options import ProcessOptions
 from jetbridge.config.scheduler_options import SchedulerOptions
 from jetbridge.config.storage_options import StorageOptions
+from jetbridge.errors import JetbridgeError
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
 
@@ -39,3 +41,17 @@ class Settings(
     origins: Mapping[tuple[str, str], str] = field(
         default_factory=dict
     )  # the file of each (group, option), for messages
+
+
+@contextmanager
+def naming_origin(settings: Settings, group: str, name: str) -> Iterator[None]:
+    """Append the files that set ``[group]name``, if any, to a ``JetbridgeError`` raised in the block."""
+    try:
+        yield
+    except JetbridgeError as error:
+        origin = settings.origins.get((group, name))
+        if origin is None:
+            raise
+        raise type(error)(
+            f"{error.message.rstrip('.')}{'' if error.message.endswith('?') else '.'} [{group}]{name} is set in {origin}"
+        ) from error

@@ -8,7 +8,6 @@ from oslo_utils.versionutils import convert_version_to_str as dotted
 
 from jetbridge.compute.devices.pci.discovery import check_live_migratable
 from jetbridge.compute.full_disk import RESUME_BYTES
-from jetbridge.diagnose.confinement import check_confinement
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe
 from jetbridge.errors import HypervisorError
@@ -158,3 +157,23 @@ def _guest_folder(machine: Machine, folders: Folders) -> str:
         fix = f"use --state-dir /var/lib/jetbridge, or run `chmod o+x {closed}`"
         machine.report("host.permission", WARNING, machine.name, cause, fix)
     return str(folders.root)
+
+
+def check_confinement(machine: Machine, probe: Probe) -> str:
+    files, capabilities = probe.hardware.files, probe.hardware.capabilities
+    if (files.read_text("/sys/fs/selinux/enforce") or "").strip() == "1":
+        cause = "SELinux is enforcing. Jetbridge has no policy for it, so libvirt may be denied console logs and disks"
+        fix = "use Debian 12 or 13, or look for denials with `ausearch -m avc` and label the state folder"
+        machine.report("host.selinux", WARNING, machine.name, cause, fix)
+        return "SELinux, which is not supported"
+    if (files.read_text("/sys/module/apparmor/parameters/enabled") or "").strip() != "Y":
+        return "none"
+    if capabilities and parse_xml(capabilities).find("host/secmodel[model='apparmor']") is None:
+        return "none: libvirt does not use AppArmor"
+    denials = files.denials()
+    if denials is None:
+        cause = "not checked: AppArmor denials (the kernel log is not readable)"
+        machine.report("host.unchecked", INFO, machine.name, cause, "run `sudo jetbridge doctor` on the host")
+    for denial in denials or ():
+        machine.report("host.apparmor", WARNING, machine.name, denial.cause, denial.fix)
+    return "AppArmor"

@@ -1,9 +1,11 @@
-"""A host's own provider: its CPUs, memory and disk. Pure."""
+"""A host's own provider, with its CPUs, memory and disk, and a server's allocation on it. Pure."""
 
 from __future__ import annotations
 
+from jetbridge.model.capacity import disk_gb
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.provider import Inventory, Provider
-from jetbridge.numa.topology import HostTopology
+from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.host_traits import OF_EVERY_HOST
 
@@ -45,3 +47,15 @@ def root_provider(
         },
         traits=traits | OF_EVERY_HOST | {OWNER_TRAIT},
     )
+
+
+def server_resources(flavor: Flavor, topology: GuestTopology | None) -> dict[str, int]:
+    """Return the non-zero amounts by class: PCPU for pinned vCPUs, VCPU for the rest, memory in MiB and disk in GiB."""
+    pinned = 0 if topology is None else sum(len(cell.pinned_cpus) for cell in topology.cells)
+    amounts = {
+        "VCPU": flavor.vcpus - pinned,
+        "PCPU": pinned,
+        "MEMORY_MB": flavor.memory_mb,
+        "DISK_GB": disk_gb(flavor),
+    }
+    return {name: amount for name, amount in amounts.items() if amount > 0}

@@ -28,8 +28,8 @@ from jetbridge.pci.request import ProviderChoice
 from jetbridge.pci.resource_class import resource_class_name
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS, groups_of, isolated, without_accelerators
+from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.records import Resources
-from jetbridge.placement.sizes import server_resources
 from jetbridge.reasons import Reason
 from jetbridge.scheduler import placement_reasons as reasons
 from jetbridge.scheduler.assign import assigned, kept, packed, split

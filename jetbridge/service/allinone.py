@@ -8,8 +8,7 @@ from pathlib import Path
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
-from jetbridge.config.origin import naming_origin
-from jetbridge.config.settings import Settings
+from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import hosts, services
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
@@ -22,12 +21,11 @@ from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.service import ballast
 from jetbridge.service.conductor_tasks import ConductorTasks
 from jetbridge.service.host_identity import host_name, store_host_name
-from jetbridge.service.http import HttpServer
+from jetbridge.service.http import Certificate, HttpServer
 from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
-from jetbridge.service.tls import Certificate
 from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
 

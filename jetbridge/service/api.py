@@ -7,15 +7,13 @@ from pathlib import Path
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
-from jetbridge.config.origin import naming_origin
-from jetbridge.config.settings import Settings
+from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
-from jetbridge.service.http import HttpServer
+from jetbridge.service.http import Certificate, HttpServer
 from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.separate import SeparateProcess
-from jetbridge.service.tls import Certificate
 
 
 class ApiProcess(SeparateProcess):

@@ -15,9 +15,8 @@ from jetbridge.compute.inventory import offered
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import OF_AGENTS, SETTINGS
-from jetbridge.config.origin import naming_origin
 from jetbridge.config.overrides import apply_overrides
-from jetbridge.config.settings import Settings
+from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import hosts, services
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HostInUse, HypervisorError

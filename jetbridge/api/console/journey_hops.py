@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.api.console.journey_texts import HOPS, RETURNED_BUILD, WORKFLOW_STEPS
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.holdings import VGPU, Holding
 from jetbridge.db.verdicts import StoredVerdict
@@ -17,6 +16,69 @@ from jetbridge.model.server import Server
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import SELECT_HOST
 from jetbridge.placement.groups import groups_of
+
+HOPS = {
+    "api": ("Accept the request", "The API checks the caller and the request, stores it, and responds before the work is done."),
+    "scheduler select_destinations": ("Choose a host", "The scheduler filters the hosts by their free devices and ranks those that pass. Filtering consumes no device."),
+    "scheduler select_move": ("Choose a host", "The scheduler finds a host with free devices. The server keeps its present devices meanwhile."),
+    "placement GET /resource_providers": ("Find resource providers", "Placement reports which providers have the free resources and the traits that the request needs."),
+    "placement GET /allocations": ("Read the allocation", "Placement reports what is allocated to this server."),
+    "placement PUT /allocations": ("Reserve the resources", "Placement records the whole allocation or none of it, so two schedulers cannot promise the same resource."),
+    "placement POST /allocations": ("Transfer the allocation", "Placement moves resources between the server and its migration in one transaction."),
+    "placement DELETE /allocations": ("Delete the allocation", "Any resources that Placement reserved for this server become free."),
+    "accelerator GET /device_profiles": ("Read the device profile", "Each group of the profile becomes a request to Placement."),
+    "accelerator POST /accelerator_requests": ("Create accelerator requests", "The accelerator service creates one request (ARQ) for each device of the profile."),
+    "accelerator PATCH /accelerator_requests": ("Bind the accelerator requests", "The accelerator service assigns a device of the chosen provider to each request."),
+    "accelerator GET /accelerator_requests": ("Read the accelerator requests", "A bound request has an attach handle: the address of its device."),
+    "accelerator DELETE /accelerator_requests": ("Delete the accelerator requests", "The accelerator service frees their devices."),
+    "network bind": ("Bind the port", "The network service records the port's host and, for SR-IOV, its virtual function."),
+    "network release": ("Release the port", "The port is unbound, or deleted if it was created for this server."),
+    "libvirt node_devices": ("Inspect the host's devices", "The agent verifies that the hardware still matches its records."),
+    "libvirt create_mdev": ("Create the vGPU", "The GPU's driver creates a mediated device, which is identified by a UUID."),
+    "libvirt destroy_mdev": ("Remove the vGPU", "Its share of the card becomes free."),
+    "libvirt create_root_disk": ("Create the root disk", "The guest's disk is created from its image."),
+    "libvirt fetch_disk": ("Copy a disk", "The disk is copied from the source host and verified. The original stays in place."),
+    "libvirt define_domain": ("Define the guest", "libvirt receives the guest's XML, with an element for each device."),
+    "libvirt start_domain": ("Start the guest", "QEMU opens the devices through VFIO. Once the guest runs, claimed devices become allocated."),
+    "libvirt shutdown_domain": ("Shut the guest down", "The guest is asked to power off."),
+    "libvirt destroy_domain": ("Power the guest off", "QEMU exits and closes the devices."),
+    "libvirt undefine_domain": ("Remove the guest's definition", "libvirt deletes the guest's XML."),
+    "libvirt delete_guest_files": ("Delete the guest's disk", "The guest's files are removed from the host."),
+}  # fmt: skip
+"""Keyed by service and operation."""
+
+WORKFLOW_STEPS = {
+    "select-host": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
+    "claim": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
+    "stop": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
+    "power-off": ("Stop the server on its host", "A stopped server keeps its devices."),
+    "schedule": ("Schedule the move", "The conductor asks the scheduler for a destination."),
+    "reserve": ("Claim devices on the destination", "The destination assigns its devices before the guest is interrupted."),
+    "shut-down": ("Stop the guest on the source", "A stopped guest leaves its disks in a consistent state."),
+    "copy-disks": ("Bring the disks to the destination", "The source keeps its copy until the move is confirmed."),
+    "recover-disks": ("Recover the disks", "Disks on shared storage are reused. Otherwise the root disk is created from the image."),
+    "allocate": ("Update the allocation", "The conductor gives the server the resources of its destination in Placement."),
+    "free-disk": ("Free the unused disk", "A guest that still runs on it is shut down and undefined."),
+    "set-aside": ("Stop the server on its present disk", "That disk is kept."),
+    "take-disk": ("Bring the recovered disk to the destination", "The original stays until the guest has started."),
+    "drop-disk": ("Delete the original of the recovered disk", "The server now has its content."),
+    "check-space": ("Check the free space", "The guest keeps running if its disk cannot be copied."),
+    "create-image": ("Prepare an image", "The conductor creates the image that will hold the root disk."),
+    "upload": ("Save the disk as an image", "The host uploads the root disk."),
+    "offload": ("Take the server off its host", "The image is complete, so the devices can be released."),
+    "create-disks": ("Create the new disks", "The old disks are kept until the new guest has started."),
+    "check-disk": ("Check the new disk", "The old copy is deleted only if the new one is in place."),
+    "halt": ("Stop the new guest", "The guest must be off before the previous one may start."),
+    "switch-back": ("Return to the previous claim", "The server owns its previous devices and disks again."),
+    "swap-back": ("Put the old disks back", "The new disks are discarded."),
+    "restore": ("Restore the guest", "The guest returns to the state it had before the operation."),
+    "release": ("Record the result", "The conductor records which devices and disks are no longer needed."),
+    "clean": ("Clean up the host", "The host releases those devices and deletes those disks."),
+    "finish": ("Finish the operation", "The conductor settles the allocation and the server's status."),
+}  # fmt: skip
+"""Keyed by the step of ``model.workflow`` that a message starts."""
+
+RETURNED_BUILD = ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed.")  # fmt: skip
 
 DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
 """Prefixes of the flavor keys that request devices."""

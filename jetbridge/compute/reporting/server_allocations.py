@@ -10,8 +10,8 @@ from jetbridge.compute.reporting.provider_writer import ExistingProvider
 from jetbridge.db import claims, operations
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.records import ConsumerAllocations
-from jetbridge.placement.sizes import server_resources
 
 
 def healed_allocations(

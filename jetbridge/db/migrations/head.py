@@ -3,16 +3,35 @@
 from __future__ import annotations
 
 import sqlite3
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from typing import Protocol, TypeVar
 
 import sqlalchemy as sa
+from sqlalchemy.engine import Connection
 
-from jetbridge.db.migrations.target import MigrationTarget
 from jetbridge.db.tables import metadata
+
+T = TypeVar("T")
 
 HEAD = "0031"
 """The last of ``versions/``."""
 
 VERSION_TABLE = "alembic_version"
+
+
+class MigrationTarget(Protocol):
+    @property
+    def kind(self) -> str: ...
+
+    @property
+    def shown_url(self) -> str: ...
+
+    def read_once(self) -> AbstractContextManager[Connection]: ...
+
+    def change_schema(self, fn: Callable[[Connection], T]) -> T: ...
+
+    def use_wal(self) -> None: ...
 
 
 def is_at_head(database: MigrationTarget) -> bool:

@@ -16,8 +16,7 @@ from alembic.util import CommandError
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.connect import url_unusable
-from jetbridge.db.migrations.head import VERSION_TABLE
-from jetbridge.db.migrations.target import MigrationTarget
+from jetbridge.db.migrations.head import VERSION_TABLE, MigrationTarget
 from jetbridge.db.retry import Failure, failure_of, first_line
 from jetbridge.db.tables import metadata
 from jetbridge.db.types import MARIADB_COLLATION

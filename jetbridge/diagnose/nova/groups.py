@@ -8,7 +8,7 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.placement.groups import OWNERS, SIZES, flavor_groups, pci_groups
 from jetbridge.placement.host_traits import ACCELERATORS, SOCKET_POLICY, image_traits
-from jetbridge.placement.sizes import server_resources
+from jetbridge.placement.host_tree import server_resources
 
 DISABLED = "COMPUTE_STATUS_DISABLED"
 HYPERTHREADING = "HW_CPU_HYPERTHREADING"

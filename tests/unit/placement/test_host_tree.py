@@ -4,8 +4,7 @@ from typing import Any
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostCell, HostTopology
-from jetbridge.placement.host_tree import root_provider
-from jetbridge.placement.sizes import server_resources
+from jetbridge.placement.host_tree import root_provider, server_resources
 
 
 def root(**changes: Any) -> dict[str, tuple[int, int | None, float | None]]:

@@ -5,8 +5,8 @@ from contextlib import closing
 from pathlib import Path
 
 from jetbridge.config.settings import Settings
-from jetbridge.diagnose.confinement import check_confinement
 from jetbridge.diagnose.machine import Hardware, Machine
+from jetbridge.diagnose.platform import check_confinement
 from jetbridge.diagnose.probe import Probe
 from jetbridge.virt.apparmor import MAX_DENIALS, Denial, parse_denials
 from jetbridge.virt.connection import DiskRequest
