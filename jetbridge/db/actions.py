@@ -12,6 +12,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import from_row
 from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import NotFound
 
@@ -188,15 +189,6 @@ def events_of(conn: Connection, action_ids: Sequence[int]) -> dict[int, tuple[Ac
 
 
 def _action(row: Row[Any]) -> Action:
-    return Action(
-        id=row.id,
-        instance_uuid=row.instance_uuid,
-        action=row.action,
-        request_id=row.request_id,
-        user_id=row.user_id,
-        project_id=row.project_id,
-        start_time=row.start_time,
-        finish_time=row.finish_time,
-        message=row.message,
-        updated_at=max((at for at in (row.updated_at, row.news) if at is not None), default=None),
+    return from_row(
+        Action, row, updated_at=max((at for at in (row.updated_at, row.news) if at is not None), default=None)
     )
