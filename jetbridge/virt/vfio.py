@@ -9,7 +9,6 @@ from jetbridge.pci.iommu import blocking_members as blocking_members
 from jetbridge.pci.iommu import blocks_group as blocks_group
 from jetbridge.virt.connection import HostFiles
 
-VFIO_DRIVERS = frozenset({"vfio-pci", "nvgrace_gpu_vfio_pci", "mlx5_vfio_pci", "ice_vfio_pci"})
 _IOMMU = "/sys/class/iommu"
 
 # The errors of QEMU and libvirt when VFIO refuses a device or its group.
