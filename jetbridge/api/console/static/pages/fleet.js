@@ -117,7 +117,12 @@ function modelList(models) {
         h(
           "div",
           "spread",
-          h("span", "row", h("strong", "", link(each.model, ["fleet"], { model: each.model })), tag(kindName(each.kind))),
+          h(
+            "span",
+            "row",
+            h("strong", "", link(each.model, ["fleet"], { model: each.model })),
+            tag(kindName(each.kind)),
+          ),
           hint(h("b", "", each.states.free), " of ", total(each), " free"),
         ),
         gauge(each),
