@@ -10,7 +10,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import consoles, disks, full_disk, lost_disks, ownership, quarantine, space, store
+from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
 from jetbridge.compute.host import AgentHost, log_fields
@@ -21,7 +21,6 @@ from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.reporting.allocations import reconcile_allocations
 from jetbridge.compute.reporting.providers import ProviderReport
 from jetbridge.compute.reporting.report_queue import ReportQueue
-from jetbridge.compute.uptime import uptime_message
 from jetbridge.db import servers
 from jetbridge.errors import HostNotFound, JetbridgeError, NotFound, ServerNotFound
 from jetbridge.model.context import RequestContext
@@ -177,12 +176,12 @@ class ComputeAgent:
             "measure_disks": partial(disks.handle_measure, self.host),
             "discard_disk": self._discard_disk,
             "console_output": self._console_output,
-            "list_consoles": partial(consoles.list_consoles, self.host),
-            "open_console": partial(consoles.open_console, self.host),
+            "list_consoles": partial(queries.list_consoles, self.host),
+            "open_console": partial(queries.open_console, self.host),
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
-            "uptime": lambda context, payload: uptime_message(self.host),
+            "uptime": lambda context, payload: queries.uptime_message(self.host),
             "clean_device": self._clean_device,
             "set_device_enabled": self._set_device_enabled,
             "replace_devices": self._replace_devices,

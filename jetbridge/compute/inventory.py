@@ -17,11 +17,11 @@ from jetbridge.db import compute_nodes, networks, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
-from jetbridge.errors import HostNotFound, HypervisorError, JetbridgeError
+from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, JetbridgeError
 from jetbridge.numa.networks import with_networks
 from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
-from jetbridge.virt.guest_memory import memory_of_guests
+from jetbridge.virt.guest.definition import memory_of
 from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.vfio import iommu_address_bits
@@ -124,7 +124,11 @@ def _foreign_memory(host: AgentHost) -> list[ForeignMemory]:
         logger.warning("Could not count the memory of other guests on host %s; will retry: %s", host.name, error)
         return []
     known = known_guests(host, (info.uuid for info in running))
-    return memory_of_guests(host.connection, (info for info in running if info.uuid not in known))
+    found = []
+    for info in (info for info in running if info.uuid not in known):
+        with suppress(DomainNotFound):
+            found.append(memory_of(host.connection.domain_xml(info.name)))
+    return found
 
 
 def _empty_node(host: AgentHost) -> ComputeNode:

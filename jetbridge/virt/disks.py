@@ -13,6 +13,7 @@ from datetime import UTC, datetime
 from pathlib import Path, PosixPath
 
 from jetbridge.errors import HypervisorError
+from jetbridge.model.space import GIB
 from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
 from jetbridge.virt.storage import (
     EPHEMERAL_DISK,
@@ -27,7 +28,6 @@ from jetbridge.virt.storage import (
     ScratchKind,
 )
 
-GIB = 1024**3
 _STORAGE_ID = ".storage-id"
 _BASE_LINK = ".base"
 _ISO = "cdrom.iso"
@@ -54,7 +54,7 @@ class Disks(ABC):
 
     def paths(self, folder: str) -> GuestFiles:
         path = self.folders.path(folder)
-        with self._file_errors(f"reading {path}"):
+        with self.folders.errors(f"reading {path}"):
             drives = {name: path / name for name in (os.listdir(path) if path.exists() else ())}
         return GuestFiles(
             console_log=path / CONSOLE_LOG,
@@ -89,7 +89,7 @@ class Disks(ABC):
         """Create a stopped guest's ephemeral or swap disk, or adapt it to a new size. Ephemeral data is always kept."""
         disk = self.folders.path(folder) / _SCRATCH_DISKS[kind]
         operation = f"creating {disk}"
-        with self._file_errors(operation):
+        with self.folders.errors(operation):
             if disk.exists() and kind == "ephemeral":
                 self._grow(disk, size_mb // 1024)
             elif not size_mb:
@@ -101,7 +101,7 @@ class Disks(ABC):
     def storage_id(self) -> str:
         """Return an ID that is equal on all hosts that mount the same ``root``."""
         path = self.root / _STORAGE_ID
-        with self._file_errors(f"reading {path}"):
+        with self.folders.errors(f"reading {path}"):
             if not path.exists():
                 self.root.mkdir(parents=True, exist_ok=True)
                 with tempfile.NamedTemporaryFile("w", dir=self.root, prefix=_STORAGE_ID) as new:
@@ -112,12 +112,12 @@ class Disks(ABC):
 
     def export(self, folder: str) -> list[DiskExport]:
         """Describe the files that move with a stopped guest: its disks and firmware variables."""
-        with self._file_errors(f"reading {self.root / folder}"):
+        with self.folders.errors(f"reading {self.root / folder}"):
             return [self._export(file) for file in sorted(self.folders.path(folder).iterdir()) if _moves(file)]
 
     def measure(self, folder: str) -> dict[str, int]:
         """Return the bytes that a copy of the folder takes, by file name. The guest may be running."""
-        with self._file_errors(f"reading {self.root / folder}"):
+        with self.folders.errors(f"reading {self.root / folder}"):
             return {file.name: _allocated(file) for file in self.folders.path(folder).glob("*") if _moves(file)}
 
     def measure_base(self, folder: str) -> dict[str, int]:
@@ -137,7 +137,7 @@ class Disks(ABC):
         except OSError:
             return False
         self.record_base(target)
-        with self._file_errors(f"linking {path}"):
+        with self.folders.errors(f"linking {path}"):
             _sync(target.parent)
             _sync(self.root)
         return True
@@ -171,7 +171,7 @@ class Disks(ABC):
         ``domain`` is the running guest that has the disk open, if there is one.
         """
         disk = self.root_disk(folder)
-        with self._file_errors(f"snapshot of {disk}"):
+        with self.folders.errors(f"snapshot of {disk}"):
             target = PosixPath(tempfile.mkdtemp(prefix=_STAGING, dir=disk.parent), "snapshot")
             return ImageFile(target, self._snapshot(domain, disk, target), target.stat().st_size)
 
@@ -181,7 +181,7 @@ class Disks(ABC):
 
     def _grow(self, disk: Path, size_gb: int) -> None:
         operation = f"resizing {disk}"
-        with self._file_errors(operation):
+        with self.folders.errors(operation):
             current = self.virtual_size(disk)
             if 0 < size_gb * GIB < current:
                 reason = f"a disk cannot shrink from {current / GIB:g} GiB to {size_gb} GiB. Choose a flavor with a larger disk"
@@ -191,7 +191,7 @@ class Disks(ABC):
 
     def bases_in_use(self) -> set[HostPath]:
         """Return the image files under all disks on this storage, including other hosts' disks."""
-        with self._file_errors("listing the images in use"):
+        with self.folders.errors("listing the images in use"):
             return set(filter(None, map(self.recorded_base, self.root.glob(f"*/{self.disk_name}"))))
 
     def recorded_base(self, disk: Path) -> PosixPath | None:
@@ -203,7 +203,7 @@ class Disks(ABC):
     def record_base(self, disk: Path) -> None:
         """Link to a root disk's image, or to the disk itself if it has none. Only QEMU can read a running guest's disk."""
         if disk.name == self.disk_name:
-            with self._file_errors(f"recording the image of {disk}"):
+            with self.folders.errors(f"recording the image of {disk}"):
                 disk.with_name(_BASE_LINK).unlink(missing_ok=True)
                 disk.with_name(_BASE_LINK).symlink_to(self.base_of(disk) or disk.name)
 
@@ -215,7 +215,7 @@ class Disks(ABC):
     @contextmanager
     def staging(self, disk: Path, operation: str) -> Iterator[Path]:
         """Provide a temporary folder beside ``disk``, after removing any that a crash left there."""
-        with self._file_errors(operation):
+        with self.folders.errors(operation):
             disk.parent.mkdir(parents=True, exist_ok=True)
             self.clear_staging(disk.parent.name)
             with tempfile.TemporaryDirectory(prefix=_STAGING, dir=disk.parent) as folder:
@@ -254,13 +254,6 @@ class Disks(ABC):
 
     def _error(self, operation: str, reason: str) -> HypervisorError:
         return HypervisorError(operation=operation, host=self.folders.host, reason=reason)
-
-    @contextmanager
-    def _file_errors(self, operation: str) -> Iterator[None]:
-        try:
-            yield
-        except OSError as error:
-            raise self._error(operation, str(error)) from error
 
 
 def publish(staged: Path, target: Path, *, replace: bool = False) -> None:

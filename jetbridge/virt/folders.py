@@ -41,13 +41,13 @@ class GuestFolders:
         return self.root / name
 
     def exists(self, name: str) -> bool:
-        with self._errors("reading", self.path(name)):
+        with self.errors(f"reading {self.path(name)}"):
             return self.path(name).exists()
 
     def owner(self, name: str) -> str | None:
         """Return the owner's UUID, or None if the folder is missing or names no owner."""
         path = self.path(name)
-        with self._errors("reading", path):
+        with self.errors(f"reading {path}"):
             if name.startswith("."):
                 return name[1:] if path.is_dir() else None
             try:
@@ -57,7 +57,7 @@ class GuestFolders:
 
     def owners(self) -> dict[str, str | None]:
         """Return the owner of every folder, by folder name."""
-        with self._errors("listing", self.root), suppress(FileNotFoundError):
+        with self.errors(f"listing {self.root}"), suppress(FileNotFoundError):
             return {
                 path.name: self.owner(path.name)
                 for path in sorted(self.root.iterdir())
@@ -68,7 +68,7 @@ class GuestFolders:
     def create(self, name: str, server_uuid: str) -> bool:
         """Create the folder for a server. Return False if it exists and is not that server's."""
         path, staging = self.path(name), self.path(f".{server_uuid}")
-        with self._errors("creating", path):
+        with self.errors(f"creating {path}"):
             if path.exists():
                 return self.owner(name) == server_uuid
             staging.mkdir(parents=True, exist_ok=True)
@@ -85,26 +85,26 @@ class GuestFolders:
     def adopt(self, name: str, server_uuid: str) -> None:
         """Record the owner of an existing folder that names none. The caller has proved the ownership."""
         path = self.path(name)
-        with self._errors("recording the owner of", path):
+        with self.errors(f"recording the owner of {path}"):
             if path.is_dir() and self.owner(name) is None:
                 (path / OWNER_FILE).write_text(f"{server_uuid}\n")
 
     def mark_in_service(self, name: str) -> None:
         """Record that the folder's disks hold a user's data. Unlike the database, this survives a restore."""
         path = self.path(name) / _IN_SERVICE
-        with self._errors("writing", path):
+        with self.errors(f"writing {path}"):
             if not path.exists():
                 path.touch()
 
     def was_in_service(self, name: str) -> bool:
         path = self.path(name) / _IN_SERVICE
-        with self._errors("reading", path):
+        with self.errors(f"reading {path}"):
             return path.exists()
 
     def definition(self, name: str) -> str | None:
         """Return the domain XML that ``store_definition`` left in the folder, if there is any."""
         path = self.path(name) / _DEFINITION
-        with self._errors("reading", path), suppress(FileNotFoundError):
+        with self.errors(f"reading {path}"), suppress(FileNotFoundError):
             return path.read_text(encoding="utf-8") or None
         return None
 
@@ -117,7 +117,7 @@ class GuestFolders:
 
     def _store(self, path: Path, text: str) -> None:
         new = path.with_suffix(".new")
-        with self._errors("writing", path):
+        with self.errors(f"writing {path}"):
             new.touch(0o600)
             new.write_text(text, encoding="utf-8")
             new.replace(path)
@@ -132,11 +132,11 @@ class GuestFolders:
     def space(self, min_free_mb: int | None, path: HostPath | None = None) -> Space:
         """Measure the file system of the guest folders, or that of ``path``."""
         folder = Path(path or self.root)
-        with self._errors("measuring", folder):
+        with self.errors(f"measuring {folder}"):
             return measure(folder, min_free_mb)
 
     def shares_file_system(self, path: HostPath) -> bool:
-        with self._errors("reading", Path(path)):
+        with self.errors(f"reading {path}"):
             return same_file_system(Path(path), self.root)
 
     def closed_parent(self) -> HostPath | None:
@@ -147,7 +147,7 @@ class GuestFolders:
         """Delete the folder, if it exists."""
         path, owner = self.path(name), self.owner(name)
         staging = path if owner is None else self.path(f".{owner}")
-        with self._errors("deleting", path):
+        with self.errors(f"deleting {path}"):
             if staging != path:
                 shutil.rmtree(staging, ignore_errors=True)
                 path.rename(staging)
@@ -155,11 +155,12 @@ class GuestFolders:
                 shutil.rmtree(staging)
 
     @contextmanager
-    def _errors(self, action: str, path: Path) -> Iterator[None]:
+    def errors(self, operation: str) -> Iterator[None]:
+        """Raise ``HypervisorError`` in place of ``OSError``."""
         try:
             yield
         except OSError as error:
-            raise HypervisorError(operation=f"{action} {path}", host=self.host, reason=str(error)) from error
+            raise HypervisorError(operation=operation, host=self.host, reason=str(error)) from error
 
 
 def closed_folder(path: Path) -> Path | None:

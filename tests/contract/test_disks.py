@@ -14,10 +14,10 @@ from jetbridge.errors import HypervisorError
 from jetbridge.image.files import FolderImages
 from jetbridge.image.store import TINY_ID, ImageDirectory
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.model.space import GIB
 from jetbridge.service.agents import image_files
 from jetbridge.space import measure
 from jetbridge.virt.connection import DiskRequest
-from jetbridge.virt.disks import GIB
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
 from jetbridge.virt.transfer import TransferFailed, copy_verified

@@ -11,7 +11,7 @@ import pytest
 
 import jetbridge.compute
 from jetbridge.compute import lost_disks
-from jetbridge.compute.uptime import uptime_message
+from jetbridge.compute.queries import uptime_message
 from tests.system.host_boundary import CONTEXT, IMPLEMENTATIONS, SIGNALS, adapter, calls_of
 from tests.unit.compute.conftest import bench
 

@@ -61,7 +61,7 @@ class QcowDisks(Disks):
                 json.loads(self._qemu_img("measure", "--force-share", "--output=json", "-O", "qcow2", disk))["required"]
             )
         except HypervisorError:  # libvirt may have given a running guest's disk to QEMU's user
-            with self._file_errors(f"measuring {disk}"):
+            with self.folders.errors(f"measuring {disk}"):
                 return sum(file.stat().st_blocks * 512 for file in (disk, self.recorded_base(disk)) if file)
 
     def _export(self, file: Path) -> DiskExport:
@@ -163,7 +163,7 @@ class QcowDisks(Disks):
         return self._run(f"qemu-img {command}", "qemu-img", command, "-f", "qcow2", *arguments)
 
     def _run(self, operation: str, *command: str | Path) -> str:
-        with self._file_errors(operation):
+        with self.folders.errors(operation):
             done = subprocess.run(command, capture_output=True, text=True)
         if done.returncode:
             raise self._error(operation, (done.stderr or done.stdout).strip())

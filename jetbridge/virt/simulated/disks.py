@@ -12,7 +12,8 @@ from contextlib import AbstractContextManager
 from pathlib import Path, PosixPath
 from typing import Any
 
-from jetbridge.virt.disks import GIB, Disks, publish
+from jetbridge.model.space import GIB
+from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
 
@@ -54,7 +55,7 @@ class SimulatedDisks(Disks):
 
     def standalone_size(self, folder: str) -> int:
         disk = self.root_disk(folder)
-        with self._file_errors(f"measuring {disk}"):
+        with self.folders.errors(f"measuring {disk}"):
             return len(_SNAPSHOT) + len(read_data(disk).encode())
 
     def flatten(self, folder: str) -> None:

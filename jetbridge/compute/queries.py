@@ -1,4 +1,4 @@
-"""Connects an API process to a guest's console."""
+"""Serves the API's requests for a guest's consoles and for the host's uptime."""
 
 from __future__ import annotations
 
@@ -18,6 +18,16 @@ def open_console(host: AgentHost, context: RequestContext, payload: payloads.Ope
     with host.hypervisor_span(context, "open_console", payload["server_uuid"]):
         port, secret = host.connection.consoles.relay(_domain(host, payload), kind, address)
     return {"address": address, "port": port, "secret": secret}
+
+
+def uptime_message(host: AgentHost) -> replies.Uptime:
+    """Return a line like that of uptime(1), or None if /proc cannot be read."""
+    uptime, load = ((host.files.read_text(f"/proc/{name}") or "").split() for name in ("uptime", "loadavg"))
+    if not uptime or not load:
+        return {"uptime": None}
+    days, minutes = divmod(int(float(uptime[0])) // 60, 24 * 60)
+    up = f"{days} days, {minutes // 60}:{minutes % 60:02}"
+    return {"uptime": f" {host.now():%H:%M:%S} up {up},  load average: {', '.join(load[:3])}"}
 
 
 def _domain(host: AgentHost, payload: payloads.OneServer) -> str:
