@@ -129,6 +129,40 @@ MOVED = {
     "jetbridge.virt.pci_names": "jetbridge.pci.names",
 }
 
+_SETTINGS_ORDER = """
+    pci_device_spec pci_alias pci_report_in_placement pci_cleaner pci_cleaner_timeout enabled_filters
+    pci_in_placement pci_weight_multiplier host_subset_size shuffle_best_same_weighed_hosts max_attempts
+    packing_host_numa_cells_allocation_strategy cpu_dedicated_set cpu_shared_set cpu_allocation_ratio
+    ram_allocation_ratio disk_allocation_ratio reserved_host_memory_mb reserved_host_disk_mb
+    update_resources_interval service_down_time report_interval host debug transport_url oslo_messaging_rabbit_ssl
+    oslo_messaging_rabbit_ssl_ca_file oslo_messaging_rabbit_ssl_cert_file oslo_messaging_rabbit_ssl_key_file
+    oslo_messaging_rabbit_ssl_version connection_uri virt_type num_pcie_ports enabled_mdev_types mdev_types
+    auth_strategy http_basic_auth_user_file image_dir keep_days workers otlp_endpoint neutron_endpoint_override
+    neutron_auth_type neutron_auth_url neutron_username neutron_password neutron_project_name
+    neutron_user_domain_name neutron_project_domain_name neutron_region_name neutron_valid_interfaces neutron_cafile
+    neutron_insecure neutron_timeout neutron_physnets neutron_tunnel_numa_nodes neutron_physnet_sections
+    database_connection accelerator_device_spec arq_binding_timeout cyborg_endpoint_override cyborg_auth_type
+    cyborg_auth_url cyborg_username cyborg_password cyborg_project_name cyborg_user_domain_name
+    cyborg_project_domain_name cyborg_region_name cyborg_valid_interfaces cyborg_cafile cyborg_insecure
+    placement_endpoint_override placement_auth_type placement_auth_url placement_username placement_password
+    placement_project_name placement_user_domain_name placement_project_domain_name placement_region_name
+    placement_valid_interfaces placement_cafile placement_insecure origins ignored_filters policy_file
+    api_ssl_cert_file api_ssl_key_file api_ssl_ca_file api_public_endpoint api_enable_instance_password
+    keystone_authtoken_auth_type keystone_authtoken_auth_url keystone_authtoken_username keystone_authtoken_password
+    keystone_authtoken_project_name keystone_authtoken_user_domain_name keystone_authtoken_project_domain_name
+    keystone_authtoken_region_name keystone_authtoken_cafile keystone_authtoken_insecure
+    keystone_authtoken_www_authenticate_uri keystone_authtoken_interface keystone_authtoken_token_cache_time
+    keystone_authtoken_service_token_roles oslo_limit_endpoint_id vif_plugging_timeout vif_plugging_is_fatal
+    ovsdb_connection glance_endpoint_override glance_auth_type glance_auth_url glance_username glance_password
+    glance_project_name glance_user_domain_name glance_project_domain_name glance_region_name
+    glance_valid_interfaces glance_cafile glance_insecure glance_timeout image_cache_keep_seconds
+    migration_inbound_addr migration_ssh_command migration_rsync_root max_instances_per_host max_io_ops_per_host
+    ram_weight_multiplier cpu_weight_multiplier disk_weight_multiplier limit_tenants_to_placement_aggregate
+    placement_aggregate_required_for_tenants enable_isolated_aggregate_filtering resume_guests_state_on_host_boot
+    vnc_enabled console_relay_address novnc_dir console_ticket_seconds pci_nvlink_group pci_fabric_manager_command
+    pci_nvlink_module_ids resize_confirm_window
+"""
+
 RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.api.compute.server_create": {"wish_of": "nic_request_of", "Placement": "Destination"},
     "jetbridge.api.compute.server_requests": {"MOST_SERVERS": "MAX_SERVERS", "MOST_TAGS": "MAX_TAGS"},
@@ -164,6 +198,7 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.compute.reporting.outdated": {"is_put_right": "refresh_excludes_selection"},
     "jetbridge.compute.reporting.provider_writer": {"Placed": "ExistingProvider"},
     "jetbridge.config.options": {"nearest(likeness)": "cutoff", "nearest_option(likeness)": "cutoff"},
+    "jetbridge.config.settings": {"Settings.__init__(*)": _SETTINGS_ORDER},
     "jetbridge.errors": {"in_words": "error_text"},
     "jetbridge.journey.spans": {"Seams": "HopTracer", "Crossing": "HopSpan"},
     "jetbridge.mdev.choice": {"Wanted": "VgpuRequest"},
@@ -212,8 +247,9 @@ RENAMED: dict[str, dict[str, str]] = {
 }
 """The old and new names in each module, by its current path.
 
-An old name is ``name``, ``Class.attribute`` or ``function(keyword)``. Entries apply in order. Type checkers do not see
-the aliases, so they report any use of an old name in Jetbridge itself.
+An old name is ``name``, ``Class.attribute`` or ``function(keyword)``. ``Class.method(*)`` gives the former order of
+its parameters. Entries apply in order. Type checkers do not see the aliases, so they report any use of an old name in
+Jetbridge itself.
 """
 
 
@@ -258,7 +294,9 @@ def _add_alias(module: ModuleType, old: str, new: str) -> None:
     path, _, keyword = old.removesuffix(")").partition("(")
     class_name, _, name = path.rpartition(".")
     owner = getattr(module, class_name) if class_name else module
-    if keyword:
+    if keyword == "*":
+        alias = _with_old_order(getattr(owner, name), new.split())
+    elif keyword:
         alias = _with_old_keyword(getattr(owner, name), keyword, new)
     elif not class_name or isinstance(getattr(owner, new, None), FunctionType):
         alias = getattr(owner, new)
@@ -274,6 +312,14 @@ def _with_old_keyword(function: Callable[..., Any], old: str, new: str) -> Any:
             value = kwargs.pop(old)
             return function(*args, **kwargs, **{new: value})
         return function(*args, **kwargs)
+
+    return call
+
+
+def _with_old_order(method: Callable[..., Any], names: Sequence[str]) -> Any:
+    @wraps(method)
+    def call(self: object, *args: Any, **kwargs: Any) -> Any:
+        return method(self, **dict(zip(names[: len(args)], args, strict=True)), **kwargs)
 
     return call
 

@@ -97,16 +97,19 @@ class Details:
     attempts: int = 0
     failed_hosts: list[str] = field(default_factory=list)
     image_id: str | None = None
+    changes: dict[str, Any] = field(default_factory=dict)  # the server's fields that a rebuild exchanges
+    swapped: bool = False  # a rebuild has exchanged the disks
+    needs_shared_storage: bool = False
+    disk_left_behind: bool = False
+    error: str | None = None
+    error_code: str | None = None  # the class of the first error
+    fault_code: int = 500
     upload_started: bool = False  # data that the image had before is not this server's disk
     keep_image: bool = False  # a recovery reads an image that is not a shelved disk
     disk_host: str | None = None
     disk_folder: str | None = None  # the folder that a recovery takes, and the server that it names as its owner
     disk_owner: str | None = None
-    changes: dict[str, Any] = field(default_factory=dict)  # the server's fields that a rebuild exchanges
     preserve_ephemeral: bool = False
-    swapped: bool = False  # a rebuild has exchanged the disks
-    needs_shared_storage: bool = False
-    disk_left_behind: bool = False
     followers: list[int] = field(default_factory=list)  # the builds that are scheduled together with this one
     binds_arqs: bool = False
     may_run: bool = False  # the build has reached the step that starts its guest
@@ -116,9 +119,6 @@ class Details:
     moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
     cancelled: bool = False
     parent: int | None = None  # the operation to wake when this one ends or waits for the user
-    error: str | None = None
-    error_code: str | None = None  # the class of the first error
-    fault_code: int = 500
 
     def host_of(self, site: Site) -> str | None:
         return {

@@ -3,11 +3,13 @@
 import dis
 import inspect
 from importlib import import_module
+from operator import attrgetter
 from pathlib import Path
 
 import pytest
 
 from jetbridge.config.options import nearest
+from jetbridge.config.settings import Settings
 from jetbridge.moved import MOVED, RENAMED
 from tests.unit.scheduler.build import gpus, state
 
@@ -73,6 +75,24 @@ def test_every_released_name_exists_and_takes_its_released_keywords():
             missing.append(entry)
     assert len(RELEASED) > 1900
     assert missing == []
+
+
+def test_released_parameters_keep_their_positions():
+    moved = []
+    for entry, *keywords in RELEASED:
+        path, _, dotted = entry.partition(":")
+        if keywords and entry != "config.settings:Settings":
+            parameters = inspect.signature(attrgetter(dotted)(import_module(f"jetbridge.{path}"))).parameters
+            now = [name for name, each in parameters.items() if each.kind is each.POSITIONAL_OR_KEYWORD]
+            now = [name for name in now if name not in ("self", "cls")]
+            released = [name for name in keywords if name in now or name not in parameters]
+            moved += [entry for old, new in zip(released, now, strict=False) if old != new and old in now]
+    assert moved == []
+
+
+def test_settings_takes_its_values_in_the_released_order():
+    [names] = [keywords for entry, *keywords in RELEASED if entry == "config.settings:Settings"]
+    assert [getattr(Settings(*names), name) for name in names] == names
 
 
 def test_old_attributes_methods_and_keywords_reach_the_new_ones():
