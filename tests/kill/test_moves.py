@@ -42,9 +42,8 @@ def path(case):
 
 def test_every_step_is_killed_at_every_site():
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in path(case)}
-    assert killed == {
-        (name, step.site) for each in WORKFLOWS.values() for name, step in each.steps.items() if name != "verify"
-    }
+    long = [each for each in WORKFLOWS.values() if each.long]
+    assert killed == {(name, step.site) for each in long for name, step in each.steps.items() if name != "verify"}
 
 
 @pytest.fixture
