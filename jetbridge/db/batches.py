@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any, TypeVar
 
 import sqlalchemy as sa
@@ -18,12 +18,17 @@ def batches(values: Sequence[T]) -> Iterator[Sequence[T]]:
     return (values[start : start + MAX_IDS] for start in range(0, len(values), MAX_IDS))
 
 
+def one_of(column: sa.ColumnElement[Any], constants: Iterable[str]) -> sa.ColumnElement[bool]:
+    """Like ``column.in_``, for prebuilt queries. With plain values, SQLAlchemy rewrites the SQL at every execution."""
+    return column.in_([sa.literal(str(value), column.type) for value in constants])
+
+
 class FilterableQuery:
     """A prebuilt query that returns all rows, or only those whose ``column`` is among some ids."""
 
     def __init__(self, query: Select[Any], column: sa.Column[Any]) -> None:
         self._all = query
-        self._some = query.where(column.in_(sa.bindparam("wanted", expanding=True)))
+        self._some = Rows(query, column)
 
     def rows(self, conn: Connection, ids: Collection[int] | None) -> Sequence[Any]:
         """Return the rows of these ids, in one statement.
@@ -32,7 +37,7 @@ class FilterableQuery:
         """
         if ids is None or len(ids) > MAX_IDS:
             return conn.execute(self._all).all()
-        return conn.execute(self._some, {"wanted": list(ids)}).all()
+        return list(self._some.among(conn, list(ids)))
 
 
 class Rows:
@@ -45,9 +50,9 @@ class Rows:
         self._one = query.where(column == sa.bindparam("wanted"))
         self._many = query.where(column.in_(sa.bindparam("wanted", expanding=True)))
 
-    def among(self, conn: Connection, values: Sequence[str]) -> Iterator[Row[Any]]:
+    def among(self, conn: Connection, values: Sequence[str | int]) -> Iterator[Row[Any]]:
         if len(values) == 1:
-            yield from conn.execute(self._one, {"wanted": values[0]})
+            yield from conn.execute(self._one, {"wanted": values[0]}).all()
             return
         for batch in batches(values):
             yield from conn.execute(self._many, {"wanted": list(batch)})

@@ -18,6 +18,8 @@ from jetbridge.pci.request import PciRequest, requests_from_json, requests_to_js
 
 T = TypeVar("T")
 
+_CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"))
+
 
 def from_row(kind: Callable[..., T], row: Row[*tuple[Any, ...]], /, **given: object) -> T:
     """Build a dataclass. Each field that is not given takes the column of its name, which must exist."""
@@ -37,7 +39,7 @@ def _field_names(kind: Any) -> tuple[str, ...]:
 
 def canonical(value: object) -> str:
     """Return JSON with sorted keys, no spaces and only ASCII."""
-    return json.dumps(value, sort_keys=True, separators=(",", ":"))
+    return _CANONICAL.encode(value)
 
 
 def decoded(text: str | None) -> Any:

@@ -11,7 +11,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import FilterableQuery, batches
+from jetbridge.db.batches import FilterableQuery, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, guest_topology_from_text, host_topology_from_text, topology_to_text
 from jetbridge.db.kinds import KINDS
@@ -22,7 +22,7 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 
 _t = compute_nodes.c
 _c = claims.c
-_LIVE = _c.role.in_([role.value for role in LIVE_ROLES])
+_LIVE = one_of(_c.role, LIVE_ROLES)
 
 _THIS = _t.id == sa.bindparam("node")
 _NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(generation=_t.generation + 1)

@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import Rows, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import LIVING, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
@@ -36,9 +36,7 @@ def among(conn: Connection, uuids: Collection[str]) -> frozenset[str]:
 
 def forget_unless_building(conn: Connection, instance_uuid: str) -> None:
     """Delete the consumer's record unless the server is being built: a scheduler may still write its allocation."""
-    conn.execute(
-        placement_consumers.delete().where(_c.instance_uuid == instance_uuid, _c.instance_uuid.not_in(_building()))
-    )
+    conn.execute(_FORGET_UNLESS_BUILDING, {"server": instance_uuid})
 
 
 def may_keep_allocation(conn: Connection, instance_uuids: Collection[str]) -> frozenset[str]:
@@ -72,7 +70,7 @@ def _living() -> sa.Select[Any]:
 
 
 def _building() -> sa.Select[Any]:
-    return sa.select(builds.c.instance_uuid).where(builds.c.state.in_(IN_PROGRESS), builds.c.kind == "build")
+    return sa.select(builds.c.instance_uuid).where(one_of(builds.c.state, IN_PROGRESS), builds.c.kind == "build")
 
 
 _known = placement_consumers.alias("known").c
@@ -84,6 +82,7 @@ _NOTE = placement_consumers.insert().from_select(
     ),
 )
 _FORGET = placement_consumers.delete().where(_c.instance_uuid == sa.bindparam("server"))
+_FORGET_UNLESS_BUILDING = _FORGET.where(_c.instance_uuid.not_in(_building()))
 _SINCE = sa.bindparam("since", type_=instances.c.updated_at.type)
 _LEAVING = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     LIVING,

@@ -10,6 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db.batches import one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.connection import is_writer
@@ -24,7 +25,7 @@ _ALL = sa.select(builds).order_by(_t.id)
 _ONE = sa.select(builds).where(_t.id == sa.bindparam("operation"))
 _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
 _UNFINISHED = _ALL.where(_t.state.in_(UNFINISHED))
-_UNFINISHED_OF_SERVER = _OF_SERVER.where(_t.state.in_(UNFINISHED))
+_UNFINISHED_OF_SERVER = _OF_SERVER.where(one_of(_t.state, UNFINISHED))
 _BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
 _INSERT = builds.insert()
 _UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))

@@ -11,6 +11,7 @@ from typing import Any
 import sqlalchemy as sa
 
 from jetbridge.db import aggregates, server_labels
+from jetbridge.db.batches import one_of
 from jetbridge.db.tables import LIVING, instances
 from jetbridge.errors import Invalid
 from jetbridge.model.aggregate import DEFAULT_ZONE
@@ -136,5 +137,5 @@ def name_matcher(pattern: str) -> Callable[[str], bool]:
 
 
 def in_task_states(states: Collection[TaskState | None]) -> sa.ColumnElement[bool]:
-    named = _t.task_state.in_(sorted(state.value for state in states if state is not None))
+    named = one_of(_t.task_state, sorted(state for state in states if state is not None))
     return sa.or_(_t.task_state.is_(None), named) if None in states else named

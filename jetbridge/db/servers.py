@@ -14,7 +14,7 @@ from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import Select
 
 from jetbridge.db import actions, interfaces, server_labels
-from jetbridge.db.batches import batches
+from jetbridge.db.batches import Rows, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import (
     canonical,
@@ -163,11 +163,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
 
 def waiting(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
     """Return those of the servers that still await a claim: not deleted, on no host and not in ERROR."""
-    found: set[str] = set()
-    wanted = list(dict.fromkeys(uuids))
-    for batch in batches(wanted):
-        found.update(conn.execute(_WAITING, {"uuids": list(batch)}).scalars())
-    return frozenset(found)
+    return frozenset(row.uuid for row in _WAITING.among(conn, list(uuids)))
 
 
 def by_name(conn: Connection, name: str, *, project_id: str | None = None) -> tuple[Server, ...]:
@@ -372,11 +368,8 @@ _EXTRA = sa.select(instance_extra).where(_x.instance_uuid == sa.bindparam("uuid"
 _CHANGE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
 _OF_HOST = _select().where(_t.host == sa.bindparam("on"), LIVING).order_by(_t.id)
-_WAITING = sa.select(_t.uuid).where(
-    _t.uuid.in_(sa.bindparam("uuids", expanding=True)),
-    _t.deleted == 0,
-    _t.compute_node_id.is_(None),
-    _t.vm_state != VmState.ERROR.value,
+_WAITING = Rows(
+    sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state != VmState.ERROR.value), _t.uuid
 )
 _AT: sa.BindParameter[datetime] = sa.bindparam("at", type_=sa.DateTime())
 _RELEASE_CLAIMS = (
@@ -404,7 +397,7 @@ def _many(*, for_update: bool) -> Select[Any]:
 
 @cache
 def _in_states(vm_states: tuple[VmState, ...], task_states: tuple[TaskState | None, ...]) -> sa.Update:
-    return _CHANGE.where(_t.vm_state.in_([state.value for state in vm_states]), in_task_states(task_states))
+    return _CHANGE.where(one_of(_t.vm_state, vm_states), in_task_states(task_states))
 
 
 @cache

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -32,6 +32,9 @@ SETTLE_SECONDS = 0.5
 Placement creates a consumer and writes its allocations in separate transactions. A writer that fails between them
 deletes the consumer, with any allocations that it has by then. After this wait, assume that Placement crashed there.
 """
+
+ALLOCATIONS_VERSION = "1.28"
+"""The first microversion with consumer generations. Later ones add unused fields that Placement is slower to validate."""
 
 CHECK_SECONDS = 5.0
 """The timeout of a health check. It is short, so that a status request can report a hung Placement in time."""
@@ -238,7 +241,9 @@ class PlacementClient:
         body = _written(ConsumerAllocations(generation, project, user, by_provider))
         settled = False
         for _ in range(CONFLICT_TRIES):
-            response = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
+            response = self._send(
+                "PUT", f"/allocations/{quoted(consumer)}", body=body, microversion=ALLOCATIONS_VERSION
+            )
             if response.status_code == 204:
                 return
             code, detail = error_of(response)
@@ -360,10 +365,8 @@ class PlacementClient:
         response = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
         return replace(wanted, generation=_expected_generation(detail_of(response)))
 
-    def _send(
-        self, method: str, path: str, *, query: Mapping[str, str | Sequence[str]] | None = None, body: object = None
-    ) -> PlacementResponse:
-        return self.transport.request(self.caller, method, path, query=query, body=body)
+    def _send(self, method: str, path: str, **request: Any) -> PlacementResponse:
+        return self.transport.request(self.caller, method, path, **request)
 
 
 def _checked(response: PlacementResponse) -> PlacementResponse:

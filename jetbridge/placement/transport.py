@@ -119,6 +119,7 @@ class Transport:
         *,
         query: Mapping[str, str | Sequence[str]] | None = None,
         body: object = None,
+        microversion: str | None = None,
     ) -> PlacementResponse:
         """Send a request and return the response. ``path`` must be quoted. A 200 response has a JSON object as body.
 
@@ -133,11 +134,13 @@ class Transport:
                 hop.attributes.update(
                     {name: value if isinstance(value, str) else " ".join(value) for name, value in query.items()}
                 )
-            response = self._send_with_retries(caller, method, target, body)
+            response = self._send_with_retries(caller, method, target, body, microversion)
             hop.attributes["status"] = str(response.status_code)
             return response
 
-    def _send_with_retries(self, caller: Caller, method: str, target: str, body: object) -> PlacementResponse:
+    def _send_with_retries(
+        self, caller: Caller, method: str, target: str, body: object, microversion: str | None
+    ) -> PlacementResponse:
         limit = self.monotonic() + self.retry_seconds
         while True:
             try:
@@ -148,6 +151,7 @@ class Transport:
                     headers={"Content-Type": "application/json", "Accept": "application/json"},
                     global_request_id=caller.request_id,
                     log=False,
+                    microversion=microversion or self.adapter.default_microversion,
                     **({} if self.timeout is None else {"timeout": self.timeout}),
                 )
             except (exceptions.ConnectFailure, exceptions.UnknownConnectionError) as error:

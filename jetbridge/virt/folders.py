@@ -34,7 +34,7 @@ class GuestFolders:
     host: str
 
     def path(self, name: str) -> PosixPath:
-        if Path(name).name != name or name in ("", ".."):
+        if "/" in name or name in ("", ".", ".."):
             raise HypervisorError(
                 operation=f"finding the files of {name!r}", host=self.host, reason="not a domain name"
             )

@@ -182,11 +182,11 @@ def test_a_function_and_a_mediated_device_may_be_mixed(accelerators: Accelerator
 def test_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelerators, key: str) -> None:
     """The accelerator service's mdevs also have the class VGPU, but reach a guest only through an accelerator request."""
     cloud = accelerators.cloud
-    server = cloud.boot(cloud.flavor(key.replace(":", "-"), {key: "1"}))
-    shown = cloud.wait(server, "ERROR", "ACTIVE")
-    assert shown["status"] == "ERROR"
-    assert "Placement has no free VGPU: the host offers no vGPU type" in shown["fault"]["message"]
-    gone(accelerators, server)
+    flavor = cloud.flavor(key.replace(":", "-"), {key: "1"})
+    body = {"name": "s", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}
+    response = cloud.client.post("/servers", json={"server": body})
+    assert response.status_code == 400
+    assert "accel:device_profile=" in response.json()["badRequest"]["message"]
 
 
 def test_when_one_of_two_cannot_be_bound_the_build_fails_and_nothing_stays(accelerators: Accelerators) -> None:
