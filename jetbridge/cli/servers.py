@@ -212,5 +212,7 @@ def show_dry_run(result: Mapping[str, Any], *, as_json: bool) -> None:
                 print(f"  {each['host']}: {counted(each['servers'], 'server')}")
             if rest := result["placements"][MAX_HOSTS_SHOWN:]:
                 print(f"  and {counted(len(rest), 'more host')} (--json lists them)")
+            if result["placements"] and (first := result["placements"][0])["weigher"]:
+                print(cell(f"{first['host']} would be {first['text']}"))
         print_findings(findings)
     exit_on_error(findings)

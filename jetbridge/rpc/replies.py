@@ -25,6 +25,8 @@ class MoveDestination(TypedDict):
 class ServersOnHost(TypedDict):
     host: str
     servers: int
+    text: str  # why the host was first chosen
+    weigher: str | None
 
 
 class DryRun(TypedDict):

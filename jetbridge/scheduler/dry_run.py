@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import chain, islice, zip_longest
@@ -47,9 +47,13 @@ SAMPLED_HOSTS = 64
 
 
 class DryRun(NamedTuple):
-    """``hosts`` counts the servers that would go to each host, up to the first that does not fit."""
+    """``hosts`` counts the servers that would go to each host, up to the first that does not fit.
+
+    ``reasons`` says why each of those hosts was first chosen.
+    """
 
     hosts: Counter[str]
+    reasons: Mapping[str, Reason]
     findings: Sequence[Finding]
 
 
@@ -79,9 +83,10 @@ class DryRunner:
         specs = [replace(spec, instance_uuid=str(uuid4())) for _ in range(count)]
         outcome = self._select(fleet, specs, NO_LIMITS, self._allocator(context, specs))
         verdicts = chain.from_iterable(outcome.verdicts.values())
-        hosts = Counter(each.hosts[0] for each in verdicts if each.reason and each.reason.rule == CHOSEN)
+        chosen = [(each.hosts[0], each.reason) for each in verdicts if each.reason and each.reason.rule == CHOSEN]
+        hosts, reasons = Counter(host for host, _ in chosen), dict(reversed(chosen))
         if outcome.selections is not None:
-            return DryRun(hosts, list(self._missing_filters(spec)))
+            return DryRun(hosts, reasons, list(self._missing_filters(spec)))
         groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._nearness, reverse=True)
         refusals = list(_refusals(groups, name_hosts))
         if hosts:
@@ -92,7 +97,9 @@ class DryRunner:
             change = smallest_change(spec, _sample(fleet, groups), partial(self._fits, context))
             cause = f"no host fits ({counted(len(fleet), 'host')} checked)"
             fix = f"{change} (then at least one server fits)" if change else refusals[0].fix
-        return DryRun(hosts, [Finding("request.no-host", ERROR, f"flavor {spec.flavor.name}", cause, fix), *refusals])
+        return DryRun(
+            hosts, reasons, [Finding("request.no-host", ERROR, f"flavor {spec.flavor.name}", cause, fix), *refusals]
+        )
 
     def plan_drain(
         self, context: RequestContext, fleet: Fleet, host: str, specs: Sequence[RequestSpec]

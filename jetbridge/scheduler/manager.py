@@ -184,7 +184,16 @@ class SchedulerManager:
         result = self._dry_runner.run(context, self._coordinator.hosts(), spec, payload["count"], name_hosts=named)
         return {
             "placeable": result.hosts.total(),
-            "placements": [{"host": host, "servers": number} for host, number in result.hosts.items() if named],
+            "placements": [
+                {
+                    "host": host,
+                    "servers": number,
+                    "text": result.reasons[host].text,
+                    "weigher": result.reasons[host].weigher,
+                }
+                for host, number in result.hosts.items()
+                if named
+            ],
             "findings": [finding.to_message() for finding in result.findings],
         }
 

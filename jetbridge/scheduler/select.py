@@ -152,7 +152,7 @@ def rank_hosts(
 ) -> Iterator[tuple[Rank, HostState]]:
     """Yield the hosts that passed, best first. Equal hosts keep their order unless shuffled."""
     masks = _masks_by_rank(fleet, results, spec, options.weighing, fleet.named([own_host] if own_host else ()))
-    ranking = ((rank, state) for rank in sorted(masks, reverse=True) for state in fleet.states(masks[rank]))
+    ranking = ((Rank(*key), state) for key in sorted(masks, reverse=True) for state in fleet.states(masks[key]))
     best: list[tuple[Rank, HostState]] = []
     if options.shuffle_best and masks:
         best += islice(ranking, masks[max(masks)].bit_count())
@@ -167,7 +167,8 @@ def rank_hosts(
 
 def _masks_by_rank(
     fleet: Fleet, results: Results, spec: RequestSpec, weighing: WeigherOptions, own_host: int
-) -> dict[Rank, int]:
+) -> dict[tuple[bool, bool, Score], int]:
+    """Group the hosts by the fields of their ``Rank``. Plain tuples are cheaper, and there may be one per host."""
     weighed = [(each.weight, each.has_traits, mask) for each, mask in results.items() if each.weight is not None]
     group, members = spec.constraints.group, spec.constraints.members_by_host
     if group is not None:
@@ -181,13 +182,13 @@ def _masks_by_rank(
             for count, hosts in by_count.items()
             if (both := mask & hosts)
         ]
-    masks: dict[Rank, int] = {}
+    masks: dict[tuple[bool, bool, Score], int] = {}
     for score, (_, traits, mask) in zip(scores([each[0] for each in weighed], weighing), weighed, strict=True):
         if mask & own_host:
-            masks[Rank(True, traits, score)] = mask & own_host
+            masks[True, traits, score] = mask & own_host
             mask &= ~own_host
-        rank = Rank(False, traits, score)
-        masks[rank] = masks.get(rank, 0) | mask
+        key = False, traits, score
+        masks[key] = masks.get(key, 0) | mask
     return masks
 
 

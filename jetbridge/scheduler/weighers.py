@@ -59,35 +59,41 @@ class DeviceWeight(NamedTuple):
     broken_cards: int  # unused NICs and vGPU cards that it would start on
 
 
-class Weight(NamedTuple):
-    """The facts that rank a host for one request. ``memory_mb``, ``vcpus`` and ``disk_gb`` are the free amounts."""
-
-    devices: DeviceWeight
-    stranded: int  # devices that the server would strand
-    memory_mb: int
-    vcpus: float
-    disk_gb: float
-    multipliers: Multipliers  # from the host's aggregates
-    preference: float = 0.0  # how well the host suits the server group
-
-
-class Score(NamedTuple):
-    """A host's rank. Fields are compared in order, and higher is better. ``explain`` shows the field names."""
+class PackScore(NamedTuple):
+    """A host's rank for a server with devices."""
 
     server_group: float = 0
     numa_locality: int = 0
     device_locality: int = 0
     plain_host: int = 0
-    whole_host: int = 0  # includes stranding
+    whole_host: int = 0
     stranding: int = 0
     whole_groups: int = 0
     whole_cards: int = 0
     fewest_devices: int = 0
     fewest_shares: float = 0
-    free_capacity: float = 0  # includes device_avoidance
-    device_avoidance: float = 0
+    free_capacity: float = 0
     least_memory: int = 0
     least_vcpus: float = 0
+
+
+SPREAD_WEIGHERS = ("server_group", "plain_host", "stranding", "free_capacity", "device_avoidance")
+"""The items of a host's rank for a server without devices. It is a plain tuple, because each request builds many."""
+
+Score = tuple[float, ...]
+"""Items are compared in order, and higher is better. ``explain`` shows their names."""
+
+
+class Weight(NamedTuple):
+    """The facts that rank a host for one request. ``memory_mb``, ``vcpus`` and ``disk_gb`` are the free amounts."""
+
+    devices: DeviceWeight
+    packed: PackScore  # with default options and no server group
+    memory_mb: int
+    vcpus: float
+    disk_gb: float
+    multipliers: Multipliers  # from the host's aggregates
+    preference: float = 0.0  # how well the host suits the server group
 
 
 class Weigher:
@@ -117,11 +123,13 @@ class Weigher:
             already = _stranded(devices.free, devices.total, before)
             stranded = max(_stranded(devices.free - devices.taken, devices.total, after) - already, 0)
         multipliers = tuple(pair for pair in state.aggregates.overrides if pair[0] in MULTIPLIERS)
-        return Weight(devices, stranded, memory_mb, max(vcpus, 0), max(disk_gb, 0), multipliers)
+        packed = _packed(devices, stranded, memory_mb, vcpus)
+        return Weight(devices, packed, memory_mb, max(vcpus, 0), max(disk_gb, 0), multipliers)
 
     def _device_weight(self, state: HostState) -> DeviceWeight:
-        matching = self._matcher.matching(state)
-        counted = matching if matching.cards else all_devices(state)
+        everything = all_devices(state)
+        matching = self._matcher.matching(state) if self._spec.pci_requests or self._amounts else DeviceCount(())
+        counted = matching if matching.cards else everything
         far = distance = broken_groups = broken_cards = taken = 0
         if fit := self._fit(state):
             cells = None if fit.guest is None else [cell.host_cell for cell in fit.guest.cells]
@@ -136,7 +144,7 @@ class Weigher:
             broken_cards += amount > sum(card.free for card in divided if card.free < card.total)
         taken = min(taken + amount, main.free)
         if not taken:
-            main = _main(all_devices(state))
+            main = _main(everything)
         return DeviceWeight(
             matches=bool(matching.cards),
             whole=min(counted.whole, MAX_COUNTED),
@@ -185,16 +193,16 @@ def group_preference(policy: GroupPolicy, members: int, weight: Weight, *, first
     return weight.devices.whole + weight.devices.parts if first and weight.devices.matches else members
 
 
-def scores(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
+def scores(weights: Sequence[Weight], options: WeigherOptions) -> Sequence[Score]:
     """Return a score for each weight of one request."""
     if not any(one.devices.matches for one in weights):
         return _spread(weights, options)
     if not options.pci_multiplier:
         return [
-            Score(one.preference, -one.devices.far, -one.devices.distance, free_capacity=free)
+            PackScore(one.preference, -one.devices.far, -one.devices.distance, free_capacity=free)
             for one, free in zip(weights, _free_capacity(weights, options), strict=True)
         ]
-    packed = [_packed(one) for one in weights]
+    packed = [one.packed._replace(server_group=one.preference) if one.preference else one.packed for one in weights]
     if not options.multipliers and not any(one.multipliers for one in weights):
         return packed
     # An operator's multipliers replace best fit, but only among the hosts that tie with a host they apply to.
@@ -206,25 +214,23 @@ def scores(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
     ]
 
 
-def _packed(weight: Weight) -> Score:
-    """Score a host for a server with devices."""
-    devices = weight.devices
+def _packed(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) -> PackScore:
+    """Score a host for a server with devices. ``stranded`` counts the devices that the server would strand."""
     # The rest of an unused host is lost to large requests, as stranded devices are lost to all. Adding the two opens a
     # small host to save many devices, but never opens a host of the same size as one that is in use.
     opened = devices.free - devices.taken if devices.taken and devices.free == devices.total else 0
-    return Score(
-        server_group=weight.preference,
+    return PackScore(
         numa_locality=-devices.far,
         device_locality=-devices.distance,
         plain_host=-(devices.total > 0 and not devices.taken),
-        whole_host=-opened - weight.stranded,
-        stranding=-weight.stranded,
+        whole_host=-opened - stranded,
+        stranding=-stranded,
         whole_groups=-devices.broken_groups,
         whole_cards=-devices.broken_cards,
         fewest_devices=-devices.whole,
         fewest_shares=-devices.parts,
-        least_memory=-weight.memory_mb,
-        least_vcpus=-weight.vcpus,
+        least_memory=-memory_mb,
+        least_vcpus=-vcpus,
     )
 
 
@@ -238,15 +244,11 @@ def _spread(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
         and not options.multipliers
         and not any(one.multipliers and one.devices.total for one in weights)
     )
-    few = normalised([-(one.devices.whole + one.devices.parts) for one in weights])
+    few = normalised([-(one.devices.whole + one.devices.parts) for one in weights], options.pci_multiplier)
     return [
-        Score(
-            server_group=one.preference,
-            plain_host=-(protect and one.devices.total > 0),
-            stranding=-one.stranded if protect else 0,
-            free_capacity=free + options.pci_multiplier * avoidance,
-            device_avoidance=options.pci_multiplier * avoidance,
-        )
+        (one.preference, -(one.devices.total > 0), one.packed.stranding, free + avoidance, avoidance)
+        if protect
+        else (one.preference, 0, 0, free + avoidance, avoidance)
         for one, avoidance, free in zip(weights, few, _free_capacity(weights, options), strict=True)
     ]
 
@@ -268,15 +270,15 @@ def _free_capacity(weights: Sequence[Weight], options: WeigherOptions) -> list[f
         of_ram, of_cpu, of_disk = factors[one.multipliers]
         sums.append(of_ram * one.memory_mb / memory + of_cpu * one.vcpus / vcpus + of_disk * one.disk_gb / disk)
     scale = max(abs(factor) for three in factors.values() for factor in three)
-    return [scale * value for value in normalised(sums)]
+    return normalised(sums, scale)
 
 
-def normalised(values: Sequence[float]) -> list[float]:
-    """Scale the values to the range 0 to 1. Equal values all become 0."""
+def normalised(values: Sequence[float], top: float = 1.0) -> list[float]:
+    """Scale the values to the range 0 to ``top``. Equal values all become 0."""
     low, high = min(values, default=0.0), max(values, default=0.0)
     if low == high:
         return [0.0] * len(values)
-    return [(value - low) / (high - low) for value in values]
+    return [(value - low) / (high - low) * top for value in values]
 
 
 _DISADVANTAGES = {
@@ -295,7 +297,8 @@ _DISADVANTAGES = {
     "least_memory": "has more free memory, which is kept for a larger server",
     "least_vcpus": "has more free vCPUs, which are kept for a larger server",
 }
-_INCLUDES = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
+_SUMS = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
+"""Each of these items includes another, which is the better explanation if it also favours the chosen host."""
 
 
 def advantage(chosen: Score, other: Score) -> tuple[str, str]:
@@ -304,7 +307,7 @@ def advantage(chosen: Score, other: Score) -> tuple[str, str]:
         return "tie", "is as good"
     if chosen < other:
         return "host_subset", "is better, but several of the best take turns"
-    name = next(name for name, mine, its in zip(Score._fields, chosen, other, strict=True) if mine != its)
-    if (part := _INCLUDES.get(name)) and getattr(chosen, part) > getattr(other, part):
-        name = part
+    names = chosen._fields if isinstance(chosen, PackScore) else SPREAD_WEIGHERS
+    ahead = [name for name, mine, its in zip(names, chosen, other, strict=True) if mine > its]
+    name = _SUMS[ahead[0]] if _SUMS.get(ahead[0]) in ahead else ahead[0]
     return name, _DISADVANTAGES[name]

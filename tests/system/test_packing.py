@@ -27,12 +27,18 @@ def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
 ) -> None:
     cloud = launch(fleet(host("large", EIGHT, memory_mb=768 * GIB), host("small", EIGHT, memory_mb=384 * GIB)))
     cloud.reported()
-    one = cloud.boot(cloud.flavor("one", {"pci_passthrough:alias": "GPU:1"}, ram=16 * GIB))
-    assert host_of(cloud, one) == "small"
-    assert host_of(cloud, cloud.boot(cloud.flavor("all", {"pci_passthrough:alias": "GPU:8"}, ram=625 * GIB))) == "large"
-
     monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(cloud.state))
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
+    flavor = cloud.flavor("one", {"pci_passthrough:alias": "GPU:1"}, ram=16 * GIB)
+    assert run(["explain", "--flavor", "one"]) == 0
+    assert "the next best host has more free memory" in capsys.readouterr().out
+    assert run(["explain", "--flavor", "one", "--json"]) == 0
+    (planned,) = json.loads(capsys.readouterr().out)["placements"]
+    assert (planned["host"], planned["weigher"]) == ("small", "least_memory")
+
+    one = cloud.boot(flavor)
+    assert host_of(cloud, one) == "small"
+    assert host_of(cloud, cloud.boot(cloud.flavor("all", {"pci_passthrough:alias": "GPU:8"}, ram=625 * GIB))) == "large"
     assert run(["explain", one]) == 0
     assert "the next best host has more free memory, which is kept" in " ".join(capsys.readouterr().out.split())
     assert run(["explain", one, "--json"]) == 0
