@@ -7,7 +7,7 @@ LOCK := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --genera
 # The tests start hundreds of processes. Without cached bytecode, each would compile the project again.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: demo test test-all test-slow setup-servers test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench test-peer setup-peer lock-peer
+.PHONY: demo test test-all test-slow setup-servers test-cyborg test-services test-placement test-kill test-load test-long check mutants lab lab-short clean setup setup-test setup-lab lock bench bench-devices test-peer setup-peer lock-peer
 
 demo: setup
 	@$(BIN)/jetbridge demo
@@ -60,9 +60,13 @@ test-peer: setup-servers setup-peer
 	$(BIN)/pytest --all tests/peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
-BENCHMARKS := packing filter_pass dry_run aggregates server_pages deleted_servers pools numa_fit claim boots "boots --mode placement" placement_boot disk_transfer console
+BENCHMARKS := packing filter_pass dry_run aggregates server_pages deleted_servers pools numa_fit claim boots "boots --mode placement" device_boots placement_boot disk_transfer console
 bench: setup-console setup-servers setup-peer
 	@for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
+
+# Boots by alias, vGPU and device profile on 1,000 mixed hosts. The first run keeps its hosts in .bench.
+bench-devices: setup-test
+	$(BIN)/python -m benchmarks.device_boots --kept .bench
 
 # $(call each_release,SUITE,COMMAND) runs COMMAND against each release in tests/SUITE/releases, newest first, or against RELEASES.
 each_release = for release in $(or $(RELEASES),$$(basename -s .in tests/$(1)/releases/*.in | sort -r)); do \

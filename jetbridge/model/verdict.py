@@ -41,7 +41,7 @@ class Selection:
     generation: int
     providers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     allocation: Mapping[str, Mapping[str, int]] | None = None
-    """Set by the host for a move, whose consumer in Placement may hold only a part of it."""
+    """The amounts by provider. In a move, the claim's consumer in Placement may hold only a part of them."""
 
     def to_message(self) -> dict[str, Any]:
         return {
@@ -49,6 +49,7 @@ class Selection:
             "compute_node_id": self.compute_node_id,
             "generation": self.generation,
             "providers": {key: list(value) for key, value in self.providers.items()},
+            **({"allocation": self.allocation} if self.allocation and self.providers else {}),
         }
 
     @classmethod
@@ -58,4 +59,5 @@ class Selection:
             compute_node_id=message["compute_node_id"],
             generation=message["generation"],
             providers={key: tuple(value) for key, value in message["providers"].items()},
+            allocation=message.get("allocation"),
         )

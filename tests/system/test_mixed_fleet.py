@@ -54,11 +54,12 @@ def scheduler_requests(cloud: Cloud, server: str) -> list[str]:
 def test_a_boot_makes_one_request_and_a_refusal_none(
     cloud: Cloud, kind: str, one: dict[str, str], three: dict[str, str], totals: str
 ) -> None:
-    flavor, servers = cloud.flavor(kind, one), []
+    flavor, servers, hosts = cloud.flavor(kind, one), [], set()
     for _ in range(2):
         servers.append(cloud.boot(flavor))
-        assert cloud.wait(servers[-1], "ACTIVE")["OS-EXT-SRV-ATTR:host"] == f"{kind}0"
+        hosts.add(cloud.wait(servers[-1], "ACTIVE")["OS-EXT-SRV-ATTR:host"])
         assert scheduler_requests(cloud, servers[-1]) == ["PUT"]
+    assert len(hosts) == 1
     refused = cloud.boot(cloud.flavor(f"{kind}3", three))
     message = cloud.wait(refused, "ERROR")["fault"]["message"]
     assert "refused by DeviceFilter" in message

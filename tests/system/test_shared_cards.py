@@ -89,4 +89,4 @@ def test_as_many_vgpus_boot_as_fit_on_the_cards(cards: Cloud, at_once: int) -> N
         placed = list(pool.map(lambda _: booted(cards, cards.boot(flavor)), range(8)))
     assert sorted(placed) == ["v1", "v1", "v2", "v2", "v3", "v3", "v4", "v4"]
     assert cards.sql("SELECT DISTINCT attempts FROM builds WHERE kind = 'build'") == [(0,)]
-    assert "Placement has no free VGPU" in booted(cards, cards.boot(flavor))
+    assert "the host has no free VGPU" in booted(cards, cards.boot(flavor))

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import servers, verdicts
+from jetbridge.db import verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import NoValidHost, ServerNotFound
 from jetbridge.model.request_group import RequestGroup
@@ -23,6 +23,7 @@ from jetbridge.pci.used import MARK, RESERVED
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
+from tests.records import set_states
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
 
@@ -227,7 +228,7 @@ def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, 
     cloud.place(leaving, node)
     cloud.take_devices(node, leaving, 1)
     scheduler = manager(cloud)
-    cloud.database.write(lambda conn: servers.set_task_state(conn, leaving, None, TaskState.DELETING))
+    cloud.database.write(lambda conn: set_states(conn, leaving, task_state=TaskState.DELETING))
     ending = Timer(seconds, cloud.delete, [leaving, node])
     ending.start()
     try:
@@ -249,7 +250,7 @@ def test_a_deletion_that_is_stuck_is_not_waited_for(cloud: Cloud) -> None:
     cloud.place(stuck, node)
     cloud.take_devices(node, stuck, 1)
     began = utcnow() - timedelta(hours=2)
-    cloud.database.write(lambda conn: servers.set_task_state(conn, stuck, None, TaskState.DELETING, now=began))
+    cloud.database.write(lambda conn: set_states(conn, stuck, task_state=TaskState.DELETING, now=began))
     with pytest.raises(NoValidHost):
         ask(manager(cloud), cloud.server(spec(request())))
 
@@ -260,7 +261,7 @@ def test_deletes_are_not_awaited_if_they_cannot_help_or_workers_are_few(cloud: C
     leaving = cloud.server(spec(request()))
     cloud.place(leaving, node)
     cloud.take_devices(node, leaving, 1)
-    cloud.database.write(lambda conn: servers.set_task_state(conn, leaving, None, TaskState.DELETING))
+    cloud.database.write(lambda conn: set_states(conn, leaving, task_state=TaskState.DELETING))
     with pytest.raises(NoValidHost):
         ask(manager(cloud), cloud.server(spec(request(2))))
     with pytest.raises(NoValidHost):
