@@ -63,7 +63,7 @@ def test_a_boot_makes_one_request_and_a_refusal_none(
     refused = cloud.boot(cloud.flavor(f"{kind}3", three))
     message = cloud.wait(refused, "ERROR")["fault"]["message"]
     assert "refused by DeviceFilter" in message
-    assert totals in message
+    assert totals in cloud.log()  # the fault is truncated
     assert scheduler_requests(cloud, refused) == []
     for server in (*servers, refused):
         cloud.delete(server)

@@ -56,17 +56,18 @@ class DeviceFilter:
         return state.fingerprint.devices
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        needed: Counter[DeviceClass] = Counter()
+        total: Counter[DeviceClass] = Counter()
+        of_one_card: Counter[DeviceClass] = Counter()
         for group in device_groups(spec):
-            for wanted, amount in amounts_of(group).items():
-                if wanted not in spec.constraints.device_classes:
-                    continue
-                needed[wanted] += amount
-                cards = cards_of(state, [wanted])
-                if group.suffixed and all(card.free < amount for card in cards):  # it must all come from one card
-                    return _too_few(cards, wanted.name, amount)
-                if sum(card.free for card in cards) < needed[wanted]:
-                    return _too_few(cards, wanted.name, needed[wanted])
+            total.update(amounts_of(group))
+            if group.suffixed:
+                of_one_card |= Counter(amounts_of(group))
+        for wanted in sorted(total.keys() & spec.constraints.device_classes):
+            cards = cards_of(state, [wanted])
+            if sum(card.free for card in cards) < total[wanted]:
+                return _too_few(cards, wanted.name, total[wanted])
+            if all(card.free < of_one_card[wanted] for card in cards):
+                return _too_few(cards, wanted.name, of_one_card[wanted])
         return None
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from jetbridge.accelerator.profile import request_groups
 from jetbridge.db import accelerators, compute_nodes, vgpu_cards, vgpus
 from jetbridge.mdev.cards import Card as VgpuCard
@@ -13,6 +15,9 @@ from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceInventory
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.devices import Card, DeviceMatcher, all_devices
+from jetbridge.scheduler.filters.devices import DeviceFilter
+from jetbridge.scheduler.fleet import Fleet
+from jetbridge.scheduler.select import with_fleet_facts
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.unit.scheduler.build import Cloud, new_id, request, spec, state
 
@@ -81,3 +86,22 @@ def test_a_server_consumes_its_chosen_card_or_else_the_fullest_that_fits() -> No
     assert free(2) == [4, 1, 0]
     assert free(1, "provider of a") == [3, 1, 2]
     assert free(6) == [1, 0, 0]
+
+
+@pytest.mark.parametrize(
+    ("amounts", "refusal"),
+    [
+        ({"": {"VGPU": 3}}, None),
+        ({"1": {"VGPU": 2}, "2": {"VGPU": 1}}, None),
+        ({"1": {"VGPU": 3}}, "the host has no free 3 VGPU: card a has 1 of 4 VGPU free, card b has 2 of 4 VGPU free"),
+        ({"": {"VGPU": 2}, "1": {"VGPU": 2}}, "the host has no free 4 VGPU"),
+        ({"": {"CUSTOM_BIG": 1}}, "the host offers no CUSTOM_BIG"),
+        ({"": {"CUSTOM_LICENCE": 1}}, None),  # not the class of any device, so Placement decides
+    ],
+)
+def test_the_device_filter_counts_cards_and_leaves_other_classes_to_placement(amounts, refusal) -> None:
+    host = state(inventories=(card("a", 1), card("b", 2)))
+    other = state("h2", 2, inventories=(card("c", 4)._replace(resource_class="CUSTOM_BIG"),))
+    wanted = spec(groups=tuple(RequestGroup(suffix, resources) for suffix, resources in amounts.items()))
+    reason = DeviceFilter().check(host, with_fleet_facts(wanted, Fleet([host, other])))
+    assert reason is None if refusal is None else reason.text.startswith(refusal)
