@@ -192,10 +192,15 @@ def test_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelera
 def test_when_one_of_two_cannot_be_bound_the_build_fails_and_nothing_stays(accelerators: Accelerators) -> None:
     cloud = accelerators.cloud
     cloud.change("UPDATE attach_handles SET arq_uuid = 'somebody' WHERE address = '0000:02:00.0'")
+    cloud.change(  # the scheduler counts a handle as free until its request has a claim
+        "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, attach_info, arq_uuid)"
+        " VALUES ('other', 0, 'one', 'p', '', '{}', 'somebody')"
+    )
     server = accelerators.boot("two")
     fault = cloud.wait(server, "ERROR")["fault"]["message"]
     assert "is BindFailed" in fault
     cloud.change("UPDATE attach_handles SET arq_uuid = NULL WHERE arq_uuid = 'somebody'")
+    cloud.change("DELETE FROM server_arqs WHERE arq_uuid = 'somebody'")
     accelerators.check_nothing_left()
     assert cloud.domains("h1") == {}
     cloud.delete(server)
