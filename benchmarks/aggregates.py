@@ -14,7 +14,7 @@ import time
 from dataclasses import replace
 from statistics import median
 
-from benchmarks.fleets import CONTEXT, FLAVOR, Hosts, for_peer, gpu_request, request_spec
+from benchmarks.fleets import CONTEXT, FLAVOR, NOVA_CANDIDATES, Hosts, for_peer, gpu_request, request_spec
 from benchmarks.measure import ratio, report
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import Constraints
@@ -64,7 +64,7 @@ def request(number: int, fleet: Fleet, rng: random.Random) -> RequestSpec:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--hosts", type=int, default=10000)
+    parser.add_argument("--hosts", type=int, default=NOVA_CANDIDATES, help="A default Nova filters no more.")
     parser.add_argument("--no-peer", action="store_true")
     options = parser.parse_args()
     logging.disable(logging.CRITICAL)

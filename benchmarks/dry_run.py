@@ -1,7 +1,7 @@
 """Compare a dry run with Nova's PciPassthroughFilter pass: `python -m benchmarks.dry_run --hosts 10000`.
 
-The hosts are in memory on both sides. Each run starts with an empty filter cache. The refused request includes the
-search for the smallest change.
+The hosts are in memory on both sides, and Nova filters only as many as it does by default. Each run starts with an empty
+filter cache. The refused request includes the search for the smallest change.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import argparse
 from functools import partial
 
 from benchmarks.filter_pass import Pass, selection_options
-from benchmarks.fleets import CONTEXT, for_peer, gpu_request, request_for_peer, request_spec
+from benchmarks.fleets import CONTEXT, NOVA_CANDIDATES, for_peer, gpu_request, request_for_peer, request_spec
 from benchmarks.measure import cpu_seconds, ratio, report
 from jetbridge.scheduler.dry_run import DryRun, DryRunner
 from tests.peer.process import peer
@@ -22,7 +22,7 @@ def main() -> None:
     parser.add_argument("--kinds", type=int, default=2500, help="How many host states differ.")
     options = parser.parse_args()
     hosts = Pass(options.hosts, options.kinds)
-    fleet, states = hosts.fleet(), [for_peer(state) for state in hosts.states]
+    fleet, states = hosts.fleet(), [for_peer(state) for state in hosts.states[:NOVA_CANDIDATES]]
 
     def dry_run(gpus: int) -> DryRun:
         return DryRunner(selection_options(), None).run(CONTEXT, fleet, request_spec(0, gpu_request(gpus)), 1)

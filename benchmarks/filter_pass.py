@@ -1,7 +1,8 @@
-"""Measures a scheduling decision over many hosts, and the cost of reloading changed hosts.
+"""Measures filtering and weighing alone, in memory and without Placement. benchmarks.decisions has whole decisions.
 
-A host has eight GPUs and two NUMA nodes. Our pass goes from host states to the chosen host: the default filters,
-weighing, ordering, and grouping the filter results by reason. Nova's pass is only its PciPassthroughFilter.
+A host has eight GPUs and two NUMA nodes, and is partly used. Our pass runs the default filters and weighers on all hosts.
+A warm pass follows a change of 100 hosts; reload_ms is the time to load those, which a real decision adds. Nova's pass is
+its PciPassthroughFilter on as many hosts as it considers by default.
 """
 
 from __future__ import annotations
@@ -13,15 +14,18 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from statistics import median
 from typing import Any
 
-from benchmarks.fleets import CONTEXT, Hosts, for_peer, gpu_request, request_for_peer, request_spec
+from benchmarks.fleets import CONTEXT, NOVA_CANDIDATES, Hosts, for_peer, gpu_request, request_for_peer, request_spec
 from benchmarks.measure import cpu_seconds, ratio, report, rss_mb
+from benchmarks.numa_fit import guest
 from benchmarks.stored import reload_ms
 from jetbridge.config.settings import Settings
 from jetbridge.model.host_state import HostState
+from jetbridge.numa.topology import GuestTopology
 from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
@@ -59,16 +63,15 @@ class Pass:
         for state in self.states:
             state.__dict__.pop("fingerprint", None)
 
-    def decide(self, cache: FilterCache) -> None:
+    def decide(self, cache: FilterCache, topology: GuestTopology | None = None) -> None:
         self.number += 1
-        outcome = select_destinations(
-            CONTEXT, self._fleet, [request_spec(self.number, gpu_request())], selection_options(), cache=cache
-        )
+        spec = replace(request_spec(self.number, gpu_request()), numa_topology=topology)
+        outcome = select_destinations(CONTEXT, self._fleet, [spec], selection_options(), cache=cache)
         assert outcome.selections is not None
 
-    def cold(self) -> None:
+    def cold(self, topology: GuestTopology | None = None) -> None:
         self._fleet = self.fleet()
-        self.decide(FilterCache(FILTERS))
+        self.decide(FilterCache(FILTERS), topology)
 
     def change(self) -> dict[int, HostState]:
         """Return new states for ``CHANGED`` random hosts."""
@@ -116,15 +119,15 @@ def main() -> None:
         "states": len({state.fingerprint for state in run.states}),
         "warm_s": run.warm(),
         "cold_s": cpu_seconds(run.cold, 3, run.forget),
+        "cold_numa_s": cpu_seconds(lambda: run.cold(guest(1)), 3, run.forget),
         "no_memo_s": cpu_seconds(lambda: run.decide(FilterCache(FILTERS, max_results=0)), 3),
         "rss_mb": rss_mb(),
     }
     if not options.no_peer:
         with peer() as nova:
-            states = [for_peer(state) for state in run.states]
+            states = [for_peer(state) for state in run.states[:NOVA_CANDIDATES]]
             reply = nova.ask("time_filter_pass", states=states, requests=[request_for_peer(gpu_request())], repeat=1)
             figures |= {"peer_s": reply["seconds"], "peer_version": nova.ask("ask_version")}
-        figures["ratio_warm"] = ratio(figures["peer_s"], figures["warm_s"])
         figures["ratio_cold"] = ratio(figures["peer_s"], figures["cold_s"])
     if not options.no_database:
         with databases(not options.no_postgresql) as urls:

@@ -18,6 +18,8 @@ from jetbridge.pci.request import PciRequest, requests_to_json
 GPU = {"vendor_id": "10de", "product_id": "1eb8"}
 CONTEXT = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-bench")
 FLAVOR = Flavor(id=1, flavorid="1", name="gpu1", vcpus=4, memory_mb=8192, root_gb=10)
+NOVA_CANDIDATES = 1000
+"""A default Nova filters at most this many hosts: [scheduler]max_placement_results."""
 CELLS, CPUS_PER_CELL, CELL_MB = 2, 32, 131072
 
 

@@ -1,4 +1,4 @@
-"""Pools of one host with very many devices: `python -m benchmarks.pools --devices 10000`."""
+"""Pools of one host with very many devices, Nova's worst case: `python -m benchmarks.pools --devices 10000`."""
 
 from __future__ import annotations
 

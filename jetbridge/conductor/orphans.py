@@ -6,7 +6,7 @@ import logging
 from functools import partial
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.db import compute_nodes, consumers, interfaces, operations, server_arqs, servers, shelved_firmware
+from jetbridge.db import consumers, interfaces, operations, server_arqs, servers, shelved_firmware
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
@@ -67,18 +67,7 @@ def delete_arqs(database: Database, bindings: ServerBindings) -> int:
     ARQs bound to a host that still exists are left to that host, because its guest may already use them.
     """
     with database.read() as conn:
-        rows = server_arqs.everything(conn)
-        if not rows:
-            return 0
-        busy = operations.busy_servers(conn)
-        placed = servers.get_many(conn, {row.instance_uuid for row in rows})
-        hosts = {node.hypervisor_hostname for node in compute_nodes.listing(conn)}
-    orphans = {row.instance_uuid for row in rows} - busy
-    for row in rows:
-        server = placed.get(row.instance_uuid)
-        on_a_host = server is not None and server.compute_node_id is not None
-        if on_a_host or (row.hostname is not None and row.hostname in hosts):
-            orphans.discard(row.instance_uuid)
+        orphans = server_arqs.of_unplaced_servers(conn) - operations.busy_servers(conn)
     for server_uuid in sorted(orphans):
         logger.warning("Deleting the orphaned accelerator requests of server %s", server_uuid)
         bindings.guest_gone(server_uuid)

@@ -78,11 +78,6 @@ def kinds_of_class(conn: Connection, resource_class: str) -> set[str]:
     return set(conn.execute(_KINDS_OF_CLASS, {"name": resource_class}).scalars())
 
 
-def has_vgpus_of_class(conn: Connection, resource_class: str) -> bool:
-    offers = _p.inventories.contains(f'"{resource_class}"', autoescape=True)
-    return conn.execute(sa.select(_p.uuid).where(_p.kind == VGPU_CARD, offers).limit(1)).first() is not None
-
-
 def orphans(conn: Connection) -> list[ProviderRecord]:
     """Return the providers of removed hosts."""
     removed = sa.select(compute_nodes.c.id).where(compute_nodes.c.deleted != 0)

@@ -15,7 +15,7 @@ from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
-from jetbridge.db.tables import attach_handles, claims, device_holdings, server_arqs
+from jetbridge.db.tables import attach_handles, claims, compute_nodes, device_holdings, instances, server_arqs
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.products import product_name
 
@@ -69,6 +69,16 @@ def count_by_provider(conn: Connection, compute_node_ids: Collection[int] | None
 
 def everything(conn: Connection) -> tuple[ServerArq, ...]:
     return tuple(_arq(row) for row in conn.execute(sa.select(server_arqs).order_by(_t.id)))
+
+
+def of_unplaced_servers(conn: Connection) -> set[str]:
+    """Return the servers that have ARQs but no host, unless one of their ARQs is bound to a host that exists."""
+    placed = sa.exists().where(
+        instances.c.uuid == _t.instance_uuid, instances.c.deleted == 0, instances.c.compute_node_id.is_not(None)
+    )
+    hosts = sa.select(compute_nodes.c.hypervisor_hostname).where(compute_nodes.c.deleted == 0)
+    rows = conn.execute(sa.select(_t.instance_uuid, _t.hostname.in_(hosts)).where(~placed)).all()
+    return {server for server, _ in rows} - {server for server, is_bound in rows if is_bound}
 
 
 def bound_to(conn: Connection, arq_uuid: str, hostname: str, rp_uuid: str, *, now: datetime | None = None) -> None:

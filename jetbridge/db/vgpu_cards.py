@@ -54,6 +54,12 @@ def listing(conn: Connection, host: str | None = None) -> list[ListedCard]:
     return [ListedCard(_card(row), row.host) for row in conn.execute(query)]
 
 
+def any_of_class(conn: Connection, resource_class: str) -> bool:
+    """Return whether a card has an enabled type of this class, even if it is full or its host is down."""
+    named = (column.contains(f'"{resource_class}"', autoescape=True) for column in (_t.types, _t.totals))
+    return conn.execute(sa.select(_t.id).where(sa.or_(*named)).limit(1)).first() is not None
+
+
 def _columns(card: Card) -> dict[str, Any]:
     return {
         "name": card.name,

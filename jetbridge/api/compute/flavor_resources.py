@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from jetbridge.accelerator.profile import request_groups
 from jetbridge.api.services import ApiServices
-from jetbridge.db import device_profiles, providers
+from jetbridge.db import device_profiles, providers, vgpu_cards
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
 from jetbridge.model.flavor import Flavor
@@ -44,7 +44,7 @@ def unattached_devices(conn: Connection, aliases: AliasTable, flavor: Flavor) ->
         if not (is_group_key(key) and prefix.startswith("resources") and amount.isdecimal() and int(amount)):
             continue
         kinds = providers.kinds_of_class(conn, name)
-        if kinds and providers.has_vgpus_of_class(conn, name):
+        if kinds and vgpu_cards.any_of_class(conn, name):
             kinds = set()
         traits = f"trait{prefix.removeprefix('resources')}"
         if flavor.extra_specs.get(f"{traits}:{ACCELERATOR_TRAIT}") == "required":
