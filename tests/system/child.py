@@ -27,7 +27,7 @@ from jetbridge.steps.observer import Moment, Observer, no_observer
 from jetbridge.virt.simulated.rules import Refused
 from tests.servers.placement import Fork, forks
 from tests.system import foreign, points
-from tests.system.cloud import DEADLINE, Cloud
+from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
 
 _FORKS = multiprocessing.get_context("forkserver")
 _FORKS.set_forkserver_preload(["tests.system.child"])
@@ -80,7 +80,10 @@ class KillableCloud(Cloud):
         theirs.close()
         self.url = self._receive_reply()
         self.client = httpx.Client(
-            base_url=f"{self.url}/compute/v2.1", headers={"OpenStack-API-Version": "compute 2.96"}, timeout=DEADLINE
+            limits=SHARED_POOL,
+            base_url=f"{self.url}/compute/v2.1",
+            headers={"OpenStack-API-Version": "compute 2.96"},
+            timeout=DEADLINE,
         )
 
     def arm(self, kill_point: KillPoint) -> None:

@@ -28,6 +28,8 @@ from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
 from tests.system import foreign
 
+SHARED_POOL = httpx.Limits(max_connections=None, max_keepalive_connections=None)
+"""With a limit, the pool closes an idle connection that it has just given to another thread."""
 DEADLINE = 120.0  # longer than the 60 s between periodic passes, which some waits depend on
 TLS = httpx.create_ssl_context()  # shared, because loading the certificates is slow
 T4 = {"vendor_id": "10de", "product_id": "1eb8"}
@@ -142,6 +144,7 @@ class Cloud:
             headers={"OpenStack-API-Version": "compute 2.96"},
             timeout=DEADLINE,
             verify=TLS,
+            limits=SHARED_POOL,
         )
 
     def stop(self) -> None:

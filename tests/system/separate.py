@@ -32,7 +32,7 @@ from jetbridge.steps.observer import Observer, no_observer
 from tests.servers.placement import forks
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
-from tests.system.cloud import DEADLINE, Cloud
+from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
 from tests.system.forked_services import ForkedService
 
 START_SECONDS = 120.0
@@ -91,7 +91,10 @@ class SeparateCloud(Cloud):
             self.stop()
             raise
         self.client = httpx.Client(
-            base_url=f"{self.url}/compute/v2.1", headers={"OpenStack-API-Version": "compute 2.96"}, timeout=DEADLINE
+            limits=SHARED_POOL,
+            base_url=f"{self.url}/compute/v2.1",
+            headers={"OpenStack-API-Version": "compute 2.96"},
+            timeout=DEADLINE,
         )
 
     def make_schema(self) -> None:
