@@ -115,7 +115,7 @@ def _libvirt(span: Span, facts: Facts) -> Iterator[Check]:
         yield from _compute(span, facts)
     elif span.what == "create_root_disk":
         yield Check("The guest's disk", f"{xml} | grep -A3 '<disk'", "<source")
-    elif span.what == "define_domain" and _held(facts, PCI, VGPU, ACCELERATOR):
+    elif span.what == "define_domain" and _held(facts, *{each.kind for each in facts.devices} - {PORT}):
         yield Check("The devices in the guest's XML", f"{xml} | grep -A4 '<hostdev'", "<address")
     else:
         yield Check("The server's state", f"openstack server show {facts.server.uuid} -c status")

@@ -53,7 +53,8 @@ def attach_accelerators(
     if not rows:
         return
     arqs = _wait_until_resolved(host, context, server, rows, still_wanted)
-    reports = device_reports(host, context, server.uuid, only={address_of(arq.attach_info) for arq in arqs.values()})
+    addresses = {address for arq in arqs.values() if (address := address_of(arq.attach_info))}
+    reports = device_reports(host, context, server.uuid, only=addresses)
     for row in rows:
         arq = arqs.get(str(row.arq_uuid))
         if arq is None or arq.state is not ArqState.BOUND:

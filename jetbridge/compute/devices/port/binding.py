@@ -9,7 +9,6 @@ from functools import partial
 from typing import Any
 
 from jetbridge.accelerator import ports as accelerator_ports
-from jetbridge.accelerator.inventory import address_of
 from jetbridge.compute.devices.port import addresses, plugging
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, pci_devices, server_arqs
@@ -72,7 +71,7 @@ def _function_of_arq(host: AgentHost, nic: NetworkRequest, arq: ServerArq) -> Fu
 
     Raises ``PortBindingFailed`` if it is on another physical network, which Cyborg does not check.
     """
-    address = address_of(arq.attach_info)
+    address = arq.address
     assert address is not None
     assert arq.arq_uuid is not None
     profile = accelerator_ports.binding_profile(arq.arq_uuid, arq.attach_info)
