@@ -12,7 +12,7 @@ def _multiplier(kind: str, resource: str) -> float:
     meaning = (
         f"Weight of a host's free {resource}. Positive values spread servers, and negative values pack them. "
         "An aggregate property of the same name overrides it. Unless one of these three multipliers is set, "
-        "servers with devices are packed instead."
+        "servers with devices prefer the host with the least free capacity."
     )
     return number(f"[filter_scheduler]{kind}_weight_multiplier", Unset(1.0), meaning, "a number, such as 1.0 or -1.0")
 
