@@ -177,7 +177,7 @@ def test_a_guest_that_ignores_the_unplug_keeps_its_port_across_a_hard_reboot(
     cloud.reload({**FLEET, "hosts": [{**FLEET["hosts"][0], "simulate": {"deaf": "true"}}]})
     for times in (1, 2):
         openstack.ok("server", "remove", "port", server["id"], port)
-        log = f"Could not detach port {port} from server {server['id']} on host net1"
+        log = f"The detach of server {server['id']} has ended: failed"
         cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the guest does not let go")  # type: ignore[misc]
     assert "did not release it" in cloud.log()
     cloud.act(server["id"], "reboot", {"type": "HARD"})
