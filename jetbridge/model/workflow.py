@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 
 from jetbridge.model import states
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, TaskState
 
 Allocation = Mapping[str, Mapping[str, int]]
 """Amounts by resource provider and resource class."""
@@ -85,6 +85,7 @@ class Details:
     start_guest: bool
     project_id: str
     old_flavor_id: int
+    has_token: bool = False  # the user's Keystone token travels in the messages, and is never stored
     source: str | None = None
     source_host: str | None = None
     target: str | None = None
@@ -129,6 +130,10 @@ class Details:
         }.get(site)
 
 
+def is_deleting(server: Server | None) -> bool:
+    return server is not None and (bool(server.deleted) or server.task_state is TaskState.DELETING)
+
+
 _C, _S, _T, _step = Site.CONDUCTOR, Site.SOURCE, Site.TARGET, WorkflowStep
 
 SELECT_HOST = "select-host"
@@ -149,7 +154,8 @@ _BUILD = {
     "roll-back": _step(_T, SELECT_HOST, if_down="abandon", always=True),
     # The guest may be running on a host that is down, so the server fails rather than move.
     "abandon": _step(_C, "roll-back-later", always=True),
-    "roll-back-later": _step(_T, FAIL, if_down=FAIL, fenced=True, always=True),
+    # It waits for the host. After a delete, reconciliation removes the guest instead.
+    "roll-back-later": _step(_T, FAIL, when=lambda server, details: bool(server.host) and not is_deleting(server)),
     FAIL: _step(_C, always=True),
 }
 _DELETE = {

@@ -92,7 +92,7 @@ def _require_space(target: Path, image: Path, min_free_mb: int | None) -> None:
 
 
 def _snapshot_at_rest(source: Path, target: Path, progress: Callable[[str], None], timeout: float | None) -> str | None:
-    """Copy the database between operations. After a restore, an unfinished build would be undone, with its disk."""
+    """Copy the database between operations. After a restore, an unfinished operation would run again."""
     started = time.monotonic()
     while (revision := snapshot(source, target)) and timeout is not None and (busy := servers_with_tasks(target)):
         if time.monotonic() - started >= timeout:

@@ -19,7 +19,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.states import Transition
-from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site
+from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site, is_deleting
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
@@ -84,7 +84,7 @@ class Job:
     def check(self, conn: Connection) -> tuple[Server | None, Operation]:
         """Read the server and the operation. Raises ``Interrupted`` if the step may no longer change anything."""
         server, stored = workflows.lock(conn, self.operation.instance_uuid, self.operation.id)
-        if not self.owns(stored) or (workflows.is_deleting(server) and not workflows.step_of(stored).always):
+        if not self.owns(stored) or (is_deleting(server) and not workflows.step_of(stored).always):
             raise Interrupted
         return server, stored
 
@@ -204,6 +204,8 @@ class Runner:
             abandoned = operation.owner in (self.owner, *dead_owners) or timed_out
             if not self._is_here(operation) or (operation.state == "running" and not abandoned):
                 return None
+            if context is None and operation.state == "queued" and operation.details.get("has_token") and not timed_out:
+                return None  # its message may still arrive, and only that has the user's token
             return self._take(conn, context, server, operation)
 
         job = self.database.write(take)
@@ -232,7 +234,7 @@ class Runner:
         logger.info("%s starts", subject, extra=fields)
         following, cause = step.then, None
         try:
-            if workflows.is_deleting(job.subject) and not step.always:
+            if is_deleting(job.subject) and not step.always:
                 raise Interrupted
             self.observe(name, Moment.RECORDED)
             self.steps[name](job)

@@ -21,7 +21,7 @@ from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
     DECISIONS,
@@ -33,6 +33,7 @@ from jetbridge.model.workflow import (
     Details,
     Site,
     WorkflowStep,
+    is_deleting,
 )
 from jetbridge.rpc.bus import Bus, Payload
 
@@ -151,7 +152,7 @@ def _start_action(
     actions.start(conn, uuid, transition.name, context.request_id, user_id=context.user, project_id=context.project)
     event = workflow.event or f"compute_{transition.name}"
     actions.start_event(conn, uuid, context.request_id, event, host=None if workflow.long else server.host)
-    details = replace(Details(**operation.details), error=None, error_code=None)
+    details = replace(Details(**operation.details), error=None, error_code=None, has_token=bool(context.token))
     details.context, details.action = replace(context, token=None).to_message(), transition.name
     return go_to(conn, server, operation, details, step)
 
@@ -210,8 +211,10 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         actions.set_message(conn, uuid, request_id, note)
 
 
-def is_deleting(server: Server | None) -> bool:
-    return server is not None and (bool(server.deleted) or server.task_state is TaskState.DELETING)
+def delete_server(conn: Connection, context: RequestContext, uuid: str) -> None:
+    """Record the success of a delete's event, and delete the server."""
+    actions.finish_events(conn, uuid, context.request_id)
+    servers.soft_delete(conn, uuid)
 
 
 def step_of(operation: Operation) -> WorkflowStep:

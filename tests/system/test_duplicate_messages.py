@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system import points
+from tests.system.cloud import Cloud, fleet, gpu, host, running
 from tests.system.conftest import Launch
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
@@ -72,3 +74,18 @@ def test_a_repeated_delete_changes_nothing(launch: Launch) -> None:
     redeliver(cloud, server_id, "delete")
     assert cloud.resource_snapshot() == before
     assert actions(cloud) == actions_before
+
+
+def test_an_attach_that_is_redelivered_after_a_crash_is_not_reported_as_done(
+    tmp_path: Path, request: pytest.FixtureRequest
+) -> None:
+    def taken_by_a_dead_process(point: str, moment: str) -> None:
+        if (point, moment) == ("compute.run_operation", points.ARRIVED):
+            cloud.change("UPDATE builds SET state = 'running', owner = 'gone' WHERE kind = 'attach'")
+
+    request.addfinalizer(points.watch(taken_by_a_dead_process))
+    with running(tmp_path, fleet(host("h1", [gpu(1)]))) as cloud:
+        server_id = cloud.boot(cloud.flavor("plain", {}))
+        cloud.wait(server_id, "ACTIVE")
+        response = cloud.client.post(f"/servers/{server_id}/os-interface", json={"interfaceAttachment": {}})
+        assert (response.status_code, "was interrupted" in response.text) == (500, True), response.text

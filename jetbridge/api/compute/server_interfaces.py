@@ -23,6 +23,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     Conflict,
     ForbiddenPortsWithAccelerator,
+    InterfaceAttachFailed,
     Invalid,
     NotFound,
     ServiceUnavailable,
@@ -122,10 +123,13 @@ def _run_to_end(call: Call, server: Server, operation: Operation) -> Details:
         cancel_unsent(call, [operation], error)
         raise
     with call.services.database.read() as conn:
-        details = Details(**operations.get(conn, operation.id).details)
+        operation = operations.get(conn, operation.id)
+    details = Details(**operation.details)
     if details.error is not None:
         with hiding(call.context, server.host):
             raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
+    if operation.state != "done":  # the broker redelivered the call after the agent died
+        raise InterfaceAttachFailed(server=server.uuid, reason="the request was interrupted. Retry it.")
     return details
 
 

@@ -21,7 +21,6 @@ from jetbridge.errors import (
     NotSupported,
     PlacementOutdated,
     PortInUse,
-    error_text,
 )
 from jetbridge.model.claim import Claim
 from jetbridge.model.server import Server
@@ -87,18 +86,18 @@ def roll_back(host: AgentHost, job: Job, renew: Renew) -> None:
     """Undo whatever the build has done here, and tell the conductor whether this host may be tried again."""
     details, uuid = job.details, job.server.uuid
     held = next((each for each in job.claims.values() if each.host == host.name), None)
-    if _ran_since_backup(host, job.server):
-        job.notes.update(failure="aborted", error=RAN_SINCE_BACKUP)
-        return
-    if held is not None and details.may_run:
+    if held is not None:
         try:
-            ownership.destroy_domain(host, job.context, uuid)
+            if _ran_since_backup(host, job.server):
+                job.notes.update(failure="aborted", error=RAN_SINCE_BACKUP)
+                return
+            if details.may_run:
+                ownership.destroy_domain(host, job.context, uuid)
         except JetbridgeError as error:
-            # On another host, the server would run twice. Deleting it retries the stop.
-            reason = f"{details.error}. Its guest can't be stopped, and keeps its resources: {error_text(error)}"
+            # On another host, the server might run twice. Deleting it retries the removal.
+            reason = f"{details.error}. Its guest can't be stopped or removed, and keeps its resources: {error.message}"
             job.notes.update(failure="aborted", error=reason)
             return
-    if held is not None:
         _undo(host, job, held)
     outdated = details.error_code == PlacementOutdated.__name__ and refresh_excludes_selection(
         host, job.context, uuid, Selection.from_message(details.selection), renew

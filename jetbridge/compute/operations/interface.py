@@ -122,6 +122,7 @@ def _set_requests(conn: Connection, spec: RequestSpec, requests: tuple[PciReques
 
 def claim_port(host: AgentHost, job: Job) -> None:
     """Add the NIC's row, and claim its device if it needs one. Without a port or network, use the only network."""
+    _require_caller(job)
     server, wanted, claim = job.server, job.details.nic, store.current_claim(host, job.server.uuid)
     states.ATTACH.check(replace(server, task_state=None))  # a task that came later waits for this operation
     requested = NicRequest(wanted["network_id"], wanted["port_id"], wanted["tag"], tuple(wanted["fixed_ips"]))
@@ -152,9 +153,9 @@ def claim_port(host: AgentHost, job: Job) -> None:
 
 def plug(host: AgentHost, job: Job) -> None:
     """Bind the port, give the NIC to the guest, and add it to the server's request."""
+    _require_caller(job)
     server, claim, requests = job.server, job.current, requests_from_text(job.details.nic["pci_requests"])
-    if job.resumed or claim is None:  # the caller got no response, and may have retried
-        raise InterfaceAttachFailed(server=server.uuid, reason="the process that ran it has stopped")
+    assert claim is not None
     with host.database.read() as conn:
         (nic,) = (each for each in interfaces.of_server(conn, server.uuid) if each.id == job.details.nic["id"])
     work = NicContext(host, job.context, server, replace(nic, claim_uuid=claim.uuid))
@@ -233,6 +234,12 @@ def _remove_marked(host: AgentHost, context: RequestContext | None, server: Serv
         _release(work)
         _forget(work)
     return bool(marked)
+
+
+def _require_caller(job: Job) -> None:
+    """Refuse an attach whose caller got no response and may have retried. Its permissions also need the user's token."""
+    if job.resumed or (job.details.has_token and not job.context.token):
+        raise InterfaceAttachFailed(server=job.server.uuid, reason="the request was interrupted. Retry it.")
 
 
 @contextmanager

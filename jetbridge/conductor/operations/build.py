@@ -16,7 +16,7 @@ from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.model.workflow import FAIL, FOLLOW, Details
+from jetbridge.model.workflow import FAIL, FOLLOW, Details, is_deleting
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
@@ -154,7 +154,7 @@ def _followers(conn: Connection, job: Job) -> list[tuple[Server, Operation]]:
 
 
 def _needs_host(server: Server) -> bool:
-    return server.vm_state is VmState.BUILDING and not workflows.is_deleting(server)
+    return server.vm_state is VmState.BUILDING and not is_deleting(server)
 
 
 def _assign(conn: Connection, job: Job, server: Server, selection: dict[str, Any]) -> dict[str, Any]:

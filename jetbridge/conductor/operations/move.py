@@ -15,9 +15,8 @@ from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
-from jetbridge.model.workflow import Allocation, surplus
+from jetbridge.model.workflow import Allocation, is_deleting, surplus
 from jetbridge.placement.client import PlacementClient
-from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -79,7 +78,7 @@ class MoveSteps:
         wanted: dict[str, Allocation] = {uuid: {} for uuid in (job.details.source, job.details.target) if uuid}
         if current is None:
             wanted[server.uuid] = {}
-        elif current.uuid in full and not workflows.is_deleting(server):
+        elif current.uuid in full and not is_deleting(server):
             wanted[server.uuid] = full[current.uuid]
             for claim in job.claims.values():
                 if claim.role is Role.OUTGOING:
@@ -122,7 +121,7 @@ class MoveSteps:
         # A disk that the user may have written to is deleted only when the operation has succeeded.
         used = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
         replaced = details.error is None and not details.disk_left_behind
-        keep_disk = used and not replaced and not workflows.is_deleting(job.server)
+        keep_disk = used and not replaced and not is_deleting(job.server)
 
         def write(conn: Connection) -> None:
             compute_nodes.lock(conn, claim.compute_node_id)

@@ -65,7 +65,8 @@ def store(conn: Connection, case: Case) -> str:
     actions.start(conn, uuid, case.action, f"req-{uuid}")
     actions.start_event(conn, uuid, f"req-{uuid}", "event")
     if case.row:
-        running_operation(conn, uuid, "old process", case.row, host=case.host, step="old step")
+        details = {"context": {"request_id": f"req-{uuid}"}} if case is RESIZE else {}
+        running_operation(conn, uuid, "old process", case.row, host=case.host, step="old step", details=details)
     return uuid
 
 

@@ -177,8 +177,8 @@ class Harness:
 
     # --- requests, which wait for ``deliver`` ---
 
-    def create(self, count: int = 1) -> list[str]:
-        context = _new_context()
+    def create(self, count: int = 1, *, token: str | None = None) -> list[str]:
+        context = _new_context(token)
 
         def create(conn: Connection) -> Server:
             row, gpu = rows.server(flavor=FLAVOR), (request(),)
@@ -190,8 +190,8 @@ class Harness:
         workflows.announce(self.bus, context, first, "test")
         return [server.uuid for server in created]
 
-    def begin(self, server: str, kind: str, **details: Any) -> None:
-        context = _new_context()
+    def begin(self, server: str, kind: str, *, token: str | None = None, **details: Any) -> None:
+        context = _new_context(token)
         operation = self.write(workflows.begin, context, self.get(server), kind, **details)
         workflows.send(self.database, self.bus, context, operation, "test")
 
@@ -232,6 +232,12 @@ class Harness:
             found = actions.of_server(conn, server)
         return [(each.action, each.message if each.finish_time else "open") for each in reversed(found)]
 
+    def events(self, server: str) -> list[tuple[str, str | None]]:
+        """Return the name and result of each event of the server's last action."""
+        with self.database.read() as conn:
+            _, found = actions.get(conn, server, actions.of_server(conn, server)[0].request_id)
+        return [(each.event, each.result) for each in found]
+
     def ran(self, name: str) -> list[str]:
         """Return the processes that began this step or part, in order."""
         return [process for process, each in self.seen if each == name]
@@ -267,5 +273,5 @@ class Harness:
             assert [(each.kind, each.step, each.state) for each in operations.unfinished(conn)] == []
 
 
-def _new_context() -> RequestContext:
-    return RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{rows.new_id()}")
+def _new_context(token: str | None) -> RequestContext:
+    return RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{rows.new_id()}", token=token)

@@ -56,6 +56,28 @@ def test_a_build_on_a_down_host_ends_in_error_and_is_left_for_the_host_to_undo(h
     harness.assert_empty()
 
 
+def test_a_host_that_was_forced_down_rolls_its_build_back_when_it_returns(harness: Harness) -> None:
+    server, host = interrupted_build(harness)
+    harness.write(services.set_forced_down, service_of(harness, host), True)
+    for _ in range(2):
+        harness.reconcile()
+        harness.age_operations()
+    harness.restart(host)
+    assert harness.status(server) == ("error", None)
+    harness.assert_empty()
+
+
+def test_deleting_the_server_ends_a_build_that_waits_for_a_down_host(harness: Harness) -> None:
+    server, host = interrupted_build(harness)
+    harness.reconcile()
+    harness.delete(server)
+    harness.age_operations()
+    harness.reconcile()
+    assert [each.state for each in harness.operations(server)] == ["failed", "done"]
+    harness.restart(host)
+    harness.assert_empty()
+
+
 def test_a_build_whose_host_goes_down_in_the_rollback_ends_in_error(harness: Harness) -> None:
     harness.at("define", HypervisorError("the hypervisor is broken"))
     harness.at("roll-back", Killed())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -59,6 +60,20 @@ def test_too_many_lost_claims_count_as_a_host_failure(harness: Harness) -> None:
     harness.assert_runs(server)
     *_, excluded, last = harness.ran("claim")
     assert harness.operations(server)[0].tried_hosts == (excluded,) != (last,)
+
+
+@pytest.mark.parametrize(("step", "state"), [("claim", "active"), ("prepare", "error")])
+def test_a_build_ends_on_a_host_that_cannot_list_its_guest_folders(harness: Harness, step: str, state: str) -> None:
+    def break_storage() -> None:
+        root = Path(harness.agents[harness.ran("claim")[0]].host.connection.folders.root)
+        if root.exists():
+            root.rename(root.with_name("lost"))
+        root.touch()
+
+    harness.at(step, break_storage)
+    server = harness.boot()
+    assert harness.status(server) == (state, None)
+    assert harness.used_gpus() == {harness.get(server).host: server}
 
 
 def test_an_aborted_build_is_not_rescheduled(harness: Harness) -> None:
@@ -148,6 +163,16 @@ def test_a_placed_server_is_deleted_by_its_host(harness: Harness) -> None:
     harness.deliver()
     assert (harness.status(server), harness.ran("forget")) == (("deleted", None), [])
     harness.assert_empty()
+
+
+@pytest.mark.parametrize("placed", [True, False])
+def test_the_event_of_a_delete_reports_success(harness: Harness, placed: bool) -> None:
+    if not placed:
+        harness.at("define", BuildAborted("the image has no data"))
+    server = harness.boot()
+    harness.delete(server)
+    harness.deliver()
+    assert harness.events(server) == [("compute_terminate_instance", "Success")]
 
 
 def test_a_server_without_a_host_is_deleted_by_the_conductor(harness: Harness) -> None:

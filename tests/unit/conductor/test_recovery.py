@@ -103,3 +103,36 @@ def test_reconciliation_leaves_a_running_build_alone(harness: Harness, name: str
     harness.at(name, both_passes)
     harness.assert_runs(harness.boot())
     assert len(harness.ran("claim")) == 1
+
+
+def test_a_periodic_pass_leaves_a_step_to_the_message_that_has_the_users_token(harness: Harness) -> None:
+    (server,) = harness.create(token="secret")
+    harness.conductor.reconcile(())
+    assert harness.ran("select-host") == []
+    harness.deliver(limit=1)
+    harness.lose_messages()
+    agent = harness.agents[harness.operations(server)[0].host]
+    agent.periodic()
+    harness.deliver()
+    assert harness.ran("claim") == []
+    harness.age_operations()
+    agent.periodic()
+    harness.deliver()
+    harness.assert_runs(server)
+    assert "secret" not in str(harness.operations(server))
+
+
+@pytest.mark.parametrize("lost", ["token", "process"])
+def test_an_attach_that_has_lost_its_caller_fails(harness: Harness, lost: str) -> None:
+    server = harness.boot()
+    nic = {"network_id": None, "port_id": None, "tag": None, "fixed_ips": []}
+    harness.begin(server, "attach", token="secret" if lost == "token" else None, nic=nic)
+    if lost == "token":
+        harness.lose_messages()
+        harness.age_operations()
+    else:
+        harness.at("claim-port", Killed())
+        harness.deliver()
+    harness.restart(harness.get(server).host)
+    assert "was interrupted" in harness.operations(server)[-1].reason
+    assert (harness.history(server)[-1], harness.get(server).networks) == (("attach_interface", "Error"), ())

@@ -59,3 +59,11 @@ def test_a_pending_action_is_carried_out(harness: Harness, kind: str, state: str
     upgrade(harness)
     assert harness.status(server) == (state, None)
     assert [message for _, message in harness.history(server)] == [None, None]
+
+
+def test_an_interrupted_attach_fails_although_a_later_action_continues(harness: Harness) -> None:
+    server = harness.boot()
+    harness.begin(server, "attach")
+    harness.begin(server, "stop")
+    upgrade(harness)
+    assert harness.history(server)[1:] == [("attach_interface", "Error"), ("stop", None)]

@@ -44,7 +44,8 @@ def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow
     on_hosts = {
         name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, Site.USER, Site.LEADER)
     }
-    assert [name for name, step in on_hosts.items() if step.if_down is None] == []
+    # The server is in ERROR by then, and deleting it ends that wait.
+    assert {name for name, step in on_hosts.items() if step.if_down is None} <= {"roll-back-later"}
 
 
 @KINDS

@@ -62,8 +62,9 @@ def upgrade() -> None:
             retry = {"target_host": server.host, "failure": "claim_lost", "error": INTERRUPTED} if server.host else {}
             _queue(conn, now, server, "build", step, "create", binds_arqs=True, may_run=True, **retry)
     # No operation will finish the other open actions.
-    continued = sa.select(builds.c.instance_uuid).where(builds.c.state.in_(("running", "queued")))
-    lost = sa.and_(actions.c.finish_time.is_(None), actions.c.instance_uuid.not_in(continued))
+    in_progress = conn.scalars(sa.select(builds.c.details).where(builds.c.state.in_(("running", "queued"))))
+    continued = {json.loads(details)["context"]["request_id"] for details in in_progress}
+    lost = sa.and_(actions.c.finish_time.is_(None), actions.c.request_id.not_in(continued))
     of_lost = sa.and_(events.c.finish_time.is_(None), events.c.action_id.in_(sa.select(actions.c.id).where(lost)))
     conn.execute(events.update().where(of_lost).values(finish_time=now, result="Error", details=INTERRUPTED))
     conn.execute(actions.update().where(lost).values(finish_time=now, message="Error"))
