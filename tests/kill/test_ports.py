@@ -72,8 +72,8 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     cloud.wait_killed()
     journals.killed()
     cloud.start()
-    # Until it has claimed, the attach starts again. After that, it is undone unless it was complete.
-    there = kill_point in (KillPoint("claim-port", Moment.RECORDED), KillPoint("keep", Moment.CHANGED))
+    # Its caller got no response, so the attach is undone unless it was complete.
+    there = kill_point == KillPoint("keep", Moment.CHANGED)
     check(cloud, server_id, port_id, there=there)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
