@@ -8,6 +8,7 @@ the service and its Placement, less what they use when idle. A burst requests 12
 from __future__ import annotations
 
 import argparse
+import ctypes
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -54,6 +55,14 @@ def mixed_fleet(hosts: int) -> str:
     )
 
 
+def cpu_seconds_of(pid: int) -> float:
+    """Read a process's CPU clock. The 10 ms ticks of /proc are too coarse for a few boots."""
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)):
+        raise SystemExit(f"Process {pid} has ended.")
+    return time.clock_gettime(clock.value)
+
+
 class Bench:
     """A service with the flavors of ``EXTRA_SPECS``."""
 
@@ -64,6 +73,7 @@ class Bench:
         self.client.device_profile("gpu", {"resources:PGPU": "1"})
         self.flavors = {kind: self.client.flavor_with(kind, specs) for kind, specs in EXTRA_SPECS.items()}
         self.image = self.client.image()
+        self.idle = self._idle_share()
 
     def cpu_ms(self, kind: str, servers: int, at_once: int) -> float:
         """Boot the servers, delete them, and return the CPU milliseconds for each."""
@@ -75,25 +85,23 @@ class Bench:
             list(pool.map(lambda server: self.client.delete(str(server)), booted))
         return 1000 * (self._cpu() - before - self.idle * (time.monotonic() - start)) / servers
 
-    idle = 0.0
-    """The median share of a core that the idle service uses."""
-
-    def measure_idle(self, seconds: int = 9) -> None:
+    def _idle_share(self, seconds: int = 9) -> float:
+        """Return the median share of a core that the idle service uses."""
         used = []
         for _ in range(seconds):
             before = self._cpu()
             time.sleep(1)
             used.append(self._cpu() - before)
-        self.idle = median(used)
+        return median(used)
 
     def _cpu(self) -> float:
-        return sum(self.service.cpu_s().values())
+        return sum(map(cpu_seconds_of, self.service.pids.values()))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--hosts", type=int, default=1000, help="A multiple of 10.")
-    parser.add_argument("--rounds", type=int, default=7)
+    parser.add_argument("--rounds", type=int, default=9)
     parser.add_argument("--kept", type=Path, help="Keep the state folders here, so that later runs start quickly.")
     options = parser.parse_args()
     with ExitStack() as stack:
@@ -102,7 +110,6 @@ def main() -> None:
             kept = options.kept and options.kept / f"mixed-{name}-{hosts}"
             service = stack.enter_context(all_in_one(hosts, "alias", kept=kept, fleet_file=mixed_fleet(hosts)))
             benches.append(Bench(service))
-            benches[-1].measure_idle()
         taken: dict[tuple[str, Bench], list[float]] = {(kind, bench): [] for kind in EXTRA_SPECS for bench in benches}
         for number in range(1 + options.rounds):
             for (kind, bench), times in taken.items():

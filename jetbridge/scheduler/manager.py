@@ -35,6 +35,7 @@ from jetbridge.scheduler.provider_view import ProviderView
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
+from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 
@@ -77,7 +78,7 @@ class SchedulerManager:
             with_pools=load.needs_pools(settings),
             with_io_ops=load.needs_io_ops(settings),
         )
-        self._external_cyborg = bool(settings.cyborg_endpoint_override or settings.cyborg_auth_url)
+        self._external_cyborg = is_configured(settings, "cyborg")
         self._view = None if placement is None else ProviderView(placement.by(SOURCE))
         self._coordinator = Coordinator(database, settings, self._snapshot, self._options, placement)
         self._explainer = Explainer(database, self._snapshot.hosts)
