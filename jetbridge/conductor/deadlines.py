@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from contextlib import suppress
-from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from uuid import uuid4
@@ -94,6 +93,5 @@ def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) 
             return None
     if server.vm_state is VmState.RESIZED:  # the next pass checks the new flavor's time limit
         return workflows.proceed(conn, context, server, states.CONFIRM)
-    if server.vm_state is VmState.ERROR:  # a server in ERROR still holds its devices
-        server = replace(server, vm_state=VmState.STOPPED)
-    return workflows.begin(conn, context, server, "shelve")
+    runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    return workflows.begin(conn, context, server, "shelve", transition=states.SHELVE_EXPIRED, start_guest=runs)

@@ -66,6 +66,8 @@ UNPAUSE = Transition("unpause", (_V.PAUSED,), _T.UNPAUSING)
 SNAPSHOT = Transition("createImage", (*_SETTLED, _V.PAUSED), _T.IMAGE_SNAPSHOT)
 REBUILD = Transition("rebuild", (*_SETTLED, _V.ERROR), _T.REBUILDING)
 SHELVE = Transition("shelve", (*_SETTLED, _V.PAUSED), _T.SHELVING)
+# A server in ERROR still holds its devices.
+SHELVE_EXPIRED = Transition("shelve", (*SHELVE.vm_states, _V.ERROR), _T.SHELVING)
 UNSHELVE = Transition("unshelve", (_V.SHELVED_OFFLOADED,), _T.UNSHELVING)
 RESIZE = Transition("resize", _SETTLED, _T.RESIZE_MIGRATING)
 MIGRATE = Transition("migrate", _SETTLED, _T.RESIZE_MIGRATING)

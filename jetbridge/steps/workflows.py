@@ -197,7 +197,9 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     details, long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
-    if result and servers.transition(conn, uuid, result, **changes) and error:
+    # An operation that was replaced or never ran must not hide the fault of a server in ERROR.
+    is_fault = details.error_code is not None or result is not states.TASK_ENDED
+    if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
         faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
         note = f"Error: {error}" if long else None
