@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from jetbridge.compute import store
+from jetbridge.compute.devices.vgpu import cards
 from jetbridge.compute.devices.vgpu import lifecycle as vgpus
 from jetbridge.compute.devices.vgpu.driver import VgpuDriver
 from jetbridge.compute.inventory import take_inventory
@@ -68,7 +69,7 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
         """This host has no Placement to read the allocation from."""
 
         def plan(self, context, claim, selection):
-            return partial(self._reserve, wanted, vgpus.read_vgpus(self.host))
+            return partial(self._reserve, wanted, cards.read_vgpu_config(self.host), cards.read_vgpus(self.host))
 
     claimed = tracker.claim(replace(bench.host, driver_types=[Allocated]), CONTEXT, server.uuid, bench.selection())
     return server, claimed.vgpus

@@ -14,7 +14,7 @@ from jetbridge.db import migrations, time_limits
 from jetbridge.db.engine import Database
 
 FIRST_RELEASE = Path(__file__).parents[2] / "data/first-release/jetbridge.sql"
-REBUILD = {"action": "rebuild", "changes": {"admin_password": "secret"}}
+REBUILD = {"action": "rebuild", "context": {"request_id": "req-1"}, "changes": {"admin_password": "secret"}}
 
 
 def second_release(path):

@@ -17,7 +17,7 @@ from jetbridge.db import servers
 
 PACKAGE = Path(jetbridge.__file__).parent
 STATES = {"vm_state", "task_state", "power_state"}
-IN_MEMORY = {"Server", "ServerFilter", "Transition", "replace"}
+IN_MEMORY = {"Server", "ServerFilter", "Transition", "from_row", "replace"}
 """These calls build values, and store nothing."""
 SQL = re.compile(rf"\bUPDATE\b.*\bSET\b.*\b({'|'.join(STATES)})\s*=", re.IGNORECASE | re.DOTALL)
 
