@@ -15,6 +15,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
 from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import NotFound
+from jetbridge.model.workflow import DELETE_EVENT
 
 _a = instance_actions.c
 _e = instance_actions_events.c
@@ -29,6 +30,7 @@ _END = _END_ALL.where(_a.request_id == sa.bindparam("request"))
 _END_EVENTS = instance_actions_events.update().where(
     _e.action_id.in_(sa.select(_a.id).where(_a.instance_uuid == sa.bindparam("server"))), _e.finish_time.is_(None)
 )
+_END_EVENTS_BY_DELETE = _END_EVENTS.values(result=sa.case((_e.event == DELETE_EVENT, "Success"), else_="Error"))
 _END_EVENTS_OF_REQUEST = instance_actions_events.update().where(
     _e.action_id == _ACTION_ID.scalar_subquery(), _e.finish_time.is_(None)
 )
@@ -121,14 +123,13 @@ def set_message(conn: Connection, instance_uuid: str, request_id: str, message: 
 
 
 def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None, now: datetime | None = None) -> None:
-    """Finish all open actions and events of a server, as failed if ``error`` is given."""
+    """Finish all open actions and events of a server: as failed with ``error``, or else because it is deleted."""
     at = now or utcnow()
-    ended: dict[str, Any] = {"finish_time": at}
-    if error is not None:
-        ended |= {"result": "Error", "details": error}
-    conn.execute(_END_EVENTS, {"server": instance_uuid, **ended})
     values: dict[str, Any] = {"finish_time": at, "updated_at": at}
-    if error is not None:
+    if error is None:
+        conn.execute(_END_EVENTS_BY_DELETE, {"server": instance_uuid, "finish_time": at})
+    else:
+        conn.execute(_END_EVENTS, {"server": instance_uuid, "finish_time": at, "result": "Error", "details": error})
         values["message"] = "Error"
     conn.execute(_END_ALL, {"server": instance_uuid, **values})
 

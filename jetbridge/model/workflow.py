@@ -142,6 +142,7 @@ CLAIM = "claim"
 FAIL = "fail"
 RELEASE = "release"
 HALT = "halt"
+DELETE_EVENT = "compute_terminate_instance"
 
 _BUILD = {
     SELECT_HOST: _step(_C, "bind-arqs", on_error=FAIL, if_down=END, always=True),
@@ -291,7 +292,7 @@ NIC_CHANGES: Mapping[str, Workflow] = {
 }
 WORKFLOWS: Mapping[str, Workflow] = {
     "build": Workflow(states.CREATE, _BUILD, "roll-back", "conductor_schedule_and_build_instances", _build_result),
-    "delete": Workflow(states.DELETE, _DELETE, event="compute_terminate_instance", result=_delete_result),
+    "delete": Workflow(states.DELETE, _DELETE, event=DELETE_EVENT, result=_delete_result),
     **POWER,
     **NIC_CHANGES,
     "resize": _long(states.RESIZE, _MOVE),

@@ -51,6 +51,10 @@ class Job:
     current_part: str | None = None
     completed: Job | Operation | None = None
 
+    def __str__(self) -> str:
+        target = f"server {self.subject.uuid}" if self.subject else f"host {self.details.source_host}"
+        return f"{self.operation.kind} of {target}"
+
     @property
     def database(self) -> Database:
         return self.runner.database
@@ -150,10 +154,17 @@ class Runner:
             return [each for each in operations.in_progress_at(conn, self.host) if self._is_here(each)]
 
     def resume(self, operation: Operation, dead_owners: Collection[str]) -> None:
-        """Run a step whose message was lost, whose process died, or that is to be retried."""
-        with self.locks.try_hold(operation.instance_uuid if self.host else str(operation.id)) as free:
+        """Run a step whose message was lost, whose process died, or that is to be retried.
+
+        A host runs all of the server's operations, oldest first, because this thread's lock keeps the others out.
+        """
+        uuid = operation.instance_uuid
+        with self.locks.try_hold(uuid if self.host else str(operation.id)) as free:
             if free:
-                self._run(None, operation.instance_uuid, operation.id, dead_owners)
+                with self.database.read() as conn:
+                    due = operations.unfinished(conn, instance_uuid=uuid) if self.host else (operation,)
+                for each in due:
+                    self._run(None, uuid, each.id, dead_owners)
 
     def send(self, context: RequestContext, operation: Operation) -> None:
         workflows.send(
@@ -217,7 +228,7 @@ class Runner:
                 self.observe(str(operation.step), Moment.BEFORE_RECORD)
             if operation.state in ("done", "failed"):
                 fields = {"request_id": job.context.request_id, "server": uuid}
-                logger.info("The %s of server %s has ended: %s", operation.kind, uuid, operation.state, extra=fields)
+                logger.info("The %s has ended: %s", job, operation.state, extra=fields)
             if moved and isinstance(after, Operation):
                 self.send(job.context, after)
             if job.details.parent and operation.state not in IN_PROGRESS:
@@ -229,9 +240,8 @@ class Runner:
     def _run_step(self, job: Job) -> Job | Operation:
         operation, name, step = job.operation, str(job.operation.step), workflows.step_of(job.operation)
         fields = {"request_id": job.context.request_id, "server": operation.instance_uuid}
-        target = f"server {job.subject.uuid}" if job.subject else f"host {job.details.source_host}"
-        subject = f"Step {name} of the {operation.kind} of {target} on {self.host or 'the conductor'}"
-        logger.info("%s starts", subject, extra=fields)
+        subject = f"Step {name} of the {job} on {self.host or 'the conductor'}"
+        logger.info("%s %s", subject, "resumes after an interruption" if job.resumed else "starts", extra=fields)
         following, cause = step.then, None
         try:
             if is_deleting(job.subject) and not step.always:

@@ -65,6 +65,21 @@ def test_a_build_resumes_on_the_same_host_after_its_agent_is_killed(harness: Har
     assert (harness.ran("claim"), harness.history(server)) == ([host], [("create", None)])
 
 
+def test_one_pass_of_a_host_resumes_all_operations_of_a_server(harness: Harness) -> None:
+    def other_threads_find_the_server_locked() -> None:
+        harness.deliver()
+
+    harness.at("start", Killed(), moment=Moment.CHANGED)
+    server = harness.boot()
+    harness.delete(server)
+    harness.lose_messages()
+    harness.at("roll-back", other_threads_find_the_server_locked)
+    harness.restart(harness.get(server).host)
+    assert harness.status(server) == ("deleted", None)
+    assert harness.events(server) == [("compute_terminate_instance", "Success")]
+    harness.assert_empty()
+
+
 @pytest.mark.parametrize("name", ["stop", "undefine", "files"])
 def test_a_delete_resumes_after_its_agent_is_killed(harness: Harness, name: str) -> None:
     server = harness.boot()
