@@ -147,7 +147,7 @@ def clean(
 ) -> None:
     r"""Return a used device to service.
 
-    Runs \\[pci]cleaner again. With --by-hand, or without a cleaner, it marks
+    Runs \[pci]cleaner again. With --by-hand, or without a cleaner, it marks
     the device clean and clears its reservation in Placement. A device that
     needs no cleaning is not an error.
 

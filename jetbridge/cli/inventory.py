@@ -71,7 +71,7 @@ def hosts(
     r"""List the hosts with their state, usage and device counts.
 
     A host is down when it is forced down or its heartbeat is older than
-    \\[DEFAULT]service_down_time.
+    \[DEFAULT]service_down_time.
 
     [bold]Examples[/bold]
 

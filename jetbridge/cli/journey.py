@@ -27,7 +27,7 @@ def journey(
 
     Each hop is REST (HTTP), CAST (a message without a reply), CALL (a message
     with a reply) or LIBRARY (a hypervisor call). Traces are kept for
-    \\[jetbridge]keep_days, also for deleted servers.
+    \[jetbridge]keep_days, also for deleted servers.
 
     [bold]Examples[/bold]
 

@@ -41,6 +41,7 @@ _V, _T = VmState, TaskState
 _SETTLED = (_V.ACTIVE, _V.STOPPED)
 _ADVICE = {
     _V.RESIZED: "Its resize or migration must be confirmed or reverted first.",
+    _V.PAUSED: "Unpause it to use it again.",
     _V.SHELVED_OFFLOADED: "Unshelve it to use it again.",
 }
 

@@ -137,7 +137,9 @@ def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp
     server = cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")["id"]
     cloud.stop()
     cloud.change("UPDATE instances SET task_state = 'spawning'")
-    assert server in jetbridge("backup", archive, "--timeout", "0", code=1)
+    refusal = jetbridge("backup", archive, "--timeout", "2.5", code=1)
+    assert refusal.count(f"waiting for the operation of server {server}") == 1
+    assert "Start the service if it is stopped" in refusal
     assert not archive.exists()
     assert "wrote" in jetbridge("backup", archive, "--force")
 

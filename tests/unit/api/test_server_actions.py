@@ -54,6 +54,12 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
     [
         ({"os-start": None}, VmState.ACTIVE, None, "Cannot 'start' server ID while it is in vm_state active"),
         ({"os-stop": None}, VmState.STOPPED, None, "Cannot 'stop' server ID while it is in vm_state stopped"),
+        (
+            {"os-stop": None},
+            VmState.PAUSED,
+            None,
+            "Cannot 'stop' server ID while it is in vm_state paused. Unpause it to use it again.",
+        ),
         ({"os-start": None}, VmState.SHELVED_OFFLOADED, None, "vm_state shelved_offloaded. Unshelve it"),
         ({"os-stop": None}, VmState.RESIZED, None, "must be confirmed or reverted"),
         ({"os-stop": None}, VmState.BUILDING, TaskState.SPAWNING, "vm_state building"),

@@ -52,6 +52,7 @@ def test_help_shows_placeholders_instead_of_python_types(
     options = shown[shown.index("Options") :]
     assert "<" not in options.replace("SERVER      <str>", "")
     assert "list[" not in options
+    assert "\\" not in shown, "an option's [section] is escaped twice, and disappears"
     if command == ["up"]:
         assert all(
             expected_text in " ".join(shown.split()) for expected_text in ("--config-file FILE", "--state-dir FOLDER")
