@@ -85,7 +85,6 @@ class Details:
     start_guest: bool
     project_id: str
     old_flavor_id: int
-    has_token: bool = False  # the user's Keystone token travels in the messages, and is never stored
     source: str | None = None
     source_host: str | None = None
     target: str | None = None
@@ -105,6 +104,7 @@ class Details:
     error: str | None = None
     error_code: str | None = None  # the class of the first error
     fault_code: int = 500
+    has_token: bool = False  # the user's Keystone token travels in the messages, and is never stored
     upload_started: bool = False  # data that the image had before is not this server's disk
     keep_image: bool = False  # a recovery reads an image that is not a shelved disk
     disk_host: str | None = None
