@@ -30,6 +30,9 @@ def clouds(tmp_path_factory):
                 cloud.wait(cloud.boot(one, host=name), "ACTIVE")
             for _ in range(size // 2):
                 cloud.wait(cloud.boot(nine), "ERROR")
+            # A host's first pass makes other queries than later ones, and the ticker may or may not have run it.
+            cloud.service.agents["h00"].periodic()
+            cloud.service.agents.settle_reports(cloud.deadline)
             started.append(cloud)
         yield started
 
