@@ -100,7 +100,7 @@ def hosts(
             f"{each['memory_mb_used']}/{each['memory_mb']}",
             f"{each['disk_gb_used']}/{each['disk_gb']}",
             size_text(each["space"]["free_bytes"]) if each.get("space") else None,
-            _by_status(each["devices"]),
+            _device_counts(each),
             _note(each),
         )
         for each in found
@@ -121,6 +121,13 @@ def _report_note(host: Mapping[str, Any]) -> str | None:
     if not host["reported"]:
         return f"not reported to Placement yet{f': {error}' if error else ''}"
     return f"its report to Placement fails: {error}" if error else None
+
+
+def _device_counts(host: Mapping[str, Any]) -> Mapping[str, int]:
+    """Return the host's DEVICES column: PCI devices by status, then the other kinds by name and state."""
+    others = host.get("other_devices", {}).items()
+    named = {f"{kind} {state}": count for kind, states in others for state, count in states.items()}
+    return {**_by_status(host["devices"]), **named}
 
 
 def _by_status(counts: Mapping[str, int]) -> Mapping[str, int]:

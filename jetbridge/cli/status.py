@@ -84,6 +84,8 @@ def status(
         f"devices  {cell(report['devices'])}" + (f"; {hidden} more on hosts that are down" if hidden else ""),
         markup=False,
     )
+    for kind, counts in report.get("other_devices", {}).items():
+        out.print(f"devices  {kind}: {cell(counts)}", markup=False)
     if conditions := {name: count for name, count in report["conditions"].items() if name != "ok" and count}:
         out.print(f"devices  not offered: {cell(conditions)}. See `jetbridge devices`", style="yellow", markup=False)
     out.print(f"servers  {cell(report['servers'])}", markup=False)

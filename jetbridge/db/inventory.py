@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -10,6 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import services
+from jetbridge.db.holdings import PCI
 from jetbridge.db.kinds import FREE, KINDS, OFFLINE, DeviceGroup
 from jetbridge.db.tables import compute_nodes
 
@@ -36,3 +38,11 @@ def by_host(conn: Connection, now: datetime, service_down_time: int, only: int |
         if count > 0 and (host := hosts.get(node)):
             host.devices[group._replace(state=OFFLINE) if group.state == FREE and host.state != UP else group] += count
     return sorted(hosts.values(), key=lambda host: host.name)
+
+
+def other_devices(hosts: Iterable[HostInventory]) -> dict[str, Counter[str]]:
+    """Count the hosts' devices by kind and state, except PCI devices."""
+    counts: dict[str, Counter[str]] = {}
+    for group, count in (each for host in hosts for each in host.devices.items() if each[0].kind != PCI):
+        counts.setdefault(group.kind, Counter())[group.state] += count
+    return counts

@@ -14,7 +14,7 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import device_view, host_view, pool_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import cleanings, compute_nodes, host_space, pci_devices, pools, providers
+from jetbridge.db import cleanings, compute_nodes, host_space, inventory, pci_devices, pools, providers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
@@ -47,14 +47,15 @@ def router(services: ApiServices) -> APIRouter:
 def _add_hosts(routes: APIRouter, services: ApiServices) -> None:
     @routes.get("/hosts", dependencies=[needs("jetbridge:hosts:list")])
     def hosts(context: ContextOf) -> Any:
+        now, down_time = utcnow(), services.settings.service_down_time
         with services.database.read() as conn:
+            others = {each.id: inventory.other_devices([each]) for each in inventory.by_host(conn, now, down_time)}
             nodes = _by_name(compute_nodes.listing(conn))
             usage = compute_nodes.usage(conn)
             agents = service_rows.computes(conn)
             devices = _count_by_host(pci_devices.listing(conn))
             errors = providers.errors(conn)
             free = host_space.by_host(conn)
-        now, down_time = utcnow(), services.settings.service_down_time
         return {
             "hosts": [
                 host_view(
@@ -66,6 +67,7 @@ def _add_hosts(routes: APIRouter, services: ApiServices) -> None:
                     errors.get(node.id),
                     free.get(node.host),
                 )
+                | {"other_devices": others[node.id]}
                 for node in nodes
             ]
         }

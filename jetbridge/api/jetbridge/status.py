@@ -15,7 +15,7 @@ from jetbridge.api.jetbridge import drain, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import fleet_health, operations, servers
+from jetbridge.db import fleet_health, inventory, operations, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
@@ -38,6 +38,7 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             drains = [drain.view(conn, each) for each in operations.unfinished(conn) if each.kind == "drain"]
             fleet = fleet_health.read(conn, cutoff)
+            other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
             control_services = service_rows.control_services(conn)
             versions = _versions(*service_rows.versions(conn, cutoff))
             disks = space.summary(services, conn)
@@ -64,6 +65,7 @@ def router(services: ApiServices) -> APIRouter:
             "report_errors": fleet.report_errors,
             "probe_errors": fleet.probe_errors,
             "devices": dict(sorted(fleet.devices.items())),
+            "other_devices": other_devices,
             "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
             "conditions": dict(sorted(fleet.conditions.items())),
             "servers": {state.value: count for state, count in sorted(states.items())},
