@@ -11,14 +11,14 @@ from functools import cache
 from jetbridge.db import pci_devices
 from jetbridge.db.engine import Database
 from jetbridge.findings import Finding, Severity
-from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceClass, HostState
+from jetbridge.model.host_state import DeviceClass, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.pci.existing import Existing, in_all, with_devices
 from jetbridge.pci.explain import label
 from jetbridge.placement.groups import groups_of
 from jetbridge.placement.names import resource_class_name
-from jetbridge.reasons import OTHER_DEVICES, Reason, counted, some
+from jetbridge.reasons import OTHER_DEVICES, Reason, counted
 from jetbridge.scheduler.devices import amounts_of, device_groups
 from jetbridge.scheduler.filters.devices import TOO_FEW_DEVICES
 from jetbridge.scheduler.fleet import Fleet, differences
@@ -33,10 +33,9 @@ TOO_FEW = (OTHER_DEVICES, "pci.count", TOO_FEW_DEVICES, "placement.eligible")
 """The rules that refuse a host for having too few free devices of the requested kind."""
 
 _OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
-_KIND_NAMES = {VGPU: "vGPUs", ACCELERATOR: "Cyborg accelerators"}
 _FINDINGS = (
     (("pci.numa", "numa"), "refused.numa", "relax the flavor's NUMA, CPU pinning or page size keys"),
-    ((OTHER_DEVICES,), "refused.devices", "if the host has such a device, free it or add a device_spec line for it"),
+    ((OTHER_DEVICES,), "refused.devices", "if the host has such a device, free it or offer it in its configuration"),
     (
         ("pci", "device"),
         "refused.devices",
@@ -72,7 +71,7 @@ class Explainer:
             if spec.pci_requests or spec.groups:
                 self._recount()
             existing = cache(lambda: [kind.times(hosts) for kind, hosts in self._pci.items()])
-            outcome = _with_missing_devices(_not_built(outcome), spec, self._fleet)
+            outcome = _not_built(outcome)
             message = failure(outcome, specs, existing, dict(self._class_totals(spec)))
             return _without_wrong_hints(outcome, with_devices(spec.pci_requests, existing, _classes(spec))), message
 
@@ -133,34 +132,6 @@ def _reworded(outcome: Outcome, reword: Callable[[Reason], Reason]) -> Outcome:
         for uuid, groups in outcome.verdicts.items()
     }
     return replace(outcome, verdicts=verdicts)
-
-
-def _with_missing_devices(outcome: Outcome, spec: RequestSpec, fleet: Fleet) -> Outcome:
-    """Tell hosts that lack an alias's device from those where it is in use. The PCI fit sees only free devices.
-
-    A group too large to list all its hosts is unchanged.
-    """
-    wanted: Mapping[str | None, set[str]] = {
-        request.alias_name: {f"{each['vendor_id']}:{each['product_id']}".lower() for each in request.spec}
-        for request in spec.pci_requests
-        if request.alias_name and all(each.get("vendor_id") and each.get("product_id") for each in request.spec)
-    }
-    groups = []
-    for group in outcome.last_verdicts:
-        reason = group.reason or Reason("", "")
-        ids, none_free = wanted.get(reason.request), reason.rule in (OTHER_DEVICES, "pci.count") and not reason.after
-        if not ids or not none_free or group.host_count > len(group.hosts):
-            groups.append(group)
-            continue
-        parts: dict[Reason, list[str]] = {}
-        for state in fleet.states(fleet.named(group.hosts)):
-            offered = {f"{pool.vendor_id}:{pool.product_id}" for pool in state.installed}
-            offered |= {_KIND_NAMES.get(each.kind, each.kind) for each in state.inventories if each.total}
-            text = f"the host offers no {reason.request} ({some(ids)}) for passthrough"
-            missing = replace(reason, rule=OTHER_DEVICES, text=f"{text}, only {some(offered)}" if offered else text)
-            parts.setdefault(reason if ids & offered else missing, []).append(state.host)
-        groups += [VerdictGroup(group.filter, each, len(hosts), tuple(hosts)) for each, hosts in parts.items()]
-    return replace(outcome, verdicts={**outcome.verdicts, spec.instance_uuid: tuple(groups)})
 
 
 def failure(

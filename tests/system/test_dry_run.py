@@ -63,6 +63,13 @@ def test_the_suggested_change_makes_the_boot_succeed_on_the_predicted_host(cloud
     cloud.until(lambda: dry_run(cloud, corrected)["fits"], "the devices are free again")
 
 
+def test_status_and_hosts_count_vgpus(cloud, capsys):
+    assert run(["status", "--url", cloud.url]) == 0
+    assert "devices  vgpu: free=2" in capsys.readouterr().out
+    assert run(["hosts", "--url", cloud.url]) == 0
+    assert "vgpu free=2" in capsys.readouterr().out
+
+
 def test_several_servers_are_counted_and_nothing_is_written(cloud, capsys):
     cloud.flavor("one", {ALIAS: "GPU:1"})
     cloud.flavor("slice", {"resources:VGPU": "1"})
@@ -74,7 +81,7 @@ def test_several_servers_are_counted_and_nothing_is_written(cloud, capsys):
     assert run(["explain", "--flavor", "one", "--count", "3", "--url", cloud.url]) == 1
     text = capsys.readouterr().out
     assert "fix: request 2 servers" in text
-    assert "sliced: info: PciPassthroughFilter: the host offers no GPU (10de:1eb8) for passthrough, only vGPUs" in text
+    assert "sliced: info: PciPassthroughFilter: the host offers no GPU (10de:1eb8) for passthrough, only VGPU" in text
     assert "for passthrough, only 10de:1db6" in text
     assert before == [cloud.sql(f"SELECT * FROM {table}") for table in tables]
     assert "PUT /allocations" not in repr(cloud.events[event_count:])

@@ -40,6 +40,7 @@ def test_boot_resize_dry_run_and_capacity_name_the_key_that_attaches_the_device(
         ({"resources_gpu:CUSTOM_PCI_10DE_20B0": "1"}, '{"name": "NAME", "resource_class": "CUSTOM_PCI_10DE_20B0"}'),
         ({"resources1:VGPU": "1", "trait1:COMPUTE_MANAGED_PCI_DEVICE": "required"}, f"{ALIAS}=NAME:1"),
         ({"resources:PGPU": "1"}, "accel:device_profile=v100"),
+        ({"resources:PGPU": "2"}, "--group resources:PGPU=1 NAME` with 2 such --group options"),
         ({"resources1:FPGA": "1", "trait1:OWNER_CYBORG": "required"}, "--group resources:FPGA=1 NAME"),
     ]
     for number, (specs, advice) in enumerate(cases):

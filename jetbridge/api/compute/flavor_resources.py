@@ -83,8 +83,10 @@ def _alias_advice(aliases: AliasTable, resource_class: str, count: int) -> str:
 
 
 def _profile_advice(conn: Connection, resource_class: str, count: int) -> str:
+    """Advise one group for each device, because one card must serve a whole group."""
     for profile in device_profiles.listing(conn):
-        if [group.resources for group in request_groups(profile.groups)[0]] == [{resource_class: count}]:
+        groups = request_groups(profile.groups)[0]
+        if len(groups) == count and all(group.resources == {resource_class: 1} for group in groups):
             return f"{_PROFILE_KEY}={profile.name}"
-    create = f"openstack accelerator device profile create --group resources:{resource_class}={count} NAME"
-    return f"{_PROFILE_KEY}=NAME, after `{create}`"
+    create = f"openstack accelerator device profile create --group resources:{resource_class}=1 NAME"
+    return f"{_PROFILE_KEY}=NAME, after `{create}`" + (f" with {count} such --group options" if count > 1 else "")

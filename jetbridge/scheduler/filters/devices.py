@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
+import fnmatch
 from collections import Counter
 from collections.abc import Hashable, Sequence
+from dataclasses import replace
 
-from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceClass, DeviceInventory, HostState
-from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.host_state import DeviceClass, DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.fit import refusal
-from jetbridge.reasons import OTHER_DEVICES, Reason
+from jetbridge.pci.request import PciRequest
+from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.devices import amounts_of, cards_of, device_groups
 from jetbridge.scheduler.filters.base import merged
-from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, described, described_cards
+from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, described_cards
 
 TOO_FEW_DEVICES = "device.count"
 
-_HINTS = {
-    VGPU: "to see the vGPUs and their servers, run `jetbridge vgpu list`",
-    ACCELERATOR: "to see the accelerators and their servers, run `jetbridge devices`",
-}
+_LIST_SERVERS = "to see which servers have them, run `jetbridge servers`"
+_ONE_GROUP_PER_CARD = "one card serves a whole group of a device profile or flavor, so use one group for each card"
 
 
 class PciPassthroughFilter:
@@ -40,7 +40,26 @@ class PciPassthroughFilter:
                 hint="jetbridge hosts shows why; they are offered again when a discovery succeeds",
             )
         refused = refusal(state.pools or (), spec.pci_requests)
-        return None if refused is None else merged(refused.reasons)
+        if refused is None:
+            return None
+        reason = merged(refused.reasons)
+        request = next(
+            (each for each in spec.pci_requests if each.alias_name and each.alias_name == reason.request), None
+        )
+        return reason if request is None else _not_offered(state, request, reason)
+
+
+def _not_offered(state: HostState, request: PciRequest, reason: Reason) -> Reason:
+    """Reword the reason if the host has no device of the alias at all. The PCI fit sees only free devices."""
+    if reason.after or reason.rule not in (OTHER_DEVICES, "pci.count"):
+        return reason
+    offered = {f"{pool.vendor_id}:{pool.product_id}" for pool in (*state.installed, *(state.pools or ()))}
+    ids = {f"{each.get('vendor_id') or '*'}:{each.get('product_id') or '*'}".lower() for each in request.spec}
+    if any(fnmatch.filter(offered, pattern) for pattern in ids):
+        return reason
+    text = f"the host offers no {reason.request}{'' if ids == {'*:*'} else f' ({some(ids)})'} for passthrough"
+    offered |= {each.resource_class for each in state.inventories if each.total}
+    return replace(reason, rule=OTHER_DEVICES, text=f"{text}, only {some(offered)}" if offered else text)
 
 
 class DeviceFilter:
@@ -63,21 +82,27 @@ class DeviceFilter:
             if group.suffixed:
                 of_one_card |= Counter(amounts_of(group))
         for wanted in sorted(total.keys() & spec.constraints.device_classes):
-            cards = cards_of(state, [wanted])
-            if sum(card.free for card in cards) < total[wanted]:
-                return _too_few(cards, wanted.name, total[wanted])
-            if all(card.free < of_one_card[wanted] for card in cards):
-                return _too_few(cards, wanted.name, of_one_card[wanted])
+            if reason := _too_few(cards_of(state, [wanted]), wanted.name, total[wanted], of_one_card[wanted]):
+                return reason
         return None
 
 
-def _too_few(cards: Sequence[DeviceInventory], name: str, amount: int) -> Reason:
+def _too_few(cards: Sequence[DeviceInventory], name: str, amount: int, of_one_card: int) -> Reason | None:
     if not cards:
         return Reason(OTHER_DEVICES, f"the host offers no {name}", request=name)
+    total, free = sum(card.total for card in cards), sum(card.free for card in cards)
+    hint = _LIST_SERVERS
+    if 0 < (largest := max(card.total for card in cards)) < of_one_card:
+        text, hint = f"{of_one_card} {name} wanted from one card, the largest has {largest}", _ONE_GROUP_PER_CARD
+    elif free < amount:
+        text = f"{amount} {name} wanted, {free} free" if free else f"the host has no free {name}"
+    elif all(card.free < of_one_card for card in cards):
+        text = f"{of_one_card} {name} wanted from one card"
+    else:
+        return None
+    notable = [card for card in cards if card.total > 1 or card.withheld]  # the count says enough about whole cards
     usage = [
         CardUsage(card.name, {name: (card.free, card.total)} if at < MAX_CARDS_SHOWN else {}, withheld=card.withheld)
-        for at, card in enumerate(cards)
+        for at, card in enumerate(notable)
     ]
-    text = f"the host has no free {described(RequestGroup('', {name: amount}))}{described_cards(usage)}"
-    total, free = sum(card.total for card in cards), sum(card.free for card in cards)
-    return Reason(TOO_FEW_DEVICES, text, request=name, before=total, after=free, hint=_HINTS.get(cards[0].kind))
+    return Reason(TOO_FEW_DEVICES, text + described_cards(usage), request=name, before=total, after=free, hint=hint)

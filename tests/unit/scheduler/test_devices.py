@@ -15,7 +15,7 @@ from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceInventory
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.devices import Card, DeviceMatcher, all_devices
-from jetbridge.scheduler.filters.devices import DeviceFilter
+from jetbridge.scheduler.filters.devices import DeviceFilter, PciPassthroughFilter
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import with_fleet_facts
 from jetbridge.scheduler.snapshot import SnapshotCache
@@ -93,8 +93,9 @@ def test_a_server_consumes_its_chosen_card_or_else_the_fullest_that_fits() -> No
     [
         ({"": {"VGPU": 3}}, None),
         ({"1": {"VGPU": 2}, "2": {"VGPU": 1}}, None),
-        ({"1": {"VGPU": 3}}, "the host has no free 3 VGPU: card a has 1 of 4 VGPU free, card b has 2 of 4 VGPU free"),
-        ({"": {"VGPU": 2}, "1": {"VGPU": 2}}, "the host has no free 4 VGPU"),
+        ({"1": {"VGPU": 3}}, "3 VGPU wanted from one card: card a has 1 of 4 VGPU free, card b has 2 of 4 VGPU free"),
+        ({"": {"VGPU": 2}, "1": {"VGPU": 2}}, "4 VGPU wanted, 3 free: card a has 1 of 4"),
+        ({"1": {"VGPU": 5}}, "5 VGPU wanted from one card, the largest has 4"),
         ({"": {"CUSTOM_BIG": 1}}, "the host offers no CUSTOM_BIG"),
         ({"": {"CUSTOM_LICENCE": 1}}, None),  # not the class of any device, so Placement decides
     ],
@@ -105,3 +106,20 @@ def test_the_device_filter_counts_cards_and_leaves_other_classes_to_placement(am
     wanted = spec(groups=tuple(RequestGroup(suffix, resources) for suffix, resources in amounts.items()))
     reason = DeviceFilter().check(host, with_fleet_facts(wanted, Fleet([host, other])))
     assert reason is None if refusal is None else reason.text.startswith(refusal)
+
+
+def test_a_profile_group_of_several_whole_cards_is_told_to_use_one_group_for_each() -> None:
+    host = state(inventories=(accelerator("a"), accelerator("b")))
+    wanted = spec(groups=request_groups([{"resources:PGPU": "2"}])[0])
+    reason = DeviceFilter().check(host, with_fleet_facts(wanted, Fleet([host])))
+    assert reason.text == "2 PGPU wanted from one card, the largest has 1"
+    assert "one group for each card" in reason.hint
+
+
+def test_a_new_kind_of_device_is_named_and_gets_a_hint() -> None:
+    host = state(pools=(), inventories=(DeviceInventory("dongle", "d", "CUSTOM_DONGLE", 0, 1),))
+    reason = DeviceFilter().check(host, with_fleet_facts(vgpu_spec(name="CUSTOM_DONGLE"), Fleet([host])))
+    assert reason.text == "the host has no free CUSTOM_DONGLE"
+    assert "`jetbridge servers`" in reason.hint
+    reason = PciPassthroughFilter().check(host, spec(request()))
+    assert reason.text == "the host offers no GPU (10de:1eb8) for passthrough, only CUSTOM_DONGLE"

@@ -155,7 +155,7 @@ def test_filter_results_are_stored_by_reason_and_attempt(cloud: Cloud) -> None:
         (2, "RetryFilter", ("h3",)),
     ]
     assert kept[0].group.reason is not None
-    assert kept[0].group.reason.rule == "pci.count"
+    assert kept[0].group.reason.text == "the host offers no GPU (10de:1eb8) for passthrough"
 
 
 def test_the_chosen_host_is_stored_apart_from_others_for_a_server_without_devices(cloud: Cloud) -> None:
