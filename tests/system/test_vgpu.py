@@ -263,7 +263,7 @@ def test_groups_of_two_classes_may_come_of_one_card(clean: Cloud) -> None:
     [server] = boot(clean, "mixed", both)
     assert server["status"] == "ACTIVE"
     assert sorted(kind for _, kind, _ in held(clean, server["id"])) == ["nvidia-712", "nvidia-712", "nvidia-713"]
-    assert "no free 2 VGPU: card pci_0000_65_00_0 has 0 of 2 VGPU free" in refusal(boot(clean, "mixed", both))
+    assert "the host has no free CUSTOM_BIG" in refusal(boot(clean, "mixed", both))
 
 
 def test_groups_of_several_sizes_may_come_of_one_card_or_of_two(clean: Cloud) -> None:
