@@ -12,7 +12,7 @@ from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.config.settings import Settings
-from jetbridge.db import operations
+from jetbridge.db import operations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image.snapshots import Snapshots
@@ -93,7 +93,7 @@ class Conductor:
     def _forget(self, job: Job) -> None:
         """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""
         uuid = job.server.uuid
-        job.commit(lambda conn: workflows.delete_server(conn, job.context, uuid))
+        job.commit(lambda conn: servers.soft_delete(conn, uuid))
         if job.server.host is None:
             self.bindings.by(orphans.SOURCE, job.context, uuid).drop(uuid)
             orphans.delete_allocation(self.database, self.placement, job.context, uuid)

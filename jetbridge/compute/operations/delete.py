@@ -10,11 +10,10 @@ from jetbridge.compute import claims, ownership, store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations.power import StopWaits
-from jetbridge.db import consumers
+from jetbridge.db import consumers, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, PlacementUnavailable
 from jetbridge.model.claim import Claim
-from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -36,7 +35,7 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
         deallocated = _deallocate(host, job)
 
     def leave(conn: Connection) -> None:
-        workflows.delete_server(conn, context, server.uuid)
+        servers.soft_delete(conn, server.uuid, nics=bool(server.networks))
         if deallocated:
             consumers.forget_unless_building(conn, server.uuid)
         job.complete(conn)

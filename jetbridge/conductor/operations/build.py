@@ -39,8 +39,10 @@ class BuildSteps:
         """Select a host for this build and its followers, or another host after a failure."""
         failure, job.notes["error"] = job.details.error, None  # any error below includes it
         excluded = self._after_failure(job, str(failure)) if job.details.target_host else []
-        with job.database.read() as conn:
-            group = [job.server, *(server for server, _ in _followers(conn, job))]
+        group = [job.server]
+        if job.details.followers:
+            with job.database.read() as conn:
+                group += [server for server, _ in _followers(conn, job)]
         uuids = [server.uuid for server in group if _needs_host(server)]
         selections = self._select(job, uuids, excluded, failure) if uuids else {}
 
