@@ -15,7 +15,7 @@ from jetbridge.db.tables import metadata
 T = TypeVar("T")
 
 HEAD = "0031"
-"""The last of ``versions/``."""
+"""The newest revision in ``versions/``."""
 
 VERSION_TABLE = "alembic_version"
 
@@ -35,8 +35,10 @@ class MigrationTarget(Protocol):
 
 
 def is_at_head(database: MigrationTarget) -> bool:
-    """False also when it can't be told: the runner says what is the matter then. Another program may have a revision of that name: tables
-    of ours tell."""
+    """Return whether the schema is at ``HEAD``. Return False if it cannot be read; ``runner`` then reports the cause.
+
+    Another program may use the same revision name, so one of Jetbridge's tables must exist too.
+    """
     try:
         with database.read_once() as connection:
             tables = set(sa.inspect(connection).get_table_names())

@@ -1,4 +1,4 @@
-"""Runs the revisions. Refuses databases whose tables aren't ours: another system's data is never touched."""
+"""Runs the migrations. A database with another program's tables is refused and left unchanged."""
 
 from __future__ import annotations
 
@@ -27,26 +27,29 @@ logger = logging.getLogger(__name__)
 
 
 class _Interrupted(DatabaseUnusable):
-    """There are tables and no revision, or they change while somebody reads: MariaDB commits every change of the schema by itself."""
+    """An upgrade was interrupted or is still running: the tables have no revision, or changed during the read.
+
+    This happens on MariaDB, which commits each schema change separately.
+    """
 
 
 def upgrade(database: MigrationTarget) -> bool:
-    """True when anything had to be done. Raises ``DatabaseUnusable``."""
+    """Upgrade to the newest revision, and return whether anything changed. Raises ``DatabaseUnusable``."""
     scripts = _scripts()
     head = scripts.get_current_head()
     try:
         if _stored_revision(database, scripts) == head:
             return False
     except _Interrupted:
-        pass  # or another process is in the middle of it: whoever holds the lock sees which
+        pass  # another process may still be upgrading, so check again under the schema lock
 
     def run(connection: Connection) -> bool:
-        # Looked at again inside the transaction: another process may have been faster.
+        # Read the revision again under the lock: another process may have upgraded meanwhile.
         before = _revision(database, connection, scripts)
         if before == head:
             return False
         if database.kind == "mariadb" and before is None:
-            # Every table gets the collation of its database: the server's own takes "gpu" and "GPU" for the same name.
+            # Tables inherit the database's collation. MariaDB's default would treat "gpu" and "GPU" as equal.
             connection.exec_driver_sql(f"ALTER DATABASE CHARACTER SET utf8mb4 COLLATE {MARIADB_COLLATION}")
         command.upgrade(alembic_config(connection), "head")
         logger.info("Database %s upgraded from revision %s to %s", database.shown_url, before or "none", head)
@@ -62,7 +65,7 @@ def upgrade(database: MigrationTarget) -> bool:
 
 
 def check(database: MigrationTarget) -> None:
-    """Raises ``DatabaseUnusable`` unless the schema is at the newest revision."""
+    """Raise ``DatabaseUnusable`` unless the schema is at the newest revision."""
     scripts = _scripts()
     head = scripts.get_current_head()
     revision = _stored_revision(database, scripts)
@@ -85,7 +88,7 @@ def _scripts() -> ScriptDirectory:
 
 def _stored_revision(database: MigrationTarget, scripts: ScriptDirectory) -> str | None:
     try:
-        # Without the patience of ``Database.read``: whoever starts the program should hear at once that the database is not there.
+        # Do not retry as ``Database.read`` does: an unreachable database should fail the start at once.
         with ExitStack() as stack:
             return _revision(database, _connected(database, stack), scripts)
     except (sa.exc.DBAPIError, sqlite3.DatabaseError) as error:
