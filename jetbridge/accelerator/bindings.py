@@ -1,6 +1,8 @@
 """Creates, binds and deletes the accelerator requests of servers.
 
-Each change is recorded in ``server_arqs`` before the call. After a crash, unrecorded requests are found as orphans.
+Each change is recorded in ``server_arqs`` before the call to the accelerator service. The service chooses a new ARQ's
+UUID, so a creation is first recorded as an *intent*: a row without ``arq_uuid``. After a crash, a remaining intent shows
+that the service may have ARQs that were never recorded.
 """
 
 from __future__ import annotations
@@ -99,11 +101,11 @@ class ServerBindings:
                 )
             bindings[row.arq_uuid] = Binding(hostname, chosen[0], server, row.project_id)
 
-        def note(conn: Connection) -> None:
+        def record(conn: Connection) -> None:
             for uuid, binding in bindings.items():
                 server_arqs.bound_to(conn, uuid, hostname, binding.device_rp_uuid, now=self.now())
 
-        self.database.write(note)
+        self.database.write(record)
         self.require_client().bind(bindings)
 
     def of_server(self, server: str) -> tuple[ServerArq, ...]:

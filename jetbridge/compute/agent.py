@@ -40,7 +40,7 @@ Later = Callable[[str, float, Callable[[], None]], None]
 
 
 class ComputeAgent:
-    """Has no thread or timer of its own. The bus runs its handlers, and the service calls the rest."""
+    """One host's agent. It has no thread or timer: the bus runs its handlers, and the service calls its other methods."""
 
     def __init__(
         self,
@@ -332,7 +332,7 @@ class ComputeAgent:
             with self._guard:
                 self._stopped.discard(name)
         elif server.task_state is None and server.vm_state is not VmState.BUILDING:
-            self._record_pending_stop(server.uuid)  # otherwise its operation does, when it ends
+            self._record_pending_stop(server.uuid)  # a busy server's stop is recorded when its operation ends
 
     def _record_pending_stop(self, uuid: str) -> None:
         """Record a domain stop that happened while the server was busy."""

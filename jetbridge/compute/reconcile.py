@@ -110,8 +110,8 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
 def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:
     """Mark the folders of idle, launched servers as in service.
 
-    If the database is restored to the middle of an operation, recovery rolls that operation back. The mark keeps the
-    rollback from deleting the disks.
+    If the database is restored to the middle of an operation, that operation runs again. The mark keeps its steps and
+    its rollback from replacing or deleting the disks.
     """
     folders = host.connection.folders
     for server in view.servers.values():

@@ -1,4 +1,4 @@
-"""Starts the operations that are due: shelving at a time limit, and confirming a resize that nobody has decided on."""
+"""Starts the operations that are due: shelving at a time limit, and confirming a resize after its window."""
 
 from __future__ import annotations
 

@@ -67,7 +67,7 @@ class Conductor:
         self._runner.run(context, payload["server_uuid"], payload["operation_id"])
 
     def reconcile(self, dead_owners: Collection[str], *, starting: bool = False) -> None:
-        """Continue the operations that no message will, enforce deadlines, and remove orphans."""
+        """Resume operations whose message was lost or whose process died, enforce deadlines, and remove orphans."""
         database, down_time = self.database, self.settings.service_down_time
         self.divert()
         deadlines.confirm_overdue(database, self.settings.resize_confirm_window, down_time)

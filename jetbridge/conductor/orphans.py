@@ -1,4 +1,4 @@
-"""Removes what servers have left in other services: allocations, accelerator requests, images and ports."""
+"""Removes orphaned resources from other services: allocations, accelerator requests, images and ports."""
 
 from __future__ import annotations
 

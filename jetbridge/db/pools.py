@@ -33,12 +33,16 @@ _KEY: list[Any] = [
 ]
 """The columns that distinguish a host's pools, as in ``pci.pool.pool_key``."""
 
-_LEAST = [_t.fabric, _t.switch, _t.resource_class, _t.wiring]
+_MIN_COLUMNS = [_t.fabric, _t.switch, _t.resource_class, _t.wiring]
 """For these columns, a pool takes the minimum over its devices."""
 
 _GROUPED = FilterableQuery(
     sa.select(
-        _t.compute_node_id, *_KEY, sa.func.sum(IS_FREE), sa.func.count(), *(sa.func.min(column) for column in _LEAST)
+        _t.compute_node_id,
+        *_KEY,
+        sa.func.sum(IS_FREE),
+        sa.func.count(),
+        *(sa.func.min(column) for column in _MIN_COLUMNS),
     )
     .where(_t.deleted == 0)
     .group_by(_t.compute_node_id, *_KEY)
@@ -46,8 +50,8 @@ _GROUPED = FilterableQuery(
     _t.compute_node_id,
 )
 
-_AS_TEXT = FilterableQuery(
-    sa.select(_t.compute_node_id, sa.func.json_group_array(sa.func.json_array(*_KEY, IS_FREE, *_LEAST)))
+_AS_JSON = FilterableQuery(
+    sa.select(_t.compute_node_id, sa.func.json_group_array(sa.func.json_array(*_KEY, IS_FREE, *_MIN_COLUMNS)))
     .where(_t.deleted == 0)
     .group_by(_t.compute_node_id),
     _t.compute_node_id,
@@ -77,18 +81,18 @@ def by_node(conn: Connection, compute_node_ids: Collection[int] | None = None) -
 def with_installed(conn: Connection, compute_node_ids: Collection[int] | None = None) -> dict[int, HostPools]:
     """Like ``by_node``, but also return the devices that are not free."""
     wanted = None if compute_node_ids is None else frozenset(compute_node_ids)
-    kinds: dict[Hashable, HostPools] = {}  # hosts whose devices are alike share their pools
+    by_devices: dict[Hashable, HostPools] = {}  # hosts with equal devices share their pools
     found: dict[int, HostPools] = {}
-    here = conn.dialect.name == "sqlite"
-    groups: Callable[[Any], Iterable[tuple[Any, ...]]] = _groups if here else iter
-    for node, devices in (_AS_TEXT.rows if here else _grouped)(conn, compute_node_ids):
+    is_sqlite = conn.dialect.name == "sqlite"  # SQLite's rows are grouped in Python, the others in SQL
+    groups: Callable[[Any], Iterable[tuple[Any, ...]]] = _groups if is_sqlite else iter
+    for node, devices in (_AS_JSON.rows if is_sqlite else _grouped)(conn, compute_node_ids):
         if wanted is not None and node not in wanted:
             continue
-        if devices not in kinds:
-            rows = list(groups(devices))
+        if devices not in by_devices:
+            rows = list(groups(devices))  # each has the parameters of ``_part``, in order
             free = assembled(_part(*row) for row in rows)
-            kinds[devices] = HostPools(free, tuple(_installed(*row[:7], row[9], row[12]) for row in rows))
-        found[node] = kinds[devices]
+            by_devices[devices] = HostPools(free, tuple(_installed(*row[:7], row[9], row[12]) for row in rows))
+        found[node] = by_devices[devices]
     return found
 
 
@@ -122,8 +126,8 @@ def _groups(devices: str) -> Iterator[tuple[Any, ...]]:
         members.setdefault(tuple(device[: len(_KEY)]), []).append(device[len(_KEY) :])
     for key, group in members.items():
         free, *columns = zip(*group, strict=True)
-        least = (min((value for value in column if value is not None), default=None) for column in columns)
-        yield *key, sum(free), len(group), *least
+        minimums = (min((value for value in column if value is not None), default=None) for column in columns)
+        yield *key, sum(free), len(group), *minimums
 
 
 def _part(

@@ -55,10 +55,10 @@ class _Piece:
 
 
 def run_query(url: str, query: str) -> QueryResult:
-    """Run one reading query on the database at ``url`` (SQLAlchemy's form).
+    """Run one read-only query on the database at the SQLAlchemy ``url``.
 
-    Raises ``InvalidQuery`` for anything but a single SELECT, WITH or EXPLAIN and for what the database refuses, ``DatabaseUnusable`` when the
-    database can't be opened.
+    Raises ``InvalidQuery`` for anything but a single SELECT, WITH or EXPLAIN and for a query that the database refuses.
+    Raises ``DatabaseUnusable`` if the database cannot be opened.
     """
     text = prepared(query)
     parsed = parse(url)

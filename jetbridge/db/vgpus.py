@@ -24,7 +24,7 @@ _OF_NODE = sa.select(vgpus).where(_t.compute_node_id == sa.bindparam("node")).or
 _OF_SERVER = sa.select(vgpus).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
 
 
-_GONE = (instances.c.deleted != 0).label("server_deleted")
+_SERVER_DELETED = (instances.c.deleted != 0).label("server_deleted")
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ def find(conn: Connection, condition: sa.ColumnElement[bool]) -> list[tuple[int,
 def listing(conn: Connection, host: str | None = None) -> list[ListedVgpu]:
     """Return the vGPUs of one host or of all, by host, parent and UUID."""
     query = (
-        sa.select(vgpus, compute_nodes.c.host, instances.c.display_name, _GONE)
+        sa.select(vgpus, compute_nodes.c.host, instances.c.display_name, _SERVER_DELETED)
         .join(compute_nodes, compute_nodes.c.id == _t.compute_node_id)
         .outerjoin(instances, instances.c.uuid == _t.instance_uuid)
         .where(compute_nodes.c.deleted == 0)
@@ -87,7 +87,7 @@ def save(conn: Connection, compute_node_id: int, changed: Iterable[Vgpu], *, now
 def set_state(
     conn: Connection, uuids: Collection[str], state: State, *, before: Collection[State], now: datetime
 ) -> None:
-    """Set the state of those of the vGPUs that are in one of the states ``before``."""
+    """Set the state of the given vGPUs. Skip those whose present state is not in ``before``."""
     if uuids:
         query = vgpus.update().where(_t.uuid.in_(list(uuids)), _t.state.in_([one.value for one in before]))
         conn.execute(query.values(state=state.value, updated_at=now))

@@ -76,7 +76,7 @@ def _serves(offer: Offer, alias: Alias, in_placement: bool) -> bool:
 
 
 def _matches(offer: Offer, wanted: Properties, in_placement: bool) -> bool:
-    """Assume that whatever is unknown about the device is as the alias wants it."""
+    """Return whether the offer can match the alias. A property that is unknown is assumed to match."""
     spec, vendor, product, dev_type = offer
     vendor = (wanted.get("vendor_id") or ANY) if vendor == ANY else vendor
     product = (wanted.get("product_id") or ANY) if product == ANY else product

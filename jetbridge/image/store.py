@@ -58,7 +58,7 @@ def utc_now() -> datetime:
 
 
 class ImageDirectory:
-    """``folder`` is made when it doesn't exist. Several processes can share it.
+    """The stored images. ``folder`` is created if it is missing, and several processes can share it.
 
     A ``project`` argument is the caller's: a refusal names only its servers. With None it names all.
     """

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True)
 class Flavor:
-    """``memory_mb`` and ``swap_mb`` in MiB, disks in GiB. ``flavorid`` is what users see as the id."""
+    """A server size. ``memory_mb`` and ``swap_mb`` are in MiB, and disks in GiB. ``flavorid`` is the ID in the API."""
 
     id: int
     flavorid: str

@@ -9,23 +9,25 @@ from datetime import datetime
 
 
 class ImageStatus(enum.StrEnum):
-    QUEUED = "queued"  # described, no data yet
+    QUEUED = "queued"  # the record exists, but no data was uploaded
     SAVING = "saving"  # data is being uploaded
     ACTIVE = "active"
 
 
 class Visibility(enum.StrEnum):
     PUBLIC = "public"
-    COMMUNITY = "community"  # everyone can use it, only its owner sees it in lists
+    COMMUNITY = "community"  # usable by every project, but listed only for its owner
     SHARED = "shared"
     PRIVATE = "private"
 
 
 @dataclass(frozen=True)
 class Image:
-    """A row of ``images``. ``size`` and ``virtual_size`` in bytes, ``min_disk`` in GiB, ``min_ram`` in MiB.
-    ``checksum`` is the data's MD5; ``os_hash_algo`` and ``os_hash_value`` the stronger one. ``properties`` are
-    the image's own, as text."""
+    """A row of ``images``. ``size`` and ``virtual_size`` are in bytes, ``min_disk`` in GiB and ``min_ram`` in MiB.
+
+    ``checksum`` is the data's MD5, and ``os_hash_value`` is its hash by ``os_hash_algo``. ``properties`` are the
+    custom keys that users set, such as ``hw_machine_type``.
+    """
 
     id: str
     owner: str

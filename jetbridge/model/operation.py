@@ -30,7 +30,7 @@ class Operation:
     heartbeat: datetime
     attempts: int
     tried_hosts: tuple[str, ...]
-    alternates: tuple[Selection, ...]
+    alternates: tuple[Selection, ...]  # always empty; kept for compatibility
     reason: str | None
     created_at: datetime
     updated_at: datetime | None

@@ -11,9 +11,13 @@ from jetbridge.model.events import HopKind
 
 @dataclass(frozen=True)
 class Span:
-    """``trace_id`` (32) and ``span_id``, ``parent_id`` (16) are hexadecimal digits (W3C Trace Context); ``parent_id`` None: the first of its
-    trace. ``source``, ``target``, ``what`` and ``essentials`` as in ``HopEvent``. ``started_at`` is UTC without zone, ``seconds`` how
-    long it took: of a CAST until the message was handed over. ``error``: how it failed, beginning with the class of the error."""
+    """One stored hop. ``source``, ``target``, ``what`` and ``essentials`` are as in ``HopEvent``.
+
+    - The IDs follow W3C Trace Context: ``trace_id`` has 32 hexadecimal digits, ``span_id`` and ``parent_id`` have 16.
+    - ``parent_id`` is None for the root span.
+    - ``started_at`` is naive UTC. ``seconds`` is the duration; a CAST ends when its message is sent.
+    - ``error`` describes a failure, and starts with the error's class name.
+    """
 
     trace_id: str
     span_id: str

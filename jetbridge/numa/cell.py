@@ -14,7 +14,7 @@ CpuGroups = Sequence[Sequence[int]]
 
 @dataclass(frozen=True)
 class CellNeed:
-    """A guest NUMA node's requirements. Equal needs fit equally. ``reserved`` counts CPUs for emulator threads."""
+    """A guest NUMA node's requirements. Nodes with equal needs get the same fit. ``reserved`` counts CPUs for emulator threads."""
 
     shared: int
     pinned: int
@@ -48,7 +48,7 @@ class Shortage:
     """The reason why a guest NUMA node does not fit a host node.
 
     ``text`` states only the requirement, so that equal shortages can be grouped. ``available`` is the amount that the
-    host node has. ``there`` replaces ``hint`` if other nodes of the host do fit.
+    host node has. ``there`` is a hint about this node only; it replaces ``hint`` if other nodes of the host do fit.
     """
 
     rule: str

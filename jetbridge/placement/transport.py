@@ -70,12 +70,12 @@ class PlacementResponse:
         except KeyError as error:
             raise self.not_understood(f"its answer to {self.request} has no {error}") from error
         except (TypeError, AttributeError) as error:
-            raise self.not_understood(f"its answer to {self.request} has another form: {self._start}") from error
+            raise self.not_understood(f"its answer to {self.request} has another form: {self._excerpt}") from error
 
     def require_object(self) -> None:
         """Raise ``PlacementUnavailable`` unless the body is a JSON object."""
         if not isinstance(self.body, dict):
-            raise self.not_understood(self._start)
+            raise self.not_understood(self._excerpt)
 
     def not_understood(self, reason: str) -> PlacementUnavailable:
         return PlacementUnavailable(url=self.url, reason=f"the endpoint is not a Placement service: {reason}")
@@ -86,7 +86,7 @@ class PlacementResponse:
         return self.response.text
 
     @property
-    def _start(self) -> str:
+    def _excerpt(self) -> str:
         return " ".join(self.text.split())[:100]
 
 

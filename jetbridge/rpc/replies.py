@@ -13,7 +13,7 @@ class Done(TypedDict):
 
 
 class Destinations(TypedDict):
-    selections: list[list[dict[str, Any]]]  # for each server, its host and the alternates: Selection.to_message
+    selections: list[list[dict[str, Any]]]  # for each server, a list of one item from Selection.to_message
 
 
 class MoveDestination(TypedDict):

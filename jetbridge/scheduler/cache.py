@@ -170,7 +170,7 @@ class FilterCache:
 
 
 def request_key(spec: RequestSpec) -> Hashable:
-    """Return all that a cached result may depend on: the request without its owner and its generated IDs."""
+    """Return the cache key: the request without its owner and its generated IDs."""
     flavor = spec.flavor
     return (
         (flavor.vcpus, flavor.memory_mb, flavor.root_disk_gb, flavor.ephemeral_gb, flavor.swap_mb),

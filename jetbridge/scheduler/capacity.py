@@ -1,4 +1,4 @@
-"""Count how many more servers of a flavor fit, by placing them with the scheduler's rules on copies of the hosts."""
+"""Counts how many more servers of a flavor fit, by placing them with the scheduler's rules on copies of the hosts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The scheduler service's message handlers. docs/concepts/scheduling.md describes how the modules fit together."""
+"""The scheduler service's message handlers. docs/development/scheduler.md describes how the modules fit together."""
 
 from __future__ import annotations
 
@@ -216,7 +216,7 @@ class SchedulerManager:
         }
 
     def _prepare(self, stored: Sequence[Any]) -> list[RequestSpec]:
-        """Decode the request specs of a query, and bring all that they depend on up to date."""
+        """Decode the request specs of a query, and refresh the host states that they depend on."""
         with self._database.read() as conn:
             specs = [with_constraints(conn, request_specs.from_json(spec), self._settings) for spec in stored]
         if any(spec.groups for spec in specs):

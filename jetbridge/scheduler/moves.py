@@ -1,6 +1,6 @@
 """The differences between a move and a boot.
 
-The allocation goes to the new claim, so the server's own stays untouched. A resize prefers the server's host, where it can
+The allocation goes to the new claim, so the server's allocation stays untouched. A resize prefers the server's host, where it can
 reuse the server's resources: going from one GPU to four needs three free ones.
 """
 

@@ -1,4 +1,4 @@
-"""Words the refusals of request groups, whether Placement or the device filter made them. Pure.
+"""Builds the reasons for request groups that Placement or the device filter refused. Pure.
 
 The texts omit provider UUIDs, so that equal refusals of several hosts are grouped.
 """

@@ -107,7 +107,7 @@ class ProviderChooser:
         self._eligible: dict[Hashable, Sequence[str]] = {}  # of the suffixed groups, by ``RequestGroup.key``
 
     def choose(self) -> Plan:
-        """Raises ``Refused``."""
+        """Choose the providers for all of the server's groups. Raises ``Refused``."""
         demand = self._demand
         for group in demand.suffixed:
             if group.key not in self._eligible:

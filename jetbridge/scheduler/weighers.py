@@ -298,7 +298,7 @@ _DISADVANTAGES = {
     "least_vcpus": "has more free vCPUs, which are kept for a larger server",
 }
 _SUMS = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
-"""Each of these items includes another, which is the better explanation if it also favours the chosen host."""
+"""Maps a score item to a part of it. The part is the better explanation if it also favours the chosen host."""
 
 
 def advantage(chosen: Score, other: Score) -> tuple[str, str]:

@@ -64,7 +64,7 @@ PASSES_PER_AUDIT = 10
 class AgentResources:
     """The resources that all agents of a process share.
 
-    ``hold`` locks hosts for this process, or raises.
+    ``hold`` reserves the named hosts for this process, and raises if another process serves one of them.
 
     ``reporting`` runs the reports to Placement. On ``executor`` they would wait behind hundreds of builds, and a new
     host would get none of those builds. ``cleaning`` runs the operator's cleaner, which can take minutes per device and
@@ -102,6 +102,7 @@ class AgentResources:
         helper: Helper | None = None,
         switch: Switch | None = None,
     ) -> ComputeAgent:
+        """Build one host's agent. ``of_process`` has extra RPC handlers that the process serves for the host."""
         fmpm = settings.pci_fabric_manager_command
         host = AgentHost(
             name=name,
@@ -151,7 +152,7 @@ class AgentResources:
         self.reports.submit("hosts that are gone", retire)
 
     def later(self, name: str, seconds: float, work: Callable[[], None]) -> None:
-        self.ticker.once(name, seconds, partial(_safely, work))
+        self.ticker.once(name, seconds, partial(_run_logging_errors, work))
 
     def _background(self, work: Callable[[], None]) -> None:
         _submit(self.executor, work)
@@ -166,7 +167,7 @@ def image_files(settings: Settings, images: ImageDirectory, connection: Hypervis
 
 def _submit(executor: Executor, work: Callable[[], None]) -> None:
     try:
-        executor.submit(_safely, work)
+        executor.submit(_run_logging_errors, work)
     except RuntimeError:
         logger.debug("The service is stopping; the event is deferred to its next start")
 
@@ -178,42 +179,42 @@ class Agents:
         self._resources = resources
         self._agents: dict[str, ComputeAgent] = {}
         self._served: set[str] = set()
-        """The hosts that have ever had an agent in this process. Its operations may still be running."""
+        """The hosts that have ever had an agent in this process. A replaced agent's operations may still be running."""
 
     def start(self, agents: Iterable[ComputeAgent]) -> None:
-        """Register and start agents, many at a time. Raises the first error of a device_spec, naming the host."""
-        fresh = {agent.host.name: agent for agent in agents}
-        if not fresh:
+        """Register and start agents in parallel. Raises the first invalid device_spec's error, with its host's name."""
+        new_agents = {agent.host.name: agent for agent in agents}
+        if not new_agents:
             return
         resources = self._resources
-        resources.hold(fresh.keys())
+        resources.hold(new_agents.keys())
         resources.database.write(
             lambda conn: services.register(
-                conn, list(fresh), COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
+                conn, list(new_agents), COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
             )
         )
         dead = resources.dead_owners()
-        settings = next(iter(fresh.values())).host.settings
+        settings = next(iter(new_agents.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
-        threads = ThreadPoolExecutor(min(len(fresh), settings.workers), thread_name_prefix="start")
+        threads = ThreadPoolExecutor(min(len(new_agents), settings.workers), thread_name_prefix="start")
         unresumed = {}
         with resources.reports.held():
             try:
                 for name, outcome in [
                     (name, threads.submit(agent.start, dead, succeeds=name in self._served))
-                    for name, agent in fresh.items()
+                    for name, agent in new_agents.items()
                 ]:
                     with naming_host(name):
                         unresumed[name] = outcome.result()
             finally:
                 threads.shutdown(cancel_futures=True)
-        self._agents.update(fresh)
-        self._served.update(fresh)
+        self._agents.update(new_agents)
+        self._served.update(new_agents)
         interval = max(settings.update_resources_interval, 1, len(self._agents) / MAX_PASSES_PER_SECOND)
-        for number, agent in enumerate(fresh.values()):
-            agent.resume_workflows(dead)  # only now: a step may call another host of this process
+        for number, agent in enumerate(new_agents.values()):
+            agent.resume_workflows(dead)  # after all agents serve: a step may call another host of this process
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
-            self._watch(agent, interval, after=interval * (number + 1) / len(fresh))
+            self._schedule_passes(agent, interval, after=interval * (number + 1) / len(new_agents))
             self._resume_later(agent.host.name, unresumed[agent.host.name], resume.RETRY_SECONDS)
         resources.retire_removed_hosts()
 
@@ -227,14 +228,14 @@ class Agents:
         elif failed:
             logger.error("Gave up resuming servers on host %s. Start them by hand: %s", host, ", ".join(failed))
 
-    def _watch(self, agent: ComputeAgent, interval: float, *, after: float) -> None:
+    def _schedule_passes(self, agent: ComputeAgent, interval: float, *, after: float) -> None:
         self._resources.ticker.add(
             f"host {agent.host.name}", interval, partial(self._periodic, agent, count(1)), after=after
         )
 
     def _periodic(self, agent: ComputeAgent, passes: Iterator[int]) -> None:
-        if next(passes) % PASSES_PER_AUDIT == 0:  # first, so that the repairs of this pass do not run concurrently
-            _safely(partial(record_audit, agent.host))
+        if next(passes) % PASSES_PER_AUDIT == 0:  # audit first, so that it does not overlap this pass's repairs
+            _run_logging_errors(partial(record_audit, agent.host))
         agent.periodic(self._resources.dead_owners)
         prune_image_cache(agent.host)
 
@@ -279,7 +280,7 @@ class Agents:
             self.start([agent])
         except BaseException:
             before.resume_background_work()
-            self._watch(before, max(before.host.settings.update_resources_interval, 1), after=0)
+            self._schedule_passes(before, max(before.host.settings.update_resources_interval, 1), after=0)
             raise
 
 
@@ -294,7 +295,7 @@ def naming_host(host: str) -> Iterator[None]:
 
 def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) -> ComputeAgent:
     """Build this machine's agent. Raises ``HypervisorUnavailable``, with install advice, if libvirt is unreachable."""
-    from jetbridge.virt.libvirt.connection import LibvirtConnection  # needs libvirt-python, which a fleet doesn't
+    from jetbridge.virt.libvirt.connection import LibvirtConnection  # needs libvirt-python, unlike a simulated fleet
     from jetbridge.virt.libvirt.files import LocalHostFiles
 
     machine = settings.host or socket.gethostname()
@@ -332,7 +333,7 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
     )
 
 
-def _safely(work: Callable[[], None]) -> None:
+def _run_logging_errors(work: Callable[[], None]) -> None:
     try:
         work()
     except Exception:

@@ -73,6 +73,8 @@ class ConductorTasks:
         """Run one periodic pass. With ``starting``, only recover."""
         self._heartbeat()  # after a suspend, this process must not find its own heartbeat timed out
         self._conductor.reconcile(self._dead_owners(), starting=starting)
-        self._retire_removed(self._placement.by("conductor"))  # only now: providers with allocations cannot be deleted
+        self._retire_removed(
+            self._placement.by("conductor")
+        )  # last, because providers with allocations cannot be deleted
         if not starting:
             self._aggregates.run()

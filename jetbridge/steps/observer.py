@@ -9,7 +9,7 @@ from collections.abc import Callable
 class Moment(enum.StrEnum):
     """Where a process can die around a step."""
 
-    BEFORE_RECORD = "before-record"  # the step is next, and no process is sure to run it yet
+    BEFORE_RECORD = "before-record"  # the previous step has ended, and this one has not begun
     RECORDED = "recorded"
     CHANGED = "changed"
 

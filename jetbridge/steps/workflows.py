@@ -105,7 +105,7 @@ def proceed(conn: Connection, context: RequestContext, server: Server, transitio
 def require_idle(conn: Connection, server: Server, kind: str) -> None:
     """Raise ``Conflict`` if an unfinished operation rules out one of this kind.
 
-    A power operation is ended instead: the state table lets only the actions through that may replace one.
+    A power operation is ended instead: the state table admits only the actions that may replace it.
     """
     for operation in operations.unfinished(conn, instance_uuid=server.uuid):
         if operation.kind in POWER:

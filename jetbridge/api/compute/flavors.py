@@ -42,7 +42,7 @@ def _flavor_id(value: Any) -> Any:
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
-def _untrimmed(value: str) -> str:
+def _require_trimmed(value: str) -> str:
     if value != value.strip():
         raise ValueError("An id must not begin or end with blanks: trim it")
     return value
@@ -52,12 +52,12 @@ FlavorId = Annotated[
     str,
     BeforeValidator(_flavor_id),
     StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9. _\-]+$"),
-    AfterValidator(_untrimmed),
+    AfterValidator(_require_trimmed),
 ]
 
 
 class NewFlavor(Body):
-    """``ram`` and ``swap`` in MiB, disks in GiB. Without ``id``, or with ``auto``, a UUID is made."""
+    """``ram`` and ``swap`` are in MiB, and disks in GiB. A UUID is generated if ``id`` is missing or ``auto``."""
 
     name: Name
     ram: Positive
@@ -141,7 +141,7 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
     with call.services.database.read() as conn:
         rows = db.find(
             conn,
-            is_public=_wanted_public(listing.is_public) if call.context.project_scope is None else None,
+            is_public=_parse_is_public(listing.is_public) if call.context.project_scope is None else None,
             project_id=call.context.project_scope,
             min_memory_mb=listing.min_ram,
             min_root_gb=listing.min_disk,
@@ -154,7 +154,7 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
     return content
 
 
-def _wanted_public(text: str | None) -> bool | None:
+def _parse_is_public(text: str | None) -> bool | None:
     """Parse the ``is_public`` filter. None means both public and private flavors."""
     if text is None:
         return True

@@ -82,7 +82,7 @@ class Scan:
     watched: frozenset[str] = frozenset()
     """The PCI functions whose health the drivers need."""
     whole: frozenset[str] = frozenset()
-    """Those that a kind other than PCI passthrough gives to guests whole."""
+    """The PCI functions that a kind other than PCI passthrough assigns undivided."""
     survey: Survey | None = None
     """The health of the watched functions."""
 

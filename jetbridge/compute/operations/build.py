@@ -83,7 +83,7 @@ def start(host: AgentHost, job: Job) -> None:
 
 
 def roll_back(host: AgentHost, job: Job, renew: Renew) -> None:
-    """Undo whatever the build has done here, and tell the conductor whether this host may be tried again."""
+    """Remove the build's guest, files and claim, and record whether this host may be tried again."""
     details, uuid = job.details, job.server.uuid
     held = next((each for each in job.claims.values() if each.host == host.name), None)
     if held is not None:
@@ -129,7 +129,10 @@ def _claim_of(job: Job) -> Claim:
 
 @contextmanager
 def _classifying_failure(host: AgentHost, job: Job, *, guard: bool) -> Iterator[None]:
-    """Note what a failure means for the next attempt. With ``guard``, first refuse to touch a guest that is in use."""
+    """Record whether a failure allows a retry, excludes this host or ends the build.
+
+    With ``guard``, first refuse to touch a guest that is in use.
+    """
     try:
         if guard and _ran_since_backup(host, job.server):
             raise BuildAborted(RAN_SINCE_BACKUP)

@@ -207,7 +207,7 @@ def free_ports(host: AgentHost, job: Job) -> None:
 
 
 def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
-    """Remove the NICs that an operation could not, and those whose port was deleted. Return whether there were any."""
+    """Remove the NICs that an operation left behind, and those whose port was deleted. Return whether there were any."""
     found = False
     with host.database.read() as conn:
         unsettled = interfaces.unsettled(conn)

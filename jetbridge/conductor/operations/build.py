@@ -105,7 +105,7 @@ class BuildSteps:
         with job.database.read() as conn:
             spec = request_specs.get(conn, uuid)
             node = compute_nodes.get(conn, selection.compute_node_id)
-        bindings.drop(uuid)  # those of an interrupted run
+        bindings.drop(uuid)  # delete the ARQs of an interrupted run
         if not (profiles := requested_profiles(spec)):
             return
         with job.part("create-arqs"):
@@ -126,7 +126,7 @@ class BuildSteps:
         job.commit(write, error=error)
 
     def fail(self, job: Job) -> None:
-        """Free what the conductor has reserved, and fail the builds that waited for this one."""
+        """Delete the server's ARQs and allocation, and fail the builds that waited for this one."""
         server, details = job.server, job.details
         if server.host is None or server.deleted:
             self._arqs(job).drop(server.uuid)

@@ -143,7 +143,7 @@ accelerator_requests = Table(
     Column("project_id", short_text(255), nullable=False, index=True),
     Column("device_profile_name", short_text(255), nullable=False),
     Column("device_profile_group_id", Integer, nullable=False),
-    Column("profile_group", long_text(), nullable=False),  # as it was when the request was made
+    Column("profile_group", long_text(), nullable=False),  # a copy, taken when the request was created
     Column("hostname", short_text(255)),
     Column("device_rp_uuid", short_text(36)),
     Column("instance_uuid", short_text(36), index=True),

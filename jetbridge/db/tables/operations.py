@@ -16,9 +16,9 @@ builds = Table(
     Column("state", short_text(16), nullable=False),  # running, queued, waiting, done, failed
     Column("owner", short_text(255), nullable=False),
     Column("heartbeat", moment(), nullable=False),
-    Column("attempts", Integer, nullable=False, default=0),  # failures of hosts so far
+    Column("attempts", Integer, nullable=False, default=0),  # the number of hosts that have failed
     Column("tried_hosts", long_text(), nullable=False, default="[]"),
-    Column("alternates", long_text(), nullable=False, default="[]"),
+    Column("alternates", long_text(), nullable=False, default="[]"),  # unused; kept for operators' queries
     Column("reason", long_text()),
     Column("details", long_text()),
     *timestamps(),

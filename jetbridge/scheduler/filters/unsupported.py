@@ -1,4 +1,4 @@
-"""Refuse to schedule without a filter that the operator has enabled."""
+"""Stops the start if the operator has enabled a filter that Jetbridge lacks."""
 
 from __future__ import annotations
 

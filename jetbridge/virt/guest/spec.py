@@ -1,7 +1,7 @@
 """Dataclasses that map to libvirt's domain XML (https://libvirt.org/formatdomain.html).
 
-Every class is one element, every field one place in it. What is not declared is left to libvirt, which fills
-in the emulator, guest PCI addresses and the controllers that devices need.
+Each class maps to one element, and each field to a path within it. libvirt adds the undeclared parts: the emulator,
+guest PCI addresses and the controllers that devices need.
 """
 
 # ruff: noqa: RUF009 - the declaring calls of mapping.py return dataclass fields, not values

@@ -53,7 +53,7 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
     def examine(self, scan: Scan) -> Scan:
         try:
             lines = inventory.read_lines(self.host)
-        except InvalidConfiguration:  # discover reports it
+        except InvalidConfiguration:  # ``discover`` reports the error
             return scan
         matched = {report["address"]: line for report in scan.reports or () if (line := first_match(lines, report))}
         whole = {address for address, line in matched.items() if line.mdev_type is None}

@@ -150,7 +150,7 @@ def _reconcile_unassigned(
         return
     if not _set_state_if_unassigned(host, node_id, vgpu, State.REMOVING):
         return  # a server claimed the vGPU meanwhile
-    # rescan: a short-lived server may have created the vGPU since the first scan
+    # Scan again: a short-lived server may have created the vGPU since the first scan
     lifecycle.remove_unassigned(host, read_vgpus(host), vgpu)
     host.database.write(lambda conn: vgpus.delete(conn, [vgpu.uuid]))
 
