@@ -188,7 +188,7 @@ def check_device(kind: str, devices: etree._Element, slot: str, mac: str) -> Non
         assert (device.find("mac").get("address"), device.find("vlan/tag").get("id")) == (mac, "42")
 
 
-def test_a_flavor_s_accelerator_and_two_ports_are_bound_together(openstack: OpenStack, cloud: Cloud) -> None:
+def test_the_accelerators_of_a_flavor_and_two_ports_are_bound_together(openstack: OpenStack, cloud: Cloud) -> None:
     first, second = make_port(openstack, "nic"), make_port(openstack, "nic")
     ports = ("--port", first["id"], "--port", second["id"], "--network", "default")
     server = boot(openstack, cloud, *ports, flavor="gpu")
@@ -230,7 +230,7 @@ def test_a_passthrough_pf_and_its_accelerator_vfs_exclude_each_other(openstack: 
         ("nowhere", "has no physical_network, which a port needs"),
     ],
 )
-def test_a_device_that_the_port_s_network_does_not_reach_is_not_given(
+def test_a_device_outside_the_ports_network_is_not_assigned(
     openstack: OpenStack, cloud: Cloud, profile: str, message: str
 ) -> None:
     port = make_port(openstack, profile)

@@ -42,7 +42,7 @@ def test_eight_concurrent_boots_on_eight_free_gpus_all_succeed_repeatedly(
 
 
 @on_every_database_at_length
-def test_forty_boots_at_once_on_ten_devices_of_three_hosts_are_ten_active(launch: Launch) -> None:
+def test_exactly_ten_of_forty_concurrent_boots_get_the_ten_devices(launch: Launch) -> None:
     hosts = [
         host("h1", [gpu(bus) for bus in range(5)]),
         host("h2", [gpu(1), gpu(2), gpu(3)]),

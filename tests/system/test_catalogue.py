@@ -10,7 +10,10 @@ from tests.system.cloud import T4_ALIAS, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest
 
-PIP: dict[str, Any] = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
+PCI_IN_PLACEMENT: dict[str, Any] = {
+    "pci": {"report_in_placement": True},
+    "filter_scheduler": {"pci_in_placement": True},
+}
 CARD = {
     "address": "0000:a1:00.0",
     "vendor_id": "15b3",
@@ -67,7 +70,7 @@ def test_a_request_for_a_pf_and_its_vf_is_refused_once_without_rescheduling(laun
     assert cloud.log().count("Filter PciPassthroughFilter returned 0 hosts") == 1
 
 
-@pytest.mark.parametrize("model", [{}, PIP], ids=["pools", "placement"])
+@pytest.mark.parametrize("model", [{}, PCI_IN_PLACEMENT], ids=["pools", "placement"])
 def test_two_servers_of_one_request_get_two_of_three_devices(launch: Launch, model: dict[str, Any]) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2), gpu(3)]), **model))
     flavor = cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})
@@ -84,7 +87,7 @@ def test_two_servers_of_one_request_get_two_of_three_devices(launch: Launch, mod
     check_at_rest(cloud)
 
 
-def test_pinned_guests_by_policy_and_the_device_s_node(launch: Launch) -> None:
+def test_the_numa_policy_decides_whether_a_pinned_guest_may_use_a_remote_gpu(launch: Launch) -> None:
     """The GPU is on node 0. A pinned guest without devices avoids that node, and one with the GPU gets it.
 
     Once node 0 has no free CPUs, only the preferred policy boots. The flavor's policy overrides the alias's in both

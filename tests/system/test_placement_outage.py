@@ -96,7 +96,7 @@ def check_healed(cloud: Cloud, *living: str) -> None:
     check_at_rest(cloud)
 
 
-@pytest.mark.skipif(CHOSEN in os.environ, reason="is about the embedded one")
+@pytest.mark.skipif(CHOSEN in os.environ, reason="needs the embedded Placement")
 def test_an_embedded_placement_killed_before_the_allocation_only_delays_the_build(tmp_path: Path) -> None:
     with cloud_with_trigger(tmp_path, Settings()) as (cloud, events, flavor):
         assert cloud.service is not None

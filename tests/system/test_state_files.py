@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 
 @pytest.mark.parametrize("name", ["clouds.yaml", "jetbridge.log", "database.url"])
-def test_a_folder_in_the_way_of_a_file_is_named(tmp_path: Path, name: str) -> None:
+def test_a_folder_at_a_state_files_path_is_named_in_the_error(tmp_path: Path, name: str) -> None:
     cloud = Cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     (cloud.state / name).mkdir(parents=True)
@@ -28,7 +28,7 @@ def test_a_folder_in_the_way_of_a_file_is_named(tmp_path: Path, name: str) -> No
     cloud.stop()
 
 
-@pytest.mark.skipif(CHOSEN in os.environ, reason="is about the embedded one")
+@pytest.mark.skipif(CHOSEN in os.environ, reason="needs the embedded Placement")
 def test_a_corrupt_placement_database_is_named_and_can_be_moved_away(tmp_path: Path) -> None:
     cloud = Cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
@@ -37,7 +37,7 @@ def test_a_corrupt_placement_database_is_named_and_can_be_moved_away(tmp_path: P
     cloud.wait(server_id, "ACTIVE")
     cloud.stop()
     database = cloud.state / "placement.sqlite3"
-    assert not list(cloud.state.glob("placement.sqlite3-*")), "the file alone is all of it, and can be replaced"
+    assert not list(cloud.state.glob("placement.sqlite3-*")), "a stop leaves no WAL file beside the database"
     database.write_bytes(b"garbage" * 1000)
     with pytest.raises(JetbridgeError, match=rf"{re.escape(str(database))}: file is not a database.*move it away"):
         cloud.start()

@@ -87,7 +87,7 @@ def test_days_models_and_servers_add_up_to_the_total(history):
     assert max(row["device_hours"] for row in rows) <= 2 * 24
 
 
-def test_a_member_sees_only_the_own_project(history):
+def test_a_member_sees_only_their_project(history):
     assert {row["project"] for row in history.report(0, 100, "ana")["rows"]} == {"vision"}
     assert history.teams.send("GET", "/jetbridge/v1/usage?project=vision", user="bo").status_code == 403
 

@@ -162,7 +162,7 @@ def simulated(cloud: Cloud, name: str) -> SimulatedConnection:
     return connection
 
 
-def made_on(cloud: Cloud, name: str) -> set[str]:
+def active_mdevs(cloud: Cloud, name: str) -> set[str]:
     return {str(record.uuid) for record in simulated(cloud, name)._machine.memory.mdevs.values() if record.active}
 
 
@@ -181,7 +181,7 @@ def test_cards_of_two_types_are_requested_by_class(clean: Cloud) -> None:
     small, big = boot(clean, "two", ONE, 5), boot(clean, "two", {"resources:CUSTOM_BIG": "1"}, 3)
     assert statuses(small) == ["ACTIVE"] * 4 + ["ERROR"]
     assert statuses(big) == ["ACTIVE"] * 2 + ["ERROR"]
-    # Each names the card of its class, and not the other one.
+    # Each refusal names only the card of the requested class.
     assert "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free)" in refusal(small)
     assert "no free CUSTOM_BIG: card pci_0000_5e_00_0 has 0 of 2 CUSTOM_BIG free)" in refusal(big)
     kinds = {held(clean, server["id"])[0][:2] for server in small if server["status"] == "ACTIVE"}
@@ -216,7 +216,7 @@ def test_a_vendor_vfio_card_sets_a_vfs_type_at_boot_and_clears_it_at_delete(clea
     assert statuses(boot(clean, "vendor", ONE, 2)) == ["ACTIVE", "ACTIVE"]
 
 
-def test_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Cloud) -> None:
+def test_two_servers_with_four_vgpus_each_fill_two_cards_in_one_request(clean: Cloud) -> None:
     flavor_id = flavor(clean, FOUR)
     clean.boot(flavor_id, name="m", min_count=2, max_count=2, availability_zone="nova:pair")
     created = [row[0] for row in clean.sql("SELECT uuid FROM instances WHERE deleted = 0")]
@@ -227,7 +227,7 @@ def test_one_request_for_two_servers_of_four_fills_two_cards_of_four(clean: Clou
     assert expected in refusal(boot(clean, "pair", ONE))
 
 
-def test_two_of_one_group_may_come_of_two_cards(clean: Cloud) -> None:
+def test_one_group_of_two_vgpus_can_span_two_cards(clean: Cloud) -> None:
     [first, second] = boot(clean, "pair", {"resources:VGPU": "3"}, 2)
     assert {first["status"], second["status"]} == {"ACTIVE"}
     [split] = boot(clean, "pair", TWO)
@@ -258,7 +258,7 @@ def test_a_cap_fills_one_card_and_leaves_the_other_without_a_provider(clean: Clo
     assert shown == {"capped_pci_0000_3b_00_0": 10}
 
 
-def test_groups_of_two_classes_may_come_of_one_card(clean: Cloud) -> None:
+def test_one_card_can_serve_groups_of_two_classes(clean: Cloud) -> None:
     both = {"resources1:VGPU": "2", "resources2:CUSTOM_BIG": "1", "group_policy": "none"}
     [server] = boot(clean, "mixed", both)
     assert server["status"] == "ACTIVE"
@@ -266,14 +266,14 @@ def test_groups_of_two_classes_may_come_of_one_card(clean: Cloud) -> None:
     assert "the host has no free CUSTOM_BIG" in refusal(boot(clean, "mixed", both))
 
 
-def test_groups_of_several_sizes_may_come_of_one_card_or_of_two(clean: Cloud) -> None:
+def test_groups_of_different_sizes_fit_on_one_card_or_two(clean: Cloud) -> None:
     [one] = boot(clean, "busy", {"resources1:VGPU": "5", "resources2:VGPU": "1", "group_policy": "none"})
     assert (one["status"], len(held(clean, one["id"]))) == ("ACTIVE", 6)
     [two] = boot(clean, "pair", {"resources:VGPU": "4", "resources1:VGPU": "4"})
     assert (two["status"], len(held(clean, two["id"]))) == ("ACTIVE", 8)
 
 
-def test_a_trait_that_an_operator_set_on_a_card_chooses_it_and_stays(clean: Cloud) -> None:
+def test_an_operators_trait_selects_its_card_and_survives_a_report(clean: Cloud) -> None:
     client = client_of(clean)
     [chosen] = [one for one in client.providers() if one.name == "pair_pci_0000_5e_00_0"]
     client.ensure_trait("CUSTOM_FAST")
@@ -383,7 +383,7 @@ def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
     )
     name = simulated(clean, "busy").create_mdev(xml)
     clean.update_resources("busy")
-    before = made_on(clean, "busy")
+    before = active_mdevs(clean, "busy")
     flavor_id = flavor(clean, ONE)
 
     def boot_and_delete(_: int) -> None:
@@ -394,7 +394,7 @@ def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(boot_and_delete, range(100 if request.config.getoption("--long") else 20)))
-    created = made_on(clean, "busy")
+    created = active_mdevs(clean, "busy")
     assert created >= before
     assert len(created - before) <= 4
     assert FOREIGN in created
@@ -443,7 +443,7 @@ def test_a_hard_reboot_defines_a_lost_guest_again_with_the_vgpu_it_has(clean: Cl
     assert mdevs_of(guest(clean, server)) == (uuid,)
 
 
-def test_a_hypervisor_that_refuses_leaves_nothing(clean: Cloud) -> None:
+def test_a_failed_mdev_creation_leaks_no_capacity(clean: Cloud) -> None:
     [failing] = [one for one in HOSTS if one["name"] == "sliced"]
     broken = {**failing, "simulate": {"fail": {"create_mdev": {"times": 1, "error": "no room for mdevs"}}}}
     clean.reload({"hosts": [broken if one is failing else one for one in HOSTS]})
@@ -469,7 +469,8 @@ def test_a_removed_host_leaves_no_rows_and_its_mdevs_are_foreign_when_it_returns
         assert clean.sql(f"SELECT * FROM {table} WHERE compute_node_id NOT IN ({living})") == []
     clean.reload({"hosts": HOSTS})
     clean.until(
-        lambda: usages(clean).get("leaving_pci_0000_3b_00_0") == (0, 1), "it has room beside what it made before"
+        lambda: usages(clean).get("leaving_pci_0000_3b_00_0") == (0, 1),
+        "its old mdev counts as foreign, so one slot is left",
     )
 
 

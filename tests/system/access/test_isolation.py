@@ -114,7 +114,7 @@ def test_input_past_a_limit_is_refused_with_the_limit(world):
         assert (response.status_code, f" {limit.maximum}" in response.text) == (400, True), response.text
 
 
-def test_a_member_sees_only_the_own_migrations_without_hosts(world):
+def test_a_member_sees_only_their_migrations_without_hosts(world):
     larger = world.ok("admin", f"POST {C}/flavors", {"flavor": {"name": "larger", "ram": 768, "vcpus": 1, "disk": 2}})
     world.ok("owner", f"POST {S}/action", {"resize": {"flavorRef": larger["flavor"]["id"]}})
     latest = world.ok("owner", f"GET {C}/os-migrations")["migrations"][0]

@@ -23,7 +23,7 @@ def images(database: Database, tmp_path: Path) -> ImageDirectory:
     return ImageDirectory(database, tmp_path / "images", max_bytes=2 * MIB)
 
 
-def described(disk_format: str | None, **more: object) -> Image:
+def queued_image(disk_format: str | None, **more: object) -> Image:
     image = Image(
         id=IMAGE_ID,
         owner="p1",
@@ -41,7 +41,7 @@ def files_of(images: ImageDirectory) -> list[str]:
 
 
 def test_upload_makes_the_image_active_with_checksums(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     image = images.upload(IMAGE_ID, [b"a" * 1000, b"b" * 24])
     data = b"a" * 1000 + b"b" * 24
     assert (image.status, image.size, image.virtual_size) == (ImageStatus.ACTIVE, 1024, 1024)
@@ -52,7 +52,7 @@ def test_upload_makes_the_image_active_with_checksums(images: ImageDirectory) ->
 
 
 def test_virtual_size_of_qcow2_is_the_disk_the_guest_sees(images: ImageDirectory) -> None:
-    images.create(described("qcow2"))
+    images.create(queued_image("qcow2"))
     image = images.upload(IMAGE_ID, [qcow2(virtual_size=2 * MIB)])
     assert image.virtual_size == 2 * MIB
     assert image.size == 4 * 65536
@@ -76,7 +76,7 @@ def test_virtual_size_of_qcow2_is_the_disk_the_guest_sees(images: ImageDirectory
 def test_mislabelled_or_unsafe_uploads_are_refused(
     images: ImageDirectory, disk_format: str, data: bytes, words: list[str]
 ) -> None:
-    images.create(described(disk_format))
+    images.create(queued_image(disk_format))
     with pytest.raises(Invalid) as refusal:
         images.upload(IMAGE_ID, [data])
     assert [word for word in words if word not in refusal.value.message] == []
@@ -96,12 +96,12 @@ def test_mislabelled_or_unsafe_uploads_are_refused(
     ],
 )
 def test_content_that_fits_its_declaration_is_accepted(images: ImageDirectory, disk_format: str, data: bytes) -> None:
-    images.create(described(disk_format))
+    images.create(queued_image(disk_format))
     assert images.upload(IMAGE_ID, [data]).status is ImageStatus.ACTIVE
 
 
 def test_size_limit_holds_for_the_announced_size_for_the_data_and_for_the_guests_disk(images: ImageDirectory) -> None:
-    images.create(described("qcow2"))
+    images.create(queued_image("qcow2"))
     with pytest.raises(TooLarge, match=str(2 * MIB)):
         images.begin_upload(IMAGE_ID, expected_bytes=2 * MIB + 1)
     with pytest.raises(TooLarge):
@@ -113,7 +113,7 @@ def test_size_limit_holds_for_the_announced_size_for_the_data_and_for_the_guests
 
 
 def test_an_image_takes_data_once(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     images.upload(IMAGE_ID, [b"first"])
     with pytest.raises(Conflict, match="active"):
         images.upload(IMAGE_ID, [b"second"])
@@ -121,7 +121,7 @@ def test_an_image_takes_data_once(images: ImageDirectory) -> None:
 
 
 def test_two_uploads_at_once_do_not_mix(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as first:
         first.write(b"first")
         with pytest.raises(Conflict, match="saving"):
@@ -131,13 +131,13 @@ def test_two_uploads_at_once_do_not_mix(images: ImageDirectory) -> None:
 
 
 def test_data_before_formats_are_known_is_refused(images: ImageDirectory) -> None:
-    images.create(described(None))
+    images.create(queued_image(None))
     with pytest.raises(Invalid, match="disk_format"):
         images.upload(IMAGE_ID, [b"x"])
 
 
 def test_image_deleted_during_its_upload_leaves_nothing(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as upload:
         upload.write(b"x")
         images.delete(IMAGE_ID)
@@ -147,7 +147,7 @@ def test_image_deleted_during_its_upload_leaves_nothing(images: ImageDirectory) 
 
 
 def test_delete_removes_row_and_file_but_not_a_protected_image(images: ImageDirectory) -> None:
-    images.create(described("raw", protected=True))
+    images.create(queued_image("raw", protected=True))
     images.upload(IMAGE_ID, [b"x"])
     with pytest.raises(Conflict, match="protected"):
         images.delete(IMAGE_ID)
@@ -160,7 +160,7 @@ def test_delete_removes_row_and_file_but_not_a_protected_image(images: ImageDire
 
 
 def test_disk_format_is_fixed_once_there_is_data(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     images.upload(IMAGE_ID, [b"x"])
     with pytest.raises(Invalid, match="disk_format"):
         images.update(IMAGE_ID, lambda image: replace(image, disk_format="qcow2"))
@@ -168,7 +168,7 @@ def test_disk_format_is_fixed_once_there_is_data(images: ImageDirectory) -> None
 
 def test_disk_format_is_read_once_for_each_file(images: ImageDirectory) -> None:
     statements: list[str] = []
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     images.upload(IMAGE_ID, [b"a"])
     with images.database.statement_hook(statements.append):
         assert [images.disk_format(IMAGE_ID) for _ in range(3)] == ["raw"] * 3
@@ -200,14 +200,14 @@ def test_a_deleted_builtin_image_is_not_reinstalled(images: ImageDirectory) -> N
 
 
 def _killed_while_saving(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     images.begin_upload(IMAGE_ID).write(b"half")
 
 
 @pytest.mark.parametrize("status", [ImageStatus.SAVING, ImageStatus.QUEUED])
 @pytest.mark.parametrize("with_note", [True, False])
 def test_a_published_file_makes_its_queued_or_saving_image_active_at_start(images, status, with_note):
-    before = images.create(described("qcow2"))
+    before = images.create(queued_image("qcow2"))
     published = images.upload(IMAGE_ID, [qcow2(virtual_size=2 * MIB)])
     images.database.write(lambda conn: rows.update(conn, replace(before, status=status, disk_format=None)))
     if not with_note:
@@ -217,7 +217,7 @@ def test_a_published_file_makes_its_queued_or_saving_image_active_at_start(image
 
 
 def test_an_upload_cannot_use_the_free_space_reserve(images):
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as unsized:
         images.min_free_mb = 2**30
         with pytest.raises(TooLarge, match="min_free_disk_mb"):
@@ -240,7 +240,7 @@ def test_an_upload_interrupted_by_a_crash_can_be_repeated(images: ImageDirectory
 
 
 def test_the_file_of_a_deleted_image_is_removed_at_the_next_start(images: ImageDirectory) -> None:
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     images.delete(IMAGE_ID)
     (images.folder / IMAGE_ID).write_bytes(b"the process died between row and file")
     images.install_builtin()
@@ -251,16 +251,16 @@ def test_a_file_that_a_restored_database_does_not_know_is_kept(images):
     (images.folder / IMAGE_ID).write_bytes(b"backs a running guest")
     images.install_builtin()
     with pytest.raises(Conflict):
-        images.create(described("raw"))
+        images.create(queued_image("raw"))
     assert images.path(IMAGE_ID).read_bytes() == b"backs a running guest"
 
 
 def test_an_open_upload_cannot_outlive_its_image(images):
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as stale:
         images.delete(IMAGE_ID)
         with pytest.raises(Conflict, match="deleted image"):
-            images.create(described("qcow2"))
+            images.create(queued_image("qcow2"))
         stale.write(b"late")
         with pytest.raises(NotFound):
             stale.finish()
@@ -268,7 +268,7 @@ def test_an_open_upload_cannot_outlive_its_image(images):
 
 
 def test_an_active_image_never_changes(images):
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as stale:
         images.update(IMAGE_ID, lambda image: replace(image, status=ImageStatus.QUEUED))
         images.upload(IMAGE_ID, [b"inspected"])
@@ -279,7 +279,7 @@ def test_an_active_image_never_changes(images):
 
 
 def test_the_start_of_another_process_leaves_a_running_upload_alone(images):
-    images.create(described("raw"))
+    images.create(queued_image("raw"))
     with images.begin_upload(IMAGE_ID) as upload:
         upload.write(b"data")
         ImageDirectory(images.database, images.folder).install_builtin()

@@ -15,8 +15,8 @@ from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.pci.sync import after_free, synchronise
 from tests.unit.pci.build import by_address, device, report, specs
 
-TRIES = settings(derandomize=True, database=None, deadline=None, max_examples=200)
-LINES = specs('{"vendor_id":"10de"}')
+EXAMPLES = settings(derandomize=True, database=None, deadline=None, max_examples=200)
+DEVICE_SPECS = specs('{"vendor_id":"10de"}')
 SERVERS = ("A", "B")
 REPORTS = [
     report("0000:17:00.0", "10de:1eb8", "type-PCI"),
@@ -35,10 +35,10 @@ operations = st.one_of(
 )
 
 
-@TRIES
+@EXAMPLES
 @given(st.lists(operations, max_size=25))
 def test_one_owner_per_device_and_never_a_pf_with_its_vfs(history: list[tuple[str, object, str | None]]) -> None:
-    devices = by_address(*synchronise([], REPORTS, LINES, 7, str).created)
+    devices = by_address(*synchronise([], REPORTS, DEVICE_SPECS, 7, str).created)
     owners: dict[str, str] = {}
     for action, subject, server in history:
         before = dict(devices)
@@ -61,11 +61,11 @@ def _apply(devices: dict[str, PciDevice], action: str, subject: object, server: 
     if action == "sync":
         assert isinstance(subject, set)
         reports = [REPORTS[index] for index in subject]
-        return by_address(*synchronise(devices.values(), reports, LINES, 7, str).changed)
+        return by_address(*synchronise(devices.values(), reports, DEVICE_SPECS, 7, str).changed)
     address = str(subject)
     if action == "free":
         changed = free(devices, address, server)
-        return {**changed, **after_free({**devices, **changed}, [address], LINES)}
+        return {**changed, **after_free({**devices, **changed}, [address], DEVICE_SPECS)}
     if action == "remove":
         return remove(devices, address)
     return (claim if action == "claim" else allocate)(devices, address, str(server))
@@ -74,14 +74,14 @@ def _apply(devices: dict[str, PciDevice], action: str, subject: object, server: 
 def _check(devices: dict[str, PciDevice], owners: dict[str, str]) -> None:
     assert {address: one.instance_uuid for address, one in devices.items() if one.owned} == owners
     for one in devices.values():
-        free_or_not = [one.status is Status.AVAILABLE, one.owned, one.blocked]
-        assert free_or_not.count(True) == 1, "free + owned + blocked = all"
+        categories = [one.status is Status.AVAILABLE, one.owned, one.blocked]
+        assert categories.count(True) == 1, "a device is exactly one of free, owned and blocked"
         assert (one.instance_uuid is not None) == one.owned
         parent = devices.get(one.parent_addr or "")
         if parent is not None:
-            assert not (one.owned and parent.owned), "a PF and its VF are never both given"
-            assert not (one.owned and parent.status is Status.AVAILABLE), "nor offered"
-            assert not (parent.owned and one.status is Status.AVAILABLE), "nor offered"
+            assert not (one.owned and parent.owned), "a PF and its VF are never both assigned"
+            assert not (one.owned and parent.status is Status.AVAILABLE), "an assigned VF blocks its PF"
+            assert not (parent.owned and one.status is Status.AVAILABLE), "an assigned PF blocks its VFs"
 
 
 devices_of_a_host = st.lists(
@@ -128,7 +128,7 @@ def _request(position: int, shape: tuple[int, set[str], NumaPolicy]) -> PciReque
     return PciRequest(request_id=f"r{position}", count=count, spec=tuple(spec), alias_name="x", numa_policy=policy)
 
 
-@TRIES
+@EXAMPLES
 @given(devices_of_a_host, requests_of_a_server, st.sampled_from([None, {0}, {1}, {0, 1}]))
 def test_fit_agrees_with_a_per_device_model_and_picks_only_valid_devices(
     shape: list[tuple[str, int | None, str, bool]],
@@ -152,13 +152,13 @@ def test_fit_agrees_with_a_per_device_model_and_picks_only_valid_devices(
         return
     picked = pick_devices(devices, result)
     assert [len(picked[request.request_id]) for request in requests] == [request.count for request in requests]
-    book = by_address(*devices)
+    state = by_address(*devices)
     for request in requests:
         for one in picked[request.request_id]:
-            book.update(claim(book, one.address, "A", request.request_id))
+            state.update(claim(state, one.address, "A", request.request_id))
             assert _fits(one, request)
             assert chosen is None or _is_allowed(one, request, chosen)
-    owned = [one for one in book.values() if one.owned]
+    owned = [one for one in state.values() if one.owned]
     assert len(owned) == sum(request.count for request in requests)
 
 
@@ -208,7 +208,7 @@ def _near(fitting: list[PciDevice], request: PciRequest, chosen: set[int]) -> li
     return known + [one for one in fitting if one not in known]
 
 
-@TRIES
+@EXAMPLES
 @given(devices_of_a_host, st.sets(st.integers(0, 7)))
 def test_pools_count_every_free_device_once(shape: list[tuple[str, int | None, str, bool]], unknown: set[int]) -> None:
     devices = [

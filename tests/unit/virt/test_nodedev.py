@@ -14,7 +14,7 @@ from jetbridge.virt.children import PCI_DEVICES, paths_of
 from jetbridge.virt.nodedev import NodeDevice, check_complete, host_report, parse_node_device
 from tests.unit.virt.fleets import LAB, opened
 
-FIRST_LINE = {
+VF_REPORT = {
     "dev_id": "pci_0000_83_10_2",
     "address": "0000:83:10.2",
     "vendor_id": "8086",
@@ -184,7 +184,7 @@ def test_the_report_of_the_lab(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, f"nodedevs: {LAB}")
     rows = {row["address"]: row for row in host_report(connection.node_devices(), files)}
     assert len(rows) == len(list(LAB.glob("pci_*.xml")))
-    assert rows["0000:83:10.2"] == FIRST_LINE
+    assert rows["0000:83:10.2"] == VF_REPORT
     assert rows["0000:83:00.0"]["mac_address"] == "52:54:00:00:00:05"
     assert rows["0000:83:00.0"]["dev_type"] == "type-PF"
     assert "mac_address" not in rows["0000:82:00.0"]  # an NVMe PF has no interface
@@ -297,7 +297,7 @@ def test_a_vf_that_its_pf_does_not_list_raises_not_found() -> None:
         f"nodedevs: {LAB}",
     ],
 )
-def test_a_broken_probe_is_never_taken_for_devices_that_left(tmp_path: Path, hardware: str, mode: str) -> None:
+def test_a_broken_probe_fails_instead_of_reporting_devices_as_removed(tmp_path: Path, hardware: str, mode: str) -> None:
     connection, files = opened(tmp_path, f"{hardware}\nsimulate: {{discovery: {mode}}}")
     with pytest.raises(ProbeFailed, match="Device discovery on node1 failed"):
         host_report(connection.node_devices(), files, host="node1")
@@ -322,7 +322,7 @@ def test_without_sysfs_every_referenced_document_must_be_present() -> None:
             check_complete(rest)
 
 
-def test_a_device_that_really_left_is_no_failed_probe(tmp_path: Path) -> None:
+def test_a_removed_device_does_not_fail_the_probe(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, "hardware: [t4x4]")
     (tmp_path / "later").mkdir()
     later, _ = opened(tmp_path / "later", "vcpus: 4")
