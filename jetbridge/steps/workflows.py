@@ -213,12 +213,6 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         actions.set_message(conn, uuid, request_id, note)
 
 
-def delete_server(conn: Connection, context: RequestContext, uuid: str) -> None:
-    """Record the success of a delete's event, and delete the server."""
-    actions.finish_events(conn, uuid, context.request_id)
-    servers.soft_delete(conn, uuid)
-
-
 def step_of(operation: Operation) -> WorkflowStep:
     return WORKFLOWS[operation.kind].steps[str(operation.step)]
 
