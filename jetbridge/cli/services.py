@@ -53,7 +53,7 @@ def api(
 
 
 def conductor(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir: StateDir = None) -> None:
-    """Run a conductor, which coordinates builds, moves and deletes.
+    """Run a conductor, which coordinates builds, moves, deletes and drains.
 
     Several conductors can share the work. SIGTERM stops it.
 
