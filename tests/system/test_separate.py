@@ -73,7 +73,7 @@ def test_forty_boots_at_once_with_two_of_everything_are_ten_active(begin: Begin)
     check_journals(cloud)
     log = cloud.log()
     for role in ("conductor", "conductor-2"):
-        assert "goes to host" in (cloud.state / f"{role}.log").read_text(), log[-2000:]
+        assert "Step select-host" in (cloud.state / f"{role}.log").read_text(), log[-2000:]
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 10
     assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
