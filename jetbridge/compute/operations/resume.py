@@ -69,9 +69,8 @@ def _attempt(host: AgentHost, runner: Runner, uuid: str, previous: str | None) -
 
 def _begin(host: str, context: RequestContext, uuid: str, previous: str | None, conn: Connection) -> Operation | None:
     server = servers.get_many(conn, [uuid]).get(uuid)
-    if (
-        server is None or server.host != host or server.task_state is not None
-    ):  # an unfinished operation sets the server's state
+    # A server with a task is left to its unfinished operation.
+    if server is None or server.host != host or server.task_state is not None:
         return None
     if previous is None:
         wanted = server.vm_state is (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE)
