@@ -1,0 +1,1 @@
+"""Volumes: the embedded Block Storage service and the Cinder client."""
