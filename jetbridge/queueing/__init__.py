@@ -1,0 +1,1 @@
+"""The policy of the queue, reservations and preemption, as pure functions of a ``State``."""

@@ -1,0 +1,85 @@
+"""The output of the policy."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from datetime import datetime
+from typing import NamedTuple
+
+
+class Cause(enum.StrEnum):
+    """Why a request cannot start now."""
+
+    BUSY = "busy"  # servers hold the resources
+    QUEUED = "queued"  # free resources are promised to waiting requests
+    RESERVED = "reserved"  # a reservation needs the free resources before the request would end
+    PREEMPTING = "preempting"  # preemptible servers must shut down first
+    UNAVAILABLE = "unavailable"  # it fits only with hosts or devices that are down, disabled or faulty
+    NEVER = "never"  # it would not fit on any empty host
+
+
+class Start(NamedTuple):
+    """A waiting request that may start now, on this host only. In a ``reservation``, the server ends with it."""
+
+    server: str
+    host: str
+    reservation: str | None = None
+
+
+class Wait(NamedTuple):
+    """A request that keeps waiting. ``position`` starts at 1. ``expected`` is None where it is not known."""
+
+    position: int
+    cause: Cause
+    expected: datetime | None = None
+
+
+class Preemption(NamedTuple):
+    """The servers to shut down for the waiting request ``server``."""
+
+    server: str
+    victims: tuple[str, ...]
+
+
+class Plan(NamedTuple):
+    """What to do now.
+
+    ``protect`` are requests that a smaller one has passed. The caller stores the time as ``Request.protected``.
+    ``review_at`` is when time alone can next change the plan.
+    """
+
+    starts: tuple[Start, ...] = ()
+    preemptions: tuple[Preemption, ...] = ()
+    protect: tuple[str, ...] = ()
+    review_at: datetime | None = None
+
+
+class Admission(NamedTuple):
+    """The hosts on which a request that does not wait may start now, in a ``reservation`` or outside all of them.
+
+    Without hosts, ``cause`` says why, and ``expected`` when it would start if it waited. After ``Cause.PREEMPTING``
+    the caller adds the request to the queue, and the next plan names the victims. ``refused`` has the hosts whose
+    resources are free but promised.
+    """
+
+    hosts: frozenset[str]
+    reservation: str | None = None
+    cause: Cause | None = None
+    expected: datetime | None = None
+    refused: Mapping[str, Cause] = {}
+
+
+class Grant(NamedTuple):
+    """The host of each server of a new reservation. If it is refused, ``earliest`` is the first possible start, if any."""
+
+    hosts: tuple[str, ...]
+    earliest: datetime | None = None
+    cause: Cause | None = None
+
+
+class Standing(NamedTuple):
+    """A reservation's hosts after replacing lost capacity. It is at risk if ``missing`` servers have no place."""
+
+    hosts: tuple[str, ...]
+    missing: int = 0
