@@ -268,6 +268,16 @@ class MaxRetriesExceeded(NoValidHost):
     template = "No valid host was found. Exceeded max scheduling attempts {attempts}. Last failure: {reason}"
 
 
+class WaitsForDevices(NoValidHost):
+    """The scheduler has put the request into the queue. Only the conductor sees this."""
+
+
+class WaitEnded(Conflict):
+    """A request left the queue without devices: its time ran out, or it was cancelled."""
+
+    template = "The request no longer waits for devices: {reason}"
+
+
 class BuildAborted(JetbridgeError):
     template = "Build of server {server} aborted: {reason}"
 

@@ -19,7 +19,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import Timer
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import workflows
+from jetbridge.steps import waiting, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -36,7 +36,8 @@ def confirm_overdue(database: Database, window: int, service_down_time: int) -> 
     def write(conn: Connection) -> None:
         now = utcnow()
         for seen in operations.unfinished(conn):
-            if seen.state != "waiting" or (now - (seen.updated_at or seen.created_at)).total_seconds() < window:
+            waited = (now - (seen.updated_at or seen.created_at)).total_seconds()
+            if seen.state != "waiting" or waiting.is_parked(seen) or waited < window:
                 continue
             server, operation = workflows.load(conn, seen)
             agents = services.computes(conn, [str(server.host)]).values()

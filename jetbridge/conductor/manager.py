@@ -21,7 +21,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import workflows
+from jetbridge.steps import waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -84,7 +84,9 @@ class Conductor:
         """Redirect the operations whose server is being deleted or whose host is down."""
         down_time = self.settings.service_down_time
         with self.database.read() as conn:
-            loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in operations.unfinished(conn))
+            # A request in the queue has no host, and a delete redirects it in its own transaction.
+            active = (each for each in operations.unfinished(conn) if not waiting.is_parked(each))
+            loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in active)
             stuck = [each for server, each in loaded if workflows.detour(conn, server, each, down_time)]
         for seen in stuck:
             operation = self.database.write(partial(workflows.divert, seen=seen, down_time=down_time))

@@ -13,7 +13,7 @@ from jetbridge.db.batches import Rows, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import LIVING, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
-from jetbridge.model.operation import IN_PROGRESS
+from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.server import TaskState
 
 _c = placement_consumers.c
@@ -70,7 +70,7 @@ def _living() -> sa.Select[Any]:
 
 
 def _building() -> sa.Select[Any]:
-    return sa.select(builds.c.instance_uuid).where(one_of(builds.c.state, IN_PROGRESS), builds.c.kind == "build")
+    return sa.select(builds.c.instance_uuid).where(one_of(builds.c.state, UNFINISHED), builds.c.kind == "build")
 
 
 _known = placement_consumers.alias("known").c

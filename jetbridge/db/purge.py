@@ -41,6 +41,7 @@ _HISTORY = (
     tables.request_specs,
     tables.verdicts,
     tables.console_tickets,
+    tables.queue_entries,
     builds,
     quota_reservations,
     server_group_members,

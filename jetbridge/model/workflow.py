@@ -35,6 +35,7 @@ class Site(enum.Enum):
     DISK = enum.auto()  # the host of the folder that is being recovered
     USER = enum.auto()  # nothing runs until the user decides
     LEADER = enum.auto()  # nothing runs until the first build of the same request has been scheduled
+    QUEUE = enum.auto()  # nothing runs until the scheduler has devices for it
 
 
 @dataclass(frozen=True)
@@ -120,6 +121,8 @@ class Details:
     moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
     cancelled: bool = False
     parent: int | None = None  # the operation to wake when this one ends or waits for the user
+    waited: bool = False  # it has been in the queue
+    preempted: bool = False  # its server gave up its devices for another request
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -142,10 +145,13 @@ CLAIM = "claim"
 FAIL = "fail"
 RELEASE = "release"
 HALT = "halt"
+WAIT = "wait"
 DELETE_EVENT = "compute_terminate_instance"
+WAIT_EVENT = "conductor_wait_for_devices"
 
 _BUILD = {
     SELECT_HOST: _step(_C, "bind-arqs", on_error=FAIL, if_down=END, always=True),
+    WAIT: _step(Site.QUEUE, SELECT_HOST, on_error=FAIL),
     FOLLOW: _step(Site.LEADER, "bind-arqs", if_down=END, always=True),
     "bind-arqs": _step(_C, CLAIM, on_error=FAIL, when=lambda server, details: details.binds_arqs),
     # The claim and the end of its step are one transaction, so a host that goes down in this step holds nothing.
@@ -180,6 +186,7 @@ CLEANUP = {
 """Every long workflow ends with these."""
 
 _SCHEDULE = {"schedule": _step(_C, "reserve", on_error=RELEASE)}
+_WAIT = {WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE)}
 _RESTORE = {"restore": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
 _HALT = {HALT: _step(_T, "switch-back", if_down="switch-back", fenced=True)}
 _START_ON_TARGET = {
@@ -218,6 +225,7 @@ _EVACUATE = {
 }
 _UNSHELVE = {
     **_SCHEDULE,
+    **_WAIT,
     "reserve": _step(_T, "download", on_error="schedule", if_down="schedule"),
     "download": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,

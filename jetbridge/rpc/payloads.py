@@ -118,6 +118,8 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
         "count_capacity": Method(RequestSpecs, replies.Capacity),
         "check_image": Method(CheckImage, replies.ImageRefusals),
+        "serve_queue": Method(Empty),
+        "forecast_queue": Method(Empty, replies.QueueForecast),
         "describe_filters": Method(Empty, replies.Filters),
     },
     "compute": {

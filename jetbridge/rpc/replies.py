@@ -54,6 +54,16 @@ class Capacity(TypedDict):
     capacity: list[FlavorCapacity]
 
 
+class QueuePlace(TypedDict):
+    server: str
+    reason: str
+    expected_start: str | None  # ISO 8601, UTC
+
+
+class QueueForecast(TypedDict):
+    waiting: list[QueuePlace]  # in the order of the queue
+
+
 class ImageRefusals(TypedDict):
     refusals: list[str]
 

@@ -112,14 +112,15 @@ class Job:
         self.database.write(write)
         self.details = replace(self.details, **changes)
 
-    def complete(self, conn: Connection, *, again: bool = False, **changes: Any) -> None:
+    def complete(self, conn: Connection, *, again: bool = False, following: str | None = None, **changes: Any) -> None:
         """Like ``save``, and record the step's success in this transaction, which must be the step's last change.
 
         With ``again``, the step is queued once more. A child operation or the periodic pass wakes it.
+        ``following`` replaces the step that the workflow has next.
         """
         server, stored = self.check(conn)
         stored = replace(stored, details={**stored.details, **changes})
-        following = stored.step if again else workflows.step_of(stored).then
+        following = stored.step if again else following or workflows.step_of(stored).then
         self.completed = self.runner.advance(conn, self, server, stored, following)
 
     def owns(self, stored: Operation) -> bool:

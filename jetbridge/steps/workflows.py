@@ -40,6 +40,10 @@ from jetbridge.rpc.bus import Bus, Payload
 logger = logging.getLogger(__name__)
 
 DELETED = "The server was deleted."
+_WHILE_WAITING = {
+    Site.USER: "Confirm or revert it",
+    Site.QUEUE: "It waits for devices: see `jetbridge queue`, which can cancel it",
+}
 _ON_A_HOST = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
 
 
@@ -78,11 +82,16 @@ def begin(
 
 
 def begin_builds(
-    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, binds_arqs: bool
+    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, binds_arqs: bool, may_wait: bool = False
 ) -> list[Operation]:
-    """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does."""
+    """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does.
+
+    Servers that ``may_wait`` take their turns one by one instead.
+    """
     for server in created:
         consumers.note(conn, server.uuid)
+    if may_wait:
+        return [begin(conn, context, each, "build", binds_arqs=binds_arqs) for each in created]
     followers = [begin(conn, context, each, "build", step=FOLLOW, binds_arqs=binds_arqs) for each in created[1:]]
     ids = [each.id for each in followers]
     return [begin(conn, context, created[0], "build", followers=ids, binds_arqs=binds_arqs), *followers]
@@ -112,11 +121,7 @@ def require_idle(conn: Connection, server: Server, kind: str) -> None:
             details = replace(Details(**operation.details), error=f"A later {kind} replaced this operation.")
             go_to(conn, server, operation, details, END)
         elif operation.kind not in NIC_CHANGES or kind not in (*NIC_CHANGES, *POWER):  # these queue on the host
-            fix = (
-                "Confirm or revert it"
-                if operation.state == "waiting"
-                else "Wait for it. If its host is dead, force that host down"
-            )
+            fix = _WHILE_WAITING.get(step_of(operation).site, "Wait for it. If its host is dead, force that host down")
             raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
 
 
@@ -187,7 +192,8 @@ def moved_to(
         return moved_to(conn, server, operation, details, step.then, result)
     if step.site is Site.USER:
         end_action(conn, server, operation, states.to_state(VmState.RESIZED))
-    return replace(operation, step=name, host=host, state="waiting" if step.site is Site.USER else "queued")
+    waits = step.site in (Site.USER, Site.QUEUE)
+    return replace(operation, step=name, host=host, state="waiting" if waits else "queued")
 
 
 def end_action(conn: Connection, server: Server | None, operation: Operation, result: Transition | None) -> None:

@@ -43,7 +43,9 @@ def path(case):
 def test_every_step_is_killed_at_every_site():
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in path(case)}
     long = [each for each in WORKFLOWS.values() if each.long]
-    assert killed == {(name, step.site) for each in long for name, step in each.steps.items() if name != "verify"}
+    assert killed == {
+        (name, step.site) for each in long for name, step in each.steps.items() if name not in ("verify", "wait")
+    }
 
 
 @pytest.fixture

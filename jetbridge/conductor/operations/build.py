@@ -11,14 +11,14 @@ from jetbridge.conductor.orphans import SOURCE, delete_allocation
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions, compute_nodes, operations, request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, MaxRetriesExceeded, NoValidHost, PlacementUnavailable
+from jetbridge.errors import JetbridgeError, MaxRetriesExceeded, NoValidHost, PlacementUnavailable, WaitsForDevices
 from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import FAIL, FOLLOW, Details, is_deleting
 from jetbridge.placement.client import PlacementClient
-from jetbridge.steps import workflows
+from jetbridge.steps import waiting, workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -38,13 +38,19 @@ class BuildSteps:
     def select_host(self, job: Job) -> None:
         """Select a host for this build and its followers, or another host after a failure."""
         failure, job.notes["error"] = job.details.error, None  # any error below includes it
-        excluded = self._after_failure(job, str(failure)) if job.details.target_host else []
+        excluded = self._after_failure(job, str(failure)) if job.details.target_host else job.details.failed_hosts
         group = [job.server]
         if job.details.followers:
             with job.database.read() as conn:
                 group += [server for server, _ in _followers(conn, job)]
         uuids = [server.uuid for server in group if _needs_host(server)]
-        selections = self._select(job, uuids, excluded, failure) if uuids else {}
+        try:
+            selections = self._select(job, uuids, excluded, failure) if uuids else {}
+        except WaitsForDevices:
+            if job.details.target_host:  # the failed attempt's allocation would block the queue
+                self.placement.by(SOURCE, job.context, job.server.uuid).delete_allocations(job.server.uuid)
+            waiting.park(job, failure=None)
+            return
 
         def write(conn: Connection) -> list[Operation]:
             followers = [self._release_follower(conn, job, *each, selections) for each in _followers(conn, job)]
@@ -94,6 +100,8 @@ class BuildSteps:
             reply = job.runner.bus.call(job.context, "scheduler", "select_destinations", request, source=SOURCE)
         except JetbridgeError as error:
             job.notes["error_code"] = None
+            if isinstance(error, WaitsForDevices):
+                raise
             if failure is None or (job.details.failure == "claim_lost" and not excluded):
                 raise
             raise _with_failure(failure, error) from error

@@ -11,12 +11,13 @@ from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, WaitsForDevices
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
 from jetbridge.model.workflow import Allocation, is_deleting, surplus
 from jetbridge.placement.client import PlacementClient
+from jetbridge.steps import waiting
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -56,12 +57,16 @@ class MoveSteps:
         }
         try:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
+        except WaitsForDevices:
+            waiting.park(job, attempts=details.attempts)
+            return
         except NoValidHost as error:
             if job.operation.kind != "resize" or not details.spec["force_hosts"]:
                 raise
             cause = "The quota does not cover devices on two hosts at once, so only the server's own host was tried."
             raise NoValidHost(f"{cause} {error.message}") from error
         job.commit(
+            lambda conn: waiting.scheduled(conn, job),
             selection=chosen["selection"],
             target_host=chosen["selection"]["host"],
             spec=chosen["spec"],

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.model.workflow import DECISIONS, END, FOLLOW, WORKFLOWS, Site, Workflow
+from jetbridge.model.workflow import DECISIONS, END, FOLLOW, WAIT, WORKFLOWS, Site, Workflow
 from tests.unit.conductor.harness import Harness
 
+PAUSES = Site.USER, Site.LEADER, Site.QUEUE
 KINDS = pytest.mark.parametrize("workflow", WORKFLOWS.values(), ids=WORKFLOWS)
 
 
@@ -35,15 +36,13 @@ def test_every_successor_is_a_step_or_the_end(workflow: Workflow) -> None:
 @KINDS
 def test_every_step_can_be_reached_and_can_reach_the_end(workflow: Workflow) -> None:
     first = next(iter(workflow.steps))
-    assert workflow.steps.keys() - {FOLLOW} - reachable(workflow, first, workflow.on_delete) == set()
+    assert workflow.steps.keys() - {FOLLOW, WAIT} - reachable(workflow, first, workflow.on_delete) == set()
     assert [name for name in workflow.steps if END not in reachable(workflow, name)] == []
 
 
 @KINDS
 def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow) -> None:
-    on_hosts = {
-        name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, Site.USER, Site.LEADER)
-    }
+    on_hosts = {name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, *PAUSES)}
     # The server is in ERROR by then, and deleting it ends that wait.
     assert {name for name, step in on_hosts.items() if step.if_down is None} <= {"roll-back-later"}
 
@@ -56,6 +55,6 @@ def test_the_steps_after_a_delete_run_despite_it(workflow: Workflow) -> None:
 
 def test_every_step_has_one_function_at_its_site_and_every_function_has_a_step(harness: Harness) -> None:
     steps = [(name, step.site) for workflow in WORKFLOWS.values() for name, step in workflow.steps.items()]
-    run = [(name, site) for name, site in steps if site not in (Site.USER, Site.LEADER)]
+    run = [(name, site) for name, site in steps if site not in PAUSES]
     assert harness.conductor._runner.steps.keys() == {name for name, site in run if site is Site.CONDUCTOR}
     assert harness.agents["a"]._runner.steps.keys() == {name for name, site in run if site is not Site.CONDUCTOR}

@@ -1,0 +1,127 @@
+"""Stores the queue, and the hosts that are promised to requests that have not claimed them yet.
+
+An entry counts only while its operation is unfinished, so no crash or delete can leave one in force.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db import locks, request_specs
+from jetbridge.db.batches import one_of
+from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.tables import builds, claims, instances, queue_entries
+from jetbridge.model.claim import LIVE_ROLES
+from jetbridge.model.operation import UNFINISHED
+from jetbridge.model.request_spec import RequestSpec
+
+
+class Entry(NamedTuple):
+    """A row of ``queue_entries``. ``parked`` says that its operation is in the step ``wait``."""
+
+    instance_uuid: str
+    operation_id: int
+    project_id: str
+    shape: str
+    since: datetime | None = None
+    expires_at: datetime | None = None
+    compute_node_id: int | None = None
+    granted_at: datetime | None = None
+    claim_uuid: str | None = None
+    protected_at: datetime | None = None
+    parked: bool = False
+
+
+_t, _b, _c = queue_entries.c, builds.c, claims.c
+_STORED = [name for name in Entry._fields if name != "parked"]
+_CLAIMED = sa.exists().where(
+    _c.instance_uuid == _t.instance_uuid,
+    one_of(_c.role, LIVE_ROLES),
+    _t.claim_uuid.is_(None) | (_c.uuid == _t.claim_uuid),
+)
+_IN_FORCE = sa.and_(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED), _t.compute_node_id.is_(None) | ~_CLAIMED)
+_ALL = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(_IN_FORCE)
+_ONE = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(
+    _b.id == _t.operation_id, one_of(_b.state, UNFINISHED), _t.instance_uuid == sa.bindparam("server")
+)
+_ANY = sa.select(_t.operation_id).where(_IN_FORCE, _t.since.is_not(None)).limit(1)
+_CHECKSUM = sa.select(
+    sa.func.count(),
+    sa.func.sum(_t.operation_id),
+    sa.func.max(_t.granted_at),
+    sa.func.count(_t.compute_node_id),
+    sa.func.sum(sa.case((_b.state == "waiting", 1), else_=0)),
+).where(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED))
+_REQUEST = sa.select(_t.request).where(_t.instance_uuid == sa.bindparam("server"))
+_DELETE = queue_entries.delete().where(_t.instance_uuid == sa.bindparam("server"))
+_CHANGE = queue_entries.update().where(_t.instance_uuid == sa.bindparam("server"))
+
+
+def lock(conn: Connection) -> None:
+    """Serialise promises across processes: the queue's grants, admissions and reservations. Take it before row locks."""
+    locks.acquire(conn, "promises")
+
+
+def is_in_use(conn: Connection) -> bool:
+    """Return whether a request waits, or has waited and has yet to claim."""
+    return conn.execute(_ANY).first() is not None
+
+
+def checksum(conn: Connection) -> tuple[Any, ...]:
+    """Return a value that changes when a request joins, leaves, is granted or is parked."""
+    return tuple(conn.execute(_CHECKSUM).one())
+
+
+def entries(conn: Connection) -> list[Entry]:
+    """Return the entries that wait, and those that have a host and no claim on it yet."""
+    return list(map(Entry._make, conn.execute(_ALL).all()))
+
+
+def of_server(conn: Connection, server_uuid: str) -> Entry | None:
+    """Return the entry of the server's unfinished operation, even if it has claimed."""
+    row = conn.execute(_ONE, {"server": server_uuid}).first()
+    return None if row is None else Entry._make(row)
+
+
+def request(conn: Connection, server_uuid: str) -> tuple[RequestSpec, list[str]]:
+    """Return an entry's request spec, and the hosts that it must avoid."""
+    stored = decoded(conn.execute(_REQUEST, {"server": server_uuid}).scalar_one())
+    return request_specs.from_json(stored["spec"]), stored["excluded"]
+
+
+def save(conn: Connection, entry: Entry, spec: RequestSpec, excluded: Collection[str]) -> None:
+    """Store the entry in place of the server's earlier one."""
+    stored = canonical({"spec": request_specs.to_json(spec), "excluded": sorted(excluded)})
+    conn.execute(_DELETE, {"server": entry.instance_uuid})
+    conn.execute(queue_entries.insert(), {**{name: getattr(entry, name) for name in _STORED}, "request": stored})
+
+
+def grant(conn: Connection, server_uuid: str, compute_node_id: int | None, now: datetime | None) -> None:
+    """Promise a host to a waiting request, or with None withdraw the promise."""
+    conn.execute(_CHANGE, {"server": server_uuid, "compute_node_id": compute_node_id, "granted_at": now})
+
+
+def protect(conn: Connection, server_uuid: str, now: datetime) -> None:
+    conn.execute(_CHANGE, {"server": server_uuid, "protected_at": now})
+
+
+def purge(conn: Connection) -> None:
+    """Delete the entries whose operation has ended."""
+    unfinished = sa.exists().where(_b.id == _t.operation_id, _b.state.in_(UNFINISHED))
+    conn.execute(queue_entries.delete().where(~unfinished))
+
+
+def listing(conn: Connection, project_id: str | None = None) -> Sequence[Any]:
+    """Return the requests in the queue with their servers' names and their operations, oldest first."""
+    _i = instances.c
+    query = (
+        sa.select(queue_entries, _i.display_name, _i.user_id, _b.details)
+        .where(_IN_FORCE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
+        .order_by(_t.since, _t.operation_id)
+    )
+    return conn.execute(query if project_id is None else query.where(_t.project_id == project_id)).all()

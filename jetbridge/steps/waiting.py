@@ -1,0 +1,66 @@
+"""Moves operations into and out of the step ``wait``. The scheduler decides when; see ``scheduler/queue/``."""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+from typing import Any
+
+from jetbridge.db import actions
+from jetbridge.db.connection import Connection
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.operation import Operation
+from jetbridge.model.workflow import WAIT, WAIT_EVENT, Details
+from jetbridge.steps import workflows
+from jetbridge.steps.runner import Job
+
+logger = logging.getLogger(__name__)
+
+
+def park(job: Job, **changes: Any) -> None:
+    """End a scheduling step whose request the scheduler has put into the queue."""
+    uuid, request_id = job.server.uuid, job.context.request_id
+
+    def write(conn: Connection) -> None:
+        if not job.details.waited:
+            actions.start_event(conn, uuid, request_id, WAIT_EVENT)
+        # The user's token would not outlive the wait, so the later steps run as the service user.
+        cleared = {"target_host": None, "error": None, "error_code": None, "has_token": False}
+        job.complete(conn, following=WAIT, waited=True, **cleared, **changes)
+
+    job.database.write(write)
+    if not job.details.waited:
+        logger.info("The %s waits for devices", job, extra={"request_id": request_id, "server": uuid})
+        try:
+            job.runner.bus.cast(job.context, "scheduler", "serve_queue", {}, source="conductor")
+        except JetbridgeError as error:
+            logger.warning("Could not wake the scheduler; its periodic pass will serve the queue: %s", error)
+
+
+def scheduled(conn: Connection, job: Job) -> None:
+    """Record the end of the wait, if there was one."""
+    if job.details.waited:
+        actions.finish_events(conn, job.server.uuid, job.context.request_id, only=WAIT_EVENT)
+
+
+def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation | None:
+    """Queue the scheduling step of an operation that waits. Announce it after the commit. None: it does not wait."""
+    server, operation = workflows.lock(conn, server_uuid, operation_id)
+    if not is_parked(operation):
+        return None
+    return workflows.go_to(conn, server, operation, Details(**operation.details), workflows.step_of(operation).then)
+
+
+def give_up(conn: Connection, server_uuid: str, operation_id: int, error: JetbridgeError) -> Operation | None:
+    """Like ``resume``, but fail the operation."""
+    server, operation = workflows.lock(conn, server_uuid, operation_id)
+    if not is_parked(operation):
+        return None
+    details = replace(
+        Details(**operation.details), error=error.message, error_code=error.code, fault_code=error.http_status
+    )
+    return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).on_error)
+
+
+def is_parked(operation: Operation) -> bool:
+    return (operation.state, operation.step) == ("waiting", WAIT)
