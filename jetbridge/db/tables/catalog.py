@@ -3,7 +3,7 @@
 from sqlalchemy import BigInteger, Boolean, Column, Float, Integer, Table, UniqueConstraint
 
 from jetbridge.db.tables.base import metadata, timestamps
-from jetbridge.db.types import long_text, short_text
+from jetbridge.db.types import long_text, moment, short_text
 
 flavors = Table(
     "flavors",
@@ -66,3 +66,12 @@ images = Table(
 )
 
 deleted_images = Table("deleted_images", metadata, Column("id", short_text(36), primary_key=True))
+
+imported_images = Table(
+    "imported_images",
+    metadata,
+    Column("image_id", short_text(36), primary_key=True),
+    Column("instance_uuid", short_text(36)),  # NULL until the whole file has been received
+    Column("heartbeat", moment(), nullable=False),
+)
+"""The images that hold the disks of an import. The conductor deletes them when their server no longer needs them."""

@@ -1,0 +1,250 @@
+"""The file that ``jetbridge export`` writes: a tar archive with a manifest, the files that it lists, and their checksums.
+
+Both directions stream. The reader trusts nothing, and accepts only the layout that the writer produces.
+"""
+
+from __future__ import annotations
+
+import struct
+import tarfile
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
+from typing import Annotated, BinaryIO, Literal
+
+import xxhash
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
+
+from jetbridge import limits
+from jetbridge.errors import Invalid
+
+FORMAT = 1
+MANIFEST, CHECKSUMS = "manifest.json", "XXH128SUMS"
+CHUNK = 1 << 20
+FIRMWARE_BYTES = 64 << 20
+
+Role = Literal["base", "root", "ephemeral", "volume", "nvram", "tpm"]
+"""``base`` is the image under ``root``, which then holds only the guest's changes."""
+FIRMWARE_ROLES = ("nvram", "tpm")
+
+_BLOCK = tarfile.BLOCKSIZE
+_END = bytes(2 * _BLOCK)
+_BACKING = struct.Struct(">8xQI")  # in a qcow2 header: the offset and length of the backing file's name
+_Count = Annotated[int, Field(ge=0, lt=1 << 62)]
+
+
+class _Part(BaseModel):
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+
+class ExportedVolume(_Part):
+    name: str | None
+    size_gb: _Count
+    boot: bool = False
+    delete_on_termination: bool = False
+
+
+class Member(_Part):
+    """One file of the archive. ``size`` is the file's, and ``virtual_size`` that of the disk in it."""
+
+    name: Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9.-]{0,63}$")]
+    role: Role
+    disk_format: Literal["raw", "qcow2"] = "raw"
+    size: _Count = 0
+    virtual_size: _Count = 0
+    volume: ExportedVolume | None = None
+
+
+class ExportedFlavor(_Part):
+    name: str
+    vcpus: _Count
+    memory_mb: _Count
+    root_gb: _Count
+    ephemeral_gb: _Count = 0
+    extra_specs: dict[str, str] = {}
+
+
+class Manifest(_Part):
+    """``properties`` are the image properties that the guest needs. ``left_out`` names what the archive lacks."""
+
+    format: int = FORMAT
+    created_at: str
+    name: str
+    description: str | None = None
+    hostname: str | None = None
+    metadata: dict[str, str] = {}
+    tags: tuple[str, ...] = ()
+    networks: tuple[str, ...] = ()
+    flavor: ExportedFlavor
+    properties: dict[str, str] = {}
+    left_out: tuple[str, ...] = ()
+    files: Annotated[tuple[Member, ...], Field(max_length=limits.EXPORT_FILES.maximum)] = ()
+
+    def file(self, role: Role) -> Member | None:
+        return next((each for each in self.files if each.role == role), None)
+
+    @property
+    def boot_volume(self) -> Member | None:
+        return next((each for each in self.files if each.volume and each.volume.boot), None)
+
+
+class _Versioned(BaseModel):
+    format: int
+
+
+def size_of(manifest: Manifest) -> int:
+    """Return the archive's length in bytes."""
+    sums = _checksums((name, xxhash.xxh3_128()) for name in (MANIFEST, *(each.name for each in manifest.files)))
+    sizes = (len(_encoded(manifest)), *(each.size for each in manifest.files), len(sums))
+    return sum(_BLOCK + size + -size % _BLOCK for size in sizes) + len(_END)
+
+
+def write(manifest: Manifest, files: Mapping[str, BinaryIO]) -> Iterator[bytes]:
+    """Yield the archive. ``files`` has an open file for each member, by name. Raises ``OSError`` if one changes size."""
+    digests: list[tuple[str, xxhash.xxh3_128]] = []
+
+    def member(name: str, size: int, data: Iterable[bytes]) -> Iterator[bytes]:
+        header, digest, written = tarfile.TarInfo(name), xxhash.xxh3_128(), 0
+        header.size, header.mode = size, 0o600
+        yield header.tobuf(tarfile.GNU_FORMAT)
+        for chunk in data:
+            digest.update(chunk)
+            written += len(chunk)
+            yield chunk
+        if written != size:
+            raise OSError(f"{name} changed during the export")
+        digests.append((name, digest))
+        yield bytes(-size % _BLOCK)
+
+    text, base = _encoded(manifest), manifest.file("base")
+    yield from member(MANIFEST, len(text), [text])
+    for each in manifest.files:
+        data = chunks_of(files[each.name])
+        yield from member(each.name, each.size, with_backing(data, base.name) if base and each.role == "root" else data)
+    sums = _checksums(digests)
+    yield from member(CHECKSUMS, len(sums), [sums])
+    yield _END
+
+
+def chunks_of(file: BinaryIO) -> Iterator[bytes]:
+    while chunk := file.read(CHUNK):
+        yield chunk
+
+
+def with_backing(qcow2: Iterable[bytes], name: str) -> Iterator[bytes]:
+    """Rename a qcow2 overlay's backing file, or with an empty name remove it.
+
+    An export names the base beside it, so that QEMU can open the unpacked disk. An import must follow no name at all.
+    """
+    chunks, head = iter(qcow2), bytearray()
+    while len(head) < CHUNK and (chunk := next(chunks, None)) is not None:
+        head += chunk
+    if len(head) >= _BACKING.size:
+        offset, length = _BACKING.unpack_from(head)
+        if offset + length <= len(head) and len(name) <= length:
+            head[offset : offset + length] = name.encode().ljust(length, b"\0")
+            head[8 : _BACKING.size] = _BACKING.pack(offset if name else 0, len(name))[8:]
+    yield bytes(head)
+    yield from chunks
+
+
+class Reader:
+    """Reads the manifest at once. Everything raises ``Invalid`` for a file that is damaged, truncated or not an export."""
+
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self._chunks, self._rest = iter(chunks), b""
+        self._digests: list[tuple[str, xxhash.xxh3_128]] = []
+        try:
+            size = self._header(MANIFEST)
+        except Invalid:
+            raise Invalid("The file is not a server export. Give a file that `jetbridge export` wrote.") from None
+        if size > limits.EXPORT_MANIFEST.maximum:
+            raise _damaged(f"its manifest is larger than {limits.EXPORT_MANIFEST.maximum} bytes")
+        self.manifest = _parsed(b"".join(self._data(MANIFEST, size)))
+
+    def members(self) -> Iterator[tuple[Member, Iterator[bytes]]]:
+        """Yield each file with its data. The data is verified only when the iteration ends."""
+        for member in self.manifest.files:
+            if self._header(member.name) != member.size:
+                raise _damaged(f"the size of {member.name} differs from the manifest")
+            data = self._data(member.name, member.size)
+            yield member, data
+            for _ in data:
+                pass
+        expected = _checksums(self._digests)
+        if self._header(CHECKSUMS) != len(expected):
+            raise _damaged("its checksums are incomplete")
+        stored = b"".join(self._data(CHECKSUMS, len(expected))).split(b"\n")
+        for line, (name, _) in zip(expected.split(b"\n"), self._digests, strict=False):
+            if line not in stored:
+                raise _damaged(f"the checksum of {name} does not match")
+        if b"".join(self._take(len(_END), "its end")) != _END or any(chain([self._rest], self._chunks)):
+            raise _damaged("it has other data at its end")
+
+    def verify(self) -> None:
+        for _ in self.members():
+            pass
+
+    def _header(self, name: str) -> int:
+        try:
+            header = tarfile.TarInfo.frombuf(b"".join(self._take(_BLOCK, name)), "ascii", "replace")
+        except tarfile.HeaderError:
+            raise _damaged(f"the header of {name} is unreadable") from None
+        if header.name != name or header.type != tarfile.REGTYPE or header.size < 0:
+            raise _damaged(f"{name} is not at its place")
+        return header.size
+
+    def _data(self, name: str, size: int) -> Iterator[bytes]:
+        digest = xxhash.xxh3_128()
+        self._digests.append((name, digest))
+        for chunk in self._take(size, name):
+            digest.update(chunk)
+            yield chunk
+        if any(b"".join(self._take(-size % _BLOCK, name))):
+            raise _damaged(f"{name} is followed by other data")
+
+    def _take(self, size: int, part: str) -> Iterator[bytes]:
+        while size:
+            chunk = self._rest or next(self._chunks, None)
+            if chunk is None:
+                raise Invalid(f"The export is truncated: it ends in {part}. Copy the file again, or export again.")
+            chunk, self._rest = chunk[:size], chunk[size:]
+            size -= len(chunk)
+            yield chunk
+
+
+def _parsed(text: bytes) -> Manifest:
+    try:
+        if (version := _Versioned.model_validate_json(text).format) != FORMAT:
+            raise Invalid(f"The export has format {version}, and this release reads {FORMAT}. Upgrade Jetbridge.")
+        manifest = Manifest.model_validate_json(text)
+    except ValidationError as error:
+        first = error.errors()[0]
+        raise _damaged(f"its manifest is invalid at {'.'.join(map(str, first['loc']))!a}: {first['msg']}") from None
+    files, root = manifest.files, manifest.file("root")
+    roles = Counter(each.role for each in files if each.role != "volume")
+    rules = {
+        "each name once": len({each.name for each in files}) == len(files),
+        "one file of each role": all(count == 1 for count in roles.values()),
+        "one boot disk": roles["root"] + sum(bool(each.volume and each.volume.boot) for each in files) == 1,
+        "a qcow2 root disk over its base": not roles["base"] or (root is not None and root.disk_format == "qcow2"),
+        "the size of each volume": all((each.role == "volume") == (each.volume is not None) for each in files),
+        "firmware of at most 64 MiB": all(each.size <= FIRMWARE_BYTES for each in files if each.role in FIRMWARE_ROLES),
+    }
+    for rule, holds in rules.items():
+        if not holds:
+            raise _damaged(f"its manifest must list {rule}")
+    return manifest
+
+
+def _encoded(manifest: Manifest) -> bytes:
+    return manifest.model_dump_json(indent=1).encode() + b"\n"
+
+
+def _checksums(digests: Iterable[tuple[str, xxhash.xxh3_128]]) -> bytes:
+    """Return the text that ``xxhsum --check`` reads."""
+    return "".join(f"{digest.hexdigest()}  {name}\n" for name, digest in digests).encode()
+
+
+def _damaged(reason: str) -> Invalid:
+    return Invalid(f"The export is damaged: {reason}. Use another copy, or export the server again.")
