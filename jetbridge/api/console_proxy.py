@@ -118,7 +118,7 @@ class ConsoleProxy:
                 await anyio.to_thread.run_sync(check)
                 stack.enter_context(self._sessions.counted(ticket))
                 relay = await anyio.to_thread.run_sync(self._open, ticket, server)
-                guest = await stack.enter_async_context(await _connect(relay))
+                guest = await stack.enter_async_context(await connect_relay(relay))
             except JetbridgeError as error:
                 logger.warning("Refused a console session: %s", error)
                 raise HTTPException(error.http_status, error.message) from None
@@ -144,7 +144,7 @@ class ConsoleProxy:
             )
 
 
-async def _connect(relay: Payload) -> SocketStream:
+async def connect_relay(relay: Payload) -> SocketStream:
     try:
         with anyio.fail_after(CONNECT_SECONDS):
             guest = await anyio.connect_tcp(relay["address"], relay["port"])
