@@ -50,6 +50,8 @@ def flavor_to_json(flavor: Flavor) -> dict[str, Any]:
     stored = {**vars(flavor), "extra_specs": dict(flavor.extra_specs)}
     if not flavor.image_gb:
         del stored["image_gb"]
+    if not flavor.volume_backed:
+        del stored["volume_backed"]
     return stored
 
 

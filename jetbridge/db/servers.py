@@ -13,7 +13,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import Select
 
-from jetbridge.db import actions, interfaces, server_labels
+from jetbridge.db import actions, block_devices, interfaces, server_labels
 from jetbridge.db.batches import Rows, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import (
@@ -34,6 +34,7 @@ from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
 from jetbridge.db.server_filter import ServerFilter as ServerFilter
 from jetbridge.db.tables import LIVING, claims, instance_extra, instances
 from jetbridge.errors import ServerNotFound
+from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
@@ -130,6 +131,7 @@ def create(
     result = conn.execute(_INSERT, row)
     conn.execute(_INSERT_EXTRA, extra)
     interfaces.add(conn, server.uuid, server.networks, now=server.created_at)
+    block_devices.add(conn, server.uuid, server.volumes)
     if server.metadata:
         server_labels.set_metadata(conn, server.uuid, server.metadata)
     if server.tags:
@@ -347,13 +349,14 @@ def _extra(conn: Connection, uuid: str) -> Row[Any]:
 
 
 def _select(*, for_update: bool = False) -> Select[Any]:
-    """Select servers with flags for having metadata, tags and NICs. Most have none, which saves those queries."""
+    """Select servers with flags for having metadata, tags, NICs and volumes. Most have none, which saves those queries."""
     query = sa.select(
         instances,
         _x.flavor.label("flavor_json"),
         server_labels.has_metadata(_t.uuid).label("has_metadata"),
         server_labels.has_tags(_t.uuid).label("has_tags"),
         interfaces.has_any(_t.uuid).label("has_nics"),
+        block_devices.has_any(_t.uuid).label("has_volumes"),
     ).join(instance_extra, _x.instance_uuid == _t.uuid)
     # PostgreSQL and MariaDB run writers concurrently. The row lock makes a second writer see the state that the first
     # one left.
@@ -413,13 +416,21 @@ def _load(conn: Connection, query: Select[Any], values: Mapping[str, object] | N
     metadata = server_labels.metadata_of(conn, [row.uuid for row in rows if row.has_metadata])
     tags = server_labels.tags_of(conn, [row.uuid for row in rows if row.has_tags])
     nics = interfaces.of_servers(conn, [row.uuid for row in rows if row.has_nics])
+    volumes = block_devices.of_servers(conn, [row.uuid for row in rows if row.has_volumes])
     return tuple(
-        _server(row, metadata.get(row.uuid, {}), tags.get(row.uuid, ()), nics.get(row.uuid, ())) for row in rows
+        _server(
+            row, metadata.get(row.uuid, {}), tags.get(row.uuid, ()), nics.get(row.uuid, ()), volumes.get(row.uuid, ())
+        )
+        for row in rows
     )
 
 
 def _server(
-    row: Row[Any], metadata: Mapping[str, str], tags: tuple[str, ...], nics: tuple[NetworkRequest, ...]
+    row: Row[Any],
+    metadata: Mapping[str, str],
+    tags: tuple[str, ...],
+    nics: tuple[NetworkRequest, ...],
+    volumes: tuple[BlockDevice, ...],
 ) -> Server:
     return from_row(
         Server,
@@ -432,6 +443,7 @@ def _server(
         metadata=metadata,
         tags=tags,
         networks=nics,
+        volumes=volumes,
         folder_name=row.folder,
         stale_definition=bool(row.stale_definition),
         # Workflows change the power state without this column.

@@ -25,8 +25,10 @@ class Flavor:
     extra_specs: Mapping[str, str] = field(default_factory=dict)
     image_gb: int = 0
     """Set in a server's copy of a flavor with ``root_gb`` 0, whose root disk is as large as the image."""
+    volume_backed: bool = False
+    """Set in the copy of a server that boots from a volume, and so has no root disk on its host."""
 
     @property
     def root_disk_gb(self) -> int:
         """The capacity that the root disk takes on its host."""
-        return self.root_gb or self.image_gb
+        return 0 if self.volume_backed else self.root_gb or self.image_gb

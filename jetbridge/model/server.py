@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
+from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.network import Plug
 from jetbridge.pci.port import VnicType
@@ -132,6 +133,12 @@ class Server:
     shelved_image: str | None = None  # holds the disk while the server is shelved
     stale_definition: bool = False  # after an unfinished move, its domain may name devices that it no longer has
     paused_on_full_disk: bool = False
+    volumes: tuple[BlockDevice, ...] = ()
+
+    @property
+    def attached_volumes(self) -> tuple[BlockDevice, ...]:
+        """The volumes that belong in the guest."""
+        return tuple(each for each in self.volumes if each.state is BlockDeviceState.ATTACHED)
 
     @property
     def folder(self) -> str:

@@ -145,6 +145,9 @@ class HypervisorConnection(Protocol):
         With ``defined``, or if the domain is stopped, remove the device from the persistent definition instead.
         """
 
+    def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
+        """Give a running guest's volume a new size. QEMU enlarges the volume if it is still smaller."""
+
     # --- mediated devices ---
     def create_mdev(self, xml: str) -> str:
         """Define and start an mdev, enable its autostart, and return its node device name."""

@@ -8,6 +8,7 @@ that are not deleted. JSON columns hold canonical JSON (sorted keys, no spaces).
 
 from jetbridge.db.tables.access import *
 from jetbridge.db.tables.base import metadata as metadata
+from jetbridge.db.tables.block_devices import *
 from jetbridge.db.tables.catalog import *
 from jetbridge.db.tables.devices import *
 from jetbridge.db.tables.hosts import *

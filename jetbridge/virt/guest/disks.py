@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from string import ascii_lowercase
 
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.extra_specs.table import DISK_LIMITS
 from jetbridge.virt.guest.spec import Controller, Disk, DiskLimits
+from jetbridge.virt.guest.volumes import VIRTIO_SCSI, GuestVolume, scsi_disk, volume_disk
 from jetbridge.virt.storage import GuestFiles as GuestFiles
 
 _PREFIXES = {"virtio": "vd", "ide": "hd"}
 _IDE_DRIVES = 4
 
 
-def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, ...]:
-    """Return the drives in Nova's order: root, ephemeral, swap, then CD-ROMs."""
+def disks(
+    files: GuestFiles, settings: GuestSettings, arch: str, volumes: Sequence[GuestVolume] = ()
+) -> tuple[Disk, ...]:
+    """Return the drives in Nova's order: root, ephemeral, swap, then CD-ROMs. Volumes that do not boot come last."""
     drives: list[Disk] = []
 
     def next_target(bus: str) -> str:
@@ -28,6 +32,7 @@ def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, 
     bus = settings.text("hw_disk_bus", "virtio")
     numbers = {name: settings.number(f"quota:disk_{name}") for name in DISK_LIMITS}
     limits = DiskLimits(**numbers) if any(numbers.values()) else None
+    drives += [volume_disk(each, next_target(bus), bus) for each in volumes if each.slot is None]
     for path, kind in (
         (files.root_disk, files.root_format),
         (files.ephemeral_disk, "qcow2"),
@@ -44,6 +49,7 @@ def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, 
         if path is not None:
             bus = settings.text("hw_cdrom_bus", default)
             drives.append(Disk(device="cdrom", path=str(path), target=next_target(bus), bus=bus, read_only=True))
+    drives += [scsi_disk(each, _volume_controller(settings)) for each in volumes if each.slot is not None]
     # An ISO image boots until it has installed a system on the root disk.
     order = {str(files.root_disk): 1, str(files.iso): 2} if files.iso else {}
     return tuple(replace(drive, boot_order=order.get(drive.path or "")) for drive in drives)
@@ -51,5 +57,12 @@ def disks(files: GuestFiles, settings: GuestSettings, arch: str) -> tuple[Disk, 
 
 def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple[Controller, ...]:
     if settings.text("hw_scsi_model") or any(drive.bus == "scsi" for drive in drives):
-        return (Controller("scsi", 0, settings.text("hw_scsi_model", "virtio-scsi")),)
+        first = Controller("scsi", 0, settings.text("hw_scsi_model", VIRTIO_SCSI))
+        second = any(drive.address and drive.address.controller for drive in drives)
+        return (first, Controller("scsi", 1, VIRTIO_SCSI)) if second else (first,)
     return ()
+
+
+def _volume_controller(settings: GuestSettings) -> int:
+    """The other models have too few targets."""
+    return 0 if settings.text("hw_scsi_model", VIRTIO_SCSI) == VIRTIO_SCSI else 1

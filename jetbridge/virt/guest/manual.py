@@ -11,6 +11,7 @@ from string import ascii_lowercase
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of
+from jetbridge.virt.guest.volumes import volume_of
 from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import Element
 
@@ -108,7 +109,7 @@ def _keep_prerequisites(new: Element, old: Element, added: Sequence[Element]) ->
 def _elements(root: Element) -> Iterator[Element]:
     for element in (*root.findall("*"), *root.findall("devices/*")):
         implied = element.tag in _AUTOMATIC_DEVICES or (element.tag, element.get("model")) == ("watchdog", "itco")
-        if element.tag != "devices" and not implied:
+        if element.tag != "devices" and not implied and volume_of(element) is None:
             yield element
 
 

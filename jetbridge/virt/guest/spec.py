@@ -121,6 +121,28 @@ class DiskLimits:
     total_iops_sec: int | None = value("total_iops_sec", INTEGER, default=None)
 
 
+@dataclass(frozen=True)
+class NetworkHost:
+    name: str = value("@name")
+    port: str | None = value("@port", default=None)
+
+
+@dataclass(frozen=True)
+class CephAuth:
+    """``secret`` is the UUID of the libvirt secret that holds the user's key."""
+
+    username: str = value("@username")
+    secret: str | None = value("secret[@type='ceph']/@uuid", default=None)
+
+
+@dataclass(frozen=True)
+class DriveAddress:
+    controller: int = value("@controller", INTEGER, default=0)
+    bus: int = value("@bus", INTEGER, default=0)
+    target: int = value("@target", INTEGER, default=0)
+    unit: int = value("@unit", INTEGER, default=0)
+
+
 @dataclass(frozen=True, kw_only=True)
 class Disk:
     kind: str = value("@type", default="file")
@@ -134,6 +156,13 @@ class Disk:
     read_only: bool = present("readonly")
     limits: DiskLimits | None = child("iotune", DiskLimits)
     boot_order: int | None = value("boot/@order", INTEGER, default=None)
+    protocol: str | None = value("source/@protocol", default=None)
+    name: str | None = value("source/@name", default=None)
+    hosts: tuple[NetworkHost, ...] = children("source/host", NetworkHost)
+    auth: CephAuth | None = child("source/auth", CephAuth)
+    serial: str | None = value("serial", default=None)
+    alias: str | None = value("alias/@name", default=None)
+    address: DriveAddress | None = child("address[@type='drive']", DriveAddress)
 
 
 @dataclass(frozen=True)

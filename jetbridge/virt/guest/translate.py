@@ -31,6 +31,7 @@ from jetbridge.virt.guest.spec import (
     MdevHostdev,
     PciHostdev,
 )
+from jetbridge.virt.guest.volumes import GuestVolume
 from jetbridge.virt.storage import HostPath
 
 # host-passthrough: GPU drivers check the CPU model, and guests with devices are not live-migrated.
@@ -76,6 +77,7 @@ def guest_spec(
     files: GuestFiles,
     options: GuestOptions,
     settings: GuestSettings | None = None,
+    volumes: Sequence[GuestVolume] = (),
 ) -> Translation:
     """Build the guest definition of ``server``.
 
@@ -93,7 +95,7 @@ def guest_spec(
     placed = _placement(topology, host, options)
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells)))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
-    drives = disks(files, settings, options.arch)
+    drives = disks(files, settings, options.arch, volumes)
     guest = GuestSpec(
         virt_type=options.virt_type,
         name=server.domain_name,

@@ -24,6 +24,7 @@ from jetbridge.virt.connection import (
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, closed_folder
+from jetbridge.virt.guest.volumes import target_of
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
 from jetbridge.virt.libvirt.backing import with_backing
@@ -270,6 +271,14 @@ class LibvirtConnection:
             )
 
         self._session.call("detach_device", detach, subject=domain)
+
+    def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
+        def resize(virt: Any) -> None:
+            found = virt.lookupByName(domain)
+            target = target_of(found.XMLDesc(), volume_id) or volume_id
+            found.blockResize(target, size_bytes, self._libvirt.VIR_DOMAIN_BLOCK_RESIZE_BYTES)
+
+        self._session.call("resize_volume", resize, subject=domain)
 
     # --- mediated devices ---
 

@@ -17,10 +17,12 @@ from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, 
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
+from jetbridge.virt.guest.volumes import volumes_of
 from jetbridge.virt.simulated import mdevs
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
-from jetbridge.virt.simulated.disks import SimulatedDisks
+from jetbridge.virt.simulated.disks import SimulatedDisks, set_size
+from jetbridge.virt.simulated.drives import check_drives
 from jetbridge.virt.simulated.firmware import create_state, remove_state
 from jetbridge.virt.simulated.guest import (
     POWER_DOWN,
@@ -28,6 +30,7 @@ from jetbridge.virt.simulated.guest import (
     add_device,
     as_text,
     boot_messages,
+    child_attribute,
     live_domain,
     remove_device,
 )
@@ -149,6 +152,7 @@ class SimulatedConnection:
             if document.host_cpus or document.host_nodes:
                 check_placement(document, host_resources(self._machine.capabilities(), None, None))
             check_resources(document, self._machine.spec.networks)
+            check_drives(domain.xml, name, memory.domains)
             uses = [*document.pci, *(backing_use(path, self._machine) for path in document.host_backed)]
             check_devices(uses, name, memory.domains, self._machine)
             check_mdevs(document.mdevs, name, memory.domains, mdevs.active_uuids(self._machine, memory))
@@ -254,6 +258,10 @@ class SimulatedConnection:
                 if use and text and use.address in {u.address for u in read_domain(text).pci}:
                     raise Refused(f"operation failed: target pci device {use.address} already exists")
             check_network(xml, self._machine.spec.networks)
+            if found.live_xml is not None:
+                check_drives(add_device(found.live_xml, xml), domain, memory.domains)
+            if found.xml is not None:
+                read_domain(add_device(found.xml, xml))
             if found.running:
                 if use:
                     if use.address in found.held:
@@ -283,6 +291,14 @@ class SimulatedConnection:
                 found.live_xml = without
                 if use and use.address in found.held:
                     self._release(memory, found, [use.address])
+
+    def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
+        with self._call("resize_volume", domain=domain, size=str(size_bytes)), self._machine.lock:
+            disk = volumes_of(str(self._running(self._machine.memory, domain).live_xml)).get(volume_id)
+            if disk is None:
+                raise Refused(f"invalid argument: disk '{volume_id}' was not found in the domain config")
+            if file := child_attribute(parse_xml(disk), "source", "file"):
+                set_size(Path(file), size_bytes)
 
     # --- mediated devices ---
 

@@ -26,6 +26,10 @@ def write_data(disk: Path, text: str) -> None:
     _save(disk, disk, data=text)
 
 
+def set_size(disk: Path, size_bytes: int) -> None:
+    _save(disk, disk, size_gb=size_bytes / GIB)
+
+
 def read_data(disk: Path) -> str:
     """Read the disk as its guest would. Raises ``FileNotFoundError`` if its image is gone."""
     content = _load(disk)

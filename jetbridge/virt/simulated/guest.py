@@ -43,15 +43,20 @@ def add_device(xml: str, device_xml: str) -> str:
 def remove_device(xml: str, device_xml: str) -> str | None:
     """Return the XML without the given device, or None if it has no such device.
 
-    As in libvirt, a PCI function is matched by its address, and any other interface by its MAC address.
+    As in libvirt, a PCI function is matched by its address, a disk by its target, and any other interface by its MAC.
     """
     root, wanted = parse_xml(xml), parse_xml(device_xml)
-    mac = child_attribute(wanted, "mac", "address")
-    for device in [*root.findall("devices/hostdev"), *root.findall("devices/interface")]:
+    place = ("target", "dev") if wanted.tag == "disk" else ("mac", "address")
+    key = child_attribute(wanted, *place)
+    for device in root.findall("devices/*"):
         if is_pci(wanted):
-            same = is_pci(device) and pci_use(device).address == pci_use(wanted).address
+            same = (
+                device.tag in ("hostdev", "interface")
+                and is_pci(device)
+                and pci_use(device).address == pci_use(wanted).address
+            )
         else:
-            same = device.tag == wanted.tag and mac is not None and child_attribute(device, "mac", "address") == mac
+            same = device.tag == wanted.tag and key is not None and child_attribute(device, *place) == key
         parent = device.getparent()
         if same and parent is not None:
             parent.remove(device)

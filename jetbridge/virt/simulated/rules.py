@@ -60,6 +60,7 @@ class DomainDocument:
     host_cpus: frozenset[int] = frozenset()
     host_nodes: frozenset[int] = frozenset()
     host_backed: tuple[str, ...] = ()
+    raw_disks: tuple[str, ...] = ()  # the writable ones
 
 
 @lru_cache(maxsize=1024)
@@ -98,6 +99,9 @@ def read_domain(xml: str) -> DomainDocument:
     )
     if len(set(addresses)) < len(addresses) or len(set(mdevs)) < len(mdevs):
         raise Refused("XML error: Hostdev already exists in the domain configuration")
+    targets = [target.get("dev") for target in root.findall("devices/disk/target")]
+    if repeated := [target for target in targets if targets.count(target) > 1]:
+        raise Refused(f"XML error: target '{repeated[0]}' duplicated for disk sources")
     sources = root.findall("devices/interface/source")
     files = [source.get("file") for source in root.findall("devices/disk/source")]
     boot_files = [child_text(root, "os/kernel"), child_text(root, "os/initrd")]
@@ -115,6 +119,12 @@ def read_domain(xml: str) -> DomainDocument:
         host_cpus=_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
         host_nodes=_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
         host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
+        raw_disks=tuple(
+            str(source.get("file"))
+            for disk in root.findall("devices/disk/driver[@type='raw']/..")
+            for source in disk.findall("source[@file]")
+            if disk.find("readonly") is None
+        ),
     )
 
 
