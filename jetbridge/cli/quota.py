@@ -102,8 +102,8 @@ def capacity(
     if as_json:
         print_json(flavors)
         return
-    fields = "name", "devices", "vcpus", "memory_mb", "fits", "limited_by"
-    rows = ([flavor[field] for field in fields] for flavor in flavors)
+    fields = "vcpus", "memory_mb", "fits", "limited_by"
+    rows = ([each["name"], each.get("models", each["devices"]), *(each[field] for field in fields)] for each in flavors)
     columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY"
     print_table(columns, rows, empty="no flavors: an admin creates them with `openstack flavor create`")
     for flavor in flavors:

@@ -41,6 +41,15 @@ class DeviceGroup(NamedTuple):
     address: str = ""
 
 
+class DeviceModel(NamedTuple):
+    """A model that a flavor gets by requesting ``resource_class``."""
+
+    kind: str
+    resource_class: str
+    name: str
+    traits: frozenset[str] = frozenset()
+
+
 class DeviceKind:
     """The stored side of a device kind. A kind overrides the queries that apply to it."""
 
@@ -61,6 +70,10 @@ class DeviceKind:
 
     def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterable[tuple[int, DeviceInventory]]:
         """Return the free and total devices of each card, by compute node, for the scheduler."""
+        return ()
+
+    def models(self, conn: Connection) -> Iterable[DeviceModel]:
+        """Return the fleet's models, to name the devices of a flavor that requests a resource class."""
         return ()
 
     def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
@@ -186,6 +199,12 @@ class _Vgpu(DeviceKind):
                 free = 0 if withheld else max(total - used[node, card.name, name], 0)
                 yield node, DeviceInventory(VGPU, card.name, name, free, total, self._TRAITS, card.uuid, withheld)
 
+    def models(self, conn: Connection) -> Iterator[DeviceModel]:
+        for (types,) in conn.execute(sa.select(_c.types).distinct()):
+            for each in decoded(types):
+                if each["resource_class"]:
+                    yield DeviceModel(VGPU, each["resource_class"], each["name"] or each["type"])
+
     def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
         return [(node, each.held_as) for node, each in vgpus.find(conn, _v.state == State.HELD.value)]
 
@@ -233,6 +252,11 @@ class _Accelerator(DeviceKind):
         for node, address, name, traits, provider, enabled, free, total in self._CARDS.rows(conn, nodes):
             free, withheld = (free, None) if enabled else (0, "disabled")
             yield node, DeviceInventory(ACCELERATOR, address, name, free, total, _traits(traits), provider, withheld)
+
+    def models(self, conn: Connection) -> Iterator[DeviceModel]:
+        query = sa.select(_a.resource_class, _a.vendor_id, _a.product_id, _a.traits).distinct()
+        for name, vendor, product, traits in conn.execute(query):
+            yield DeviceModel(ACCELERATOR, name, product_name(vendor, product), _traits(traits))
 
     def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
         name = sa.case((_h.attach_type == AttachType.MDEV.value, _h.uuid), else_=_h.address)

@@ -42,9 +42,9 @@ def of_groups(spec: RequestSpec) -> Counter[str]:
 
 
 def of_pci(request: PciRequest, kinds: Kinds, groups: Iterable[RequestGroup] = ()) -> Counter[str]:
-    in_placement = _placement_classes(request, groups)
-    classes = in_placement | _named_classes(request)
-    for kind in _candidates(request, kinds, in_placement):
+    groups = tuple(groups)
+    classes = _placement_classes(request, groups) | _named_classes(request)
+    for kind in candidates(request, kinds, groups):
         classes |= device_classes(kind.resource_class, kind.vendor_id, kind.product_id)
     return Counter(dict.fromkeys(classes, request.count))
 
@@ -72,7 +72,9 @@ def _named_classes(request: PciRequest) -> set[str]:
     return {resource_class_name(None, vendor, product) for vendor, product in ids if vendor and product}
 
 
-def _candidates(request: PciRequest, kinds: Kinds, in_placement: set[str]) -> list[Pool]:
+def candidates(request: PciRequest, kinds: Kinds, groups: Iterable[RequestGroup]) -> list[Pool]:
+    """Return the kinds of device that could serve the request on some host."""
+    in_placement = _placement_classes(request, groups)
     anywhere = tuple({key: value for key, value in each.items() if key not in _LOCATION} for each in request.spec)
     return [
         kind

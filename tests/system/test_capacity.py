@@ -13,6 +13,32 @@ def capacity(cloud):
     return {flavor["name"]: flavor for flavor in response.json()["flavors"]}
 
 
+def test_flavors_name_the_gpu_model_for_all_four_device_models(launch):
+    profile = {"name": "p", "groups": [{"resources:PGPU": "1"}]}
+    sliced = A40 | {"mdev_types": {"nvidia-566": {"available": 2, "name": "NVIDIA A40-24Q"}}}
+    aliases = [{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8"}, {"name": "card", "resource_class": "CARD"}]
+    specs = [{"vendor_id": "10de", "product_id": "1eb8"}, {"product_id": "20b0", "resource_class": "CARD"}]
+    cloud = launch(
+        fleet(
+            host("first", [gpu(1), gpu(2, product_id="20b0"), sliced, gpu(0x5E, **V100)]),
+            pci={"report_in_placement": True, "alias": aliases, "device_spec": specs},
+            filter_scheduler={"pci_in_placement": True},
+            devices={"enabled_mdev_types": ["nvidia-566"]},
+            accelerator={"device_spec": [{**V100, "type": "GPU"}]},
+        )
+    )
+    cloud.reported()
+    cloud.client.post(f"{cloud.url}/accelerator/v2/device_profiles", json=[profile]).raise_for_status()
+    choices = cloud.client.get(f"{cloud.url}/jetbridge/v1/console/flavor-devices").json()["devices"]
+    for at, each in enumerate(choices):
+        cloud.flavor(str(at), {each["key"]: each["value"] + "1" * each["counted"]})
+    flavors = capacity(cloud).values()
+    names = ["Tesla T4", "A100 SXM4 40GB", "NVIDIA A40-24Q", "Tesla V100 PCIe 32GB"]
+    assert [each["models"] for each in flavors] == [{name: 1} for name in names]
+    assert all(name in each["label"] for name, each in zip(names, choices, strict=True))
+    assert all(each["fits"] for each in flavors)
+
+
 @pytest.mark.parametrize("in_placement", [False, True])
 @pytest.mark.slow
 def test_exactly_as_many_servers_boot_as_the_capacity_report_predicts(launch, in_placement):

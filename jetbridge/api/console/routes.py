@@ -10,7 +10,7 @@ from fastapi import APIRouter, Query
 from jetbridge import __version__
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
-from jetbridge.api.console import fleet, journeys
+from jetbridge.api.console import flavor_devices, fleet, journeys
 from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.names import NamesOf
@@ -37,6 +37,7 @@ def router(services: ApiServices) -> APIRouter:
             "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
             "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
             "version": __version__,
+            "embedded": {"images": services.glance is None},
         }
 
     # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
@@ -53,6 +54,10 @@ def router(services: ApiServices) -> APIRouter:
     @routes.get("/networks", dependencies=[needs("get_network")])
     def networks(context: ContextOf) -> Any:
         return {"networks": [{"id": each.id, "name": each.name} for each in visible_networks(services.ports, context)]}
+
+    @routes.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")])
+    def devices_for_flavors() -> Any:
+        return {"devices": list(flavor_devices.choices(services))}
 
     @routes.get("/fleet", dependencies=hardware)
     def overview(q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0) -> Any:

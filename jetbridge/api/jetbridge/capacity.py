@@ -10,6 +10,7 @@ from fastapi import APIRouter
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.services import ApiServices
 from jetbridge.db import flavors, request_specs
 from jetbridge.errors import JetbridgeError
@@ -28,6 +29,7 @@ def router(services: ApiServices) -> APIRouter:
             project = call.context.project_scope
             visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
             headroom = services.quotas.headroom(conn, call.context.project, call.context.user)
+            names = DeviceNames.read(conn)
         views: dict[str, dict[str, Any]] = {}
         specs = []
         for flavor in sorted(visible, key=lambda flavor: flavor.name):
@@ -40,12 +42,15 @@ def router(services: ApiServices) -> APIRouter:
             try:
                 specs.append(request_for(call, flavor))
             except JetbridgeError as error:
-                view.update(devices={}, fits=0, reason=error.message, limited_by="flavor")
+                view.update(devices={}, models={}, fits=0, reason=error.message, limited_by="flavor")
         payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
         counted = services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
         for spec, result in zip(specs, counted["capacity"], strict=True):
             views[spec.flavor.flavorid].update(
-                result, devices=requested_devices(spec), **_within_quota(result["fits"], spec, headroom)
+                result,
+                devices=requested_devices(spec),
+                models=names.of_spec(spec),
+                **_within_quota(result["fits"], spec, headroom),
             )
         return {"flavors": list(views.values())}
 

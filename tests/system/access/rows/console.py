@@ -1,7 +1,7 @@
 from tests.system.access.table import ADMIN, ANY_USER, HOST, J, Row, gets
 
 ROWS = [
-    *gets(ADMIN, f"{J}/console", "/fleet", "/journeys", "/journeys/<server>"),
+    *gets(ADMIN, f"{J}/console", "/flavor-devices", "/fleet", "/journeys", "/journeys/<server>"),
     *gets(ADMIN, f"{J}/console/hosts/{HOST}", "", "/devices/0000:10:00.0/history"),
     *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/images", "/networks"),
     Row("GET /metrics", ADMIN),

@@ -1,0 +1,62 @@
+"""Names the device models that a request can get from the fleet, such as "Tesla T4" or "NVIDIA A40-12Q"."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from jetbridge.db import kinds, quota_usage
+from jetbridge.db.connection import Connection
+from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.pci.request import PciRequest
+from jetbridge.placement.groups import groups_of
+from jetbridge.products import product_name
+from jetbridge.quota import demand
+
+MAX_NAMES = 3
+
+
+@dataclass(frozen=True)
+class DeviceNames:
+    pools: demand.Kinds
+    models: frozenset[kinds.DeviceModel]
+
+    @classmethod
+    def read(cls, conn: Connection) -> DeviceNames:
+        return cls(quota_usage.device_kinds(conn), frozenset(m for kind in kinds.KINDS for m in kind.models(conn)))
+
+    def of_spec(self, spec: RequestSpec) -> dict[str, int]:
+        """Count the devices of a request by model."""
+        devices: Counter[str] = Counter()
+        for request in spec.pci_requests:
+            devices[self.of_alias(request, spec.groups)] += request.count
+        of_aliases = [group for request in spec.pci_requests for group in groups_of(request, spec.groups)]
+        return dict(devices + self.of_groups(group for group in spec.groups if group not in of_aliases))
+
+    def of_alias(self, request: PciRequest, groups: Iterable[RequestGroup] = ()) -> str:
+        """Name the fleet's matching products, or else the products that the alias lists, or else the alias."""
+        ids = [(pool.vendor_id, pool.product_id) for pool in demand.candidates(request, self.pools, groups)] or [
+            (each["vendor_id"].lower(), each["product_id"].lower())
+            for each in request.spec
+            if each.get("vendor_id") and each.get("product_id")
+        ]
+        return _either(product_name(*each) for each in ids) or request.alias_name or "SR-IOV port"
+
+    def of_groups(self, groups: Iterable[RequestGroup]) -> Counter[str]:
+        """Count resources by model. A class that no host reports, as with an external Cyborg, keeps its name."""
+        devices: Counter[str] = Counter()
+        for group in groups:
+            for resource_class, amount in group.resources.items():
+                offered = [each for each in self.models if each.resource_class == resource_class]
+                # The database lacks the traits that operators set in Placement, so those cannot narrow the choice.
+                required = {trait for trait in group.required if any(trait in each.traits for each in offered)}
+                names = (each.name for each in offered if required <= each.traits and not group.forbidden & each.traits)
+                devices[_either(names) or resource_class] += amount
+        return devices
+
+
+def _either(names: Iterable[str]) -> str:
+    found = sorted(set(names))
+    return " or ".join(found if len(found) <= MAX_NAMES else [*found[: MAX_NAMES - 1], "another model"])
