@@ -146,6 +146,17 @@ class Firmware:
                 regain_access(self.helper, path)
             return {path.name: path.read_bytes() for path in paths if path.exists()}
 
+    def current(self, folder: str, *, tpm: bool) -> dict[str, bytes]:
+        """Like ``files``, for a folder whose TPM state may be in libvirt. The guest may be running."""
+        files, copy = self.files(folder), self.folders.path(folder) / TPM_COPY
+        if not tpm:
+            files.pop(TPM_SAVED, None)
+        elif TPM_SAVED not in files:
+            self.back_up_tpm(folder)
+            with self._errors("reading the TPM state of", folder), suppress(FileNotFoundError):
+                files[TPM_SAVED] = copy.read_bytes()
+        return files
+
     def put(self, folder: str, files: Mapping[str, bytes]) -> None:
         with self._errors("writing the firmware state of", folder):
             for name in files.keys() & {NVRAM, TPM_SAVED}:

@@ -5,15 +5,16 @@ from __future__ import annotations
 import json
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
+from operator import methodcaller
 from pathlib import Path, PosixPath
 from typing import Any
 from uuid import uuid4
 
 from lxml import etree
 
-from jetbridge.errors import HypervisorError
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
@@ -58,7 +59,7 @@ class QcowDisks(Disks):
         disk = self.root_disk(folder)
         try:
             return int(
-                json.loads(self._qemu_img("measure", "--force-share", "--output=json", "-O", "qcow2", disk))["required"]
+                json.loads(self.qemu_img("measure", "--force-share", "--output=json", "-O", "qcow2", disk))["required"]
             )
         except HypervisorError:  # libvirt may have given a running guest's disk to QEMU's user
             with self.folders.errors(f"measuring {disk}"):
@@ -67,7 +68,7 @@ class QcowDisks(Disks):
     def _export(self, file: Path) -> DiskExport:
         regain_access(self._helper, file)
         if file.suffix == ".qcow2":
-            self._qemu_img("info", file)  # without --force-share, this fails while a guest has the disk open
+            self.qemu_img("info", file)  # without --force-share, this fails while a guest has the disk open
         return super()._export(file)
 
     def flatten(self, folder: str) -> None:
@@ -79,8 +80,7 @@ class QcowDisks(Disks):
     def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
         if domain is not None:
             backup = target.with_name(uuid4().hex)
-            self._back_up(domain, disk, backup)
-            target.parent.chmod(0o700)
+            self.back_up(domain, {str(disk): backup})
             self._convert(backup, target)
             backup.unlink()
         else:
@@ -97,7 +97,7 @@ class QcowDisks(Disks):
         return disk
 
     def _resize(self, disk: Path, size_gb: int) -> None:
-        self._qemu_img("resize", disk, f"{size_gb}G")
+        self.qemu_img("resize", disk, f"{size_gb}G")
 
     def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
         path = Path(source.path)
@@ -116,51 +116,70 @@ class QcowDisks(Disks):
         image = base or folder / "base"
         if base is None:
             copy_verified(source.base, origin, image, lambda _: progress(100))
-        self._qemu_img("rebase", "-u", "-b", image.absolute(), "-F", info["backing-filename-format"], copy)
+        self.qemu_img("rebase", "-u", "-b", image.absolute(), "-F", info["backing-filename-format"], copy)
         return copy if base else self._convert(copy, folder / "flat")
 
     def _convert(self, disk: Path, target: Path) -> Path:
         """Write a standalone copy and compare its content with the original."""
-        self._qemu_img("convert", "-O", "qcow2", disk, target)
-        self._qemu_img("compare", "-F", "qcow2", disk, target)
+        self.qemu_img("convert", "-O", "qcow2", disk, target)
+        self.qemu_img("compare", "-F", "qcow2", disk, target)
         return target
 
-    def _back_up(self, domain: str, disk: Path, target: Path) -> None:
-        """Copy a running guest's disk as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html"""
+    def back_up(
+        self,
+        domain: str,
+        targets: Mapping[str, Path],
+        begun: Callable[[], None] = lambda: None,
+        progress: Progress = lambda percent: None,
+    ) -> None:
+        """Copy a running guest's disks as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html
+
+        ``targets`` has the qcow2 file to write for each disk, by the disk's path or serial. Their names must be random.
+        ``begun`` runs right after that instant.
+        """
         libvirt = self._session.libvirt
-        size, _, _ = self._on_domain(domain, lambda guest: guest.blockInfo(str(disk)))
-        self._qemu_img("create", target, str(size))
-        # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its random name.
-        target.parent.chmod(0o711)
-        target.chmod(0o666)
         document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
-        device = str(document.xpath("string(devices/disk[source/@file=$path]/target/@dev)", path=str(disk)))
         job = etree.Element("domainbackup", mode="push")
-        entry = etree.SubElement(etree.SubElement(job, "disks"), "disk", name=device, type="file")
-        etree.SubElement(entry, "target", file=str(target))
-        etree.SubElement(entry, "driver", type="qcow2")
+        entries = etree.SubElement(job, "disks")
+        for disk, target in targets.items():
+            device = str(document.xpath("string(devices/disk[source/@file=$key or serial=$key]/target/@dev)", key=disk))
+            size, _, _ = self._on_domain(domain, methodcaller("blockInfo", device))
+            self.qemu_img("create", target, str(size))
+            # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its name.
+            target.parent.chmod(0o711)
+            target.chmod(0o666)
+            entry = etree.SubElement(entries, "disk", name=device, type="file")
+            etree.SubElement(entry, "target", file=str(target))
+            etree.SubElement(entry, "driver", type="qcow2")
         xml = etree.tostring(job, encoding="unicode")
-        self._on_domain(
-            domain, lambda guest: guest.backupBegin(xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL)
-        )
-        while self._on_domain(domain, lambda guest: guest.jobStats())["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
-            time.sleep(_POLL_SECONDS)
+        self._on_domain(domain, methodcaller("backupBegin", xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL))
+        try:
+            begun()
+            while (stats := self._on_domain(domain, methodcaller("jobStats")))["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
+                progress(100 * stats.get("disk_processed", 0) // (stats.get("disk_total") or 1))
+                time.sleep(_POLL_SECONDS)
+        except BaseException:
+            with suppress(JetbridgeError):  # the job has ended already
+                self._on_domain(domain, methodcaller("abortJob"))
+            raise
         result = self._on_domain(domain, lambda guest: guest.jobStats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED))
         if result["type"] != libvirt.VIR_DOMAIN_JOB_COMPLETED:
             raise self._error(f"snapshot {domain}", result.get("errmsg", "libvirt's backup job did not complete"))
+        for target in targets.values():
+            target.parent.chmod(0o700)
 
     def _on_domain(self, domain: str, call: Callable[[Any], Any]) -> Any:
         return self._session.call("snapshot", lambda virt: call(virt.lookupByName(domain)), subject=domain)
 
     def _info(self, disk: Path) -> Any:
-        return json.loads(self._qemu_img("info", "--force-share", "--output=json", disk))
+        return json.loads(self.qemu_img("info", "--force-share", "--output=json", disk))
 
-    def _qemu_img(self, command: str, *arguments: str | Path) -> str:
+    def qemu_img(self, command: str, *arguments: str | Path, disk_format: str = "qcow2") -> str:
         """Run without a timeout, because the duration grows with the disk. The format is never probed."""
         for argument in arguments:
             if isinstance(argument, Path):
                 regain_access(self._helper, argument)
-        return self._run(f"qemu-img {command}", "qemu-img", command, "-f", "qcow2", *arguments)
+        return self._run(f"qemu-img {command}", "qemu-img", command, "-f", disk_format, *arguments)
 
     def _run(self, operation: str, *command: str | Path) -> str:
         with self.folders.errors(operation):
