@@ -1,0 +1,192 @@
+"""The free resources of one host over time. Times are seconds from now, and an interval excludes its end."""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
+from math import inf
+from typing import NamedTuple
+
+from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.resources import Resource, cards_of, required
+from jetbridge.queueing.state import Demand, Holder, Host, Need
+
+UNDATED = 1e15
+"""The start of a promise that depends on servers without a time limit. It is later than every known end."""
+
+
+class Hold(NamedTuple):
+    """A holder, and when its resources are free again."""
+
+    holder: Holder
+    until: float
+
+
+class Booking(NamedTuple):
+    """Resources that are promised to a waiting request, or reserved for one server."""
+
+    demand: Demand
+    start: float
+    end: float
+    cause: Cause
+
+
+class _Steps:
+    """A quantity that changes at some times."""
+
+    def __init__(self, times: list[float], values: list[int]) -> None:
+        self.times, self.values = times, values
+
+    def least(self, start: float, end: float) -> int:
+        first = bisect_right(self.times, start) - 1
+        return min(self.values[first : max(bisect_left(self.times, end), first + 1)])
+
+    def add(self, amount: int, start: float, end: float) -> None:
+        if amount:
+            for at in range(self._split(start), len(self.times) if end == inf else self._split(end)):
+                self.values[at] += amount
+
+    def _split(self, time: float) -> int:
+        at = bisect_left(self.times, time)
+        if at == len(self.times) or self.times[at] != time:
+            self.times.insert(at, time)
+            self.values.insert(at, self.values[at - 1])
+        return at
+
+
+class Calendar:
+    """Answers whether a server fits beside the holders, without taking what any booking needs."""
+
+    def __init__(self, host: Host, holds: Iterable[Hold] = (), bookings: Iterable[Booking] = ()) -> None:
+        self.host, self.cards = host, cards_of(host.pools)
+        self.holds = sorted(holds, key=lambda hold: hold.until)
+        self.bookings = list(bookings)
+        self._steps: dict[Resource, _Steps] = {}
+        self._unheld: dict[Resource, int] = {}
+
+    def book(self, booking: Booking) -> None:
+        self.bookings.append(booking)
+        for resource, steps in self._steps.items():
+            steps.add(-self.cards.taken(booking.demand, resource), booking.start, booking.end)
+
+    def cancel(self, booking: Booking) -> None:
+        self.bookings.remove(booking)
+        for resource, steps in self._steps.items():
+            steps.add(self.cards.taken(booking.demand, resource), booking.start, booking.end)
+
+    def with_hold(self, hold: Hold) -> Calendar:
+        return Calendar(self.host, [*self.holds, hold], self.bookings)
+
+    def with_leaving(self, servers: Collection[str], time: float) -> Calendar:
+        """Return a copy in which the resources of these servers are free at ``time``."""
+        holds = (Hold(holder, min(until, time) if holder.server in servers else until) for holder, until in self.holds)
+        return Calendar(self.host, (hold for hold in holds if hold.until), self.bookings)
+
+    def has_room(self, demand: Demand) -> bool:
+        """Return whether the holders leave enough for the server now, whatever is booked."""
+        return all(self.unheld(resource) >= amount for resource, amount in required(demand).items())
+
+    def unheld(self, resource: Resource) -> int:
+        if resource not in self._unheld:
+            self._free(resource)
+        return self._unheld[resource]
+
+    def least(self, resource: Resource, start: float, end: float) -> int:
+        """Return the least that is neither held nor booked in the interval."""
+        return self._free(resource).least(start, end)
+
+    def conflict(self, demand: Demand, start: float, end: float) -> Booking | None:
+        """Return a booking that would lack resources if the server held its own in this interval."""
+        for booking in self.bookings:
+            if booking.start < end and start < booking.end:
+                for resource in required(booking.demand):
+                    taken = self.cards.taken(demand, resource)
+                    if taken and taken > self.least(resource, max(start, booking.start), min(end, booking.end)):
+                        return booking
+        return None
+
+    def obstacle(self, demand: Demand, end: float) -> Cause | None:
+        """Return why a server cannot claim now and stay until ``end``, or None if it can."""
+        if not self.has_room(demand):
+            return Cause.BUSY
+        booking = self.conflict(demand, 0, end) and self.conflict(self.narrowed(demand), 0, end)
+        return booking.cause if booking else None
+
+    def fits(self, demand: Demand, start: float, end: float) -> bool:
+        """Return whether a server could claim at any time of the interval, and stay until its end."""
+        for resource, amount in required(demand).items():
+            if self.least(resource, start, end) < amount:
+                return False
+        return self.conflict(demand, start, end) is None
+
+    def ends(self) -> Iterator[float]:
+        """Yield the known times at which resources become free."""
+        yield from (hold.until for hold in self.holds if hold.until < UNDATED)
+        yield from (booking.end for booking in self.bookings if booking.end < UNDATED)
+
+    def spare(self, demand: Demand, time: float) -> int:
+        """Count the devices of the server's kinds that would be left beside it. A shortage is negative."""
+        return sum(self.least(need.pools, time, time) - need.count for need in demand.needs)
+
+    def narrowed(self, demand: Demand) -> Demand:
+        """Return the demand of a server that claims now: it cannot get the devices of servers that stay."""
+        held = self._held(hold for hold in self.holds if not hold.holder.leaving)
+        card_of, free = self.cards.card_of, self.cards.free
+
+        def open_pools(pools: frozenset[str]) -> frozenset[str]:
+            return frozenset(name for name in pools if name in card_of and free(card_of[name], frozenset([name]), held))
+
+        return demand._replace(needs=tuple(Need(count, open_pools(pools) or pools) for count, pools in demand.needs))
+
+    @staticmethod
+    def _held(holds: Iterable[Hold]) -> Counter[str]:
+        held: Counter[str] = Counter()
+        for holder, _ in holds:
+            for count, pools in holder.demand.needs:
+                if len(pools) == 1:
+                    held[next(iter(pools))] += count
+        return held
+
+    def _free(self, resource: Resource) -> _Steps:
+        steps = self._steps.get(resource)
+        if steps is None:
+            steps = self._steps[resource] = (
+                self._free_amount(resource) if isinstance(resource, str) else self._free_devices(resource)
+            )
+            self._unheld[resource] = steps.values[0]
+            for booking in self.bookings:
+                steps.add(-self.cards.taken(booking.demand, resource), booking.start, booking.end)
+        return steps
+
+    def _free_amount(self, name: str) -> _Steps:
+        gains = [self.cards.taken(hold.holder.demand, name) for hold in self.holds]
+        return self._rising(self.host.amounts.get(name, 0), gains)
+
+    def _free_devices(self, pools: frozenset[str]) -> _Steps:
+        """Add the holders to an empty host, last to leave first. What each one takes is what its end gives back."""
+        cards = self.cards
+        free = {card: cards.free(card, pools, {}) for card in cards.cards(pools)}
+        total, gains = sum(free.values()), []
+        held: Counter[str] = Counter()
+        for holder, _ in reversed(self.holds):
+            gain = 0
+            for count, names in holder.demand.needs:
+                if len(names) > 1:
+                    gain += cards.taken(self.narrowed(Demand((Need(count, names),))), pools)
+                elif (card := cards.card_of.get(name := next(iter(names), ""))) in free and card is not None:
+                    held[name] += count
+                    before, free[card] = free[card], cards.free(card, pools, held)
+                    gain += before - free[card]
+            gains.append(gain)
+        return self._rising(total, gains[::-1])
+
+    def _rising(self, total: int, gains: list[int]) -> _Steps:
+        times, values = [0.0], [total - sum(gains)]
+        for (_, until), gain in zip(self.holds, gains, strict=True):
+            if until == times[-1]:
+                values[-1] += gain
+            elif gain and until < inf:
+                times.append(until)
+                values.append(values[-1] + gain)
+        return _Steps(times, values)

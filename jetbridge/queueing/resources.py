@@ -1,0 +1,82 @@
+"""Turns the devices of one host into countable resources, although different requests may compete for a card.
+
+Each set of pools that a request draws from is one resource. The host picks the devices when a server claims them, so a
+server that has not claimed yet counts against every such set with the most that it could take from it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+
+from jetbridge.queueing.state import Demand, Need, Pool
+
+Resource = frozenset[str] | str
+"""A set of pools, or a key of ``Host.amounts``."""
+
+MAX_UNIONS = 64
+
+
+@lru_cache(maxsize=4096)
+def required(demand: Demand) -> Mapping[Resource, int]:
+    """Return what must be free for a claim to succeed. Needs that share pools must also fit together (Hall's condition)."""
+    sets = list(dict.fromkeys(need.pools for need in demand.needs))
+    for pools in sets:  # also visits the unions that it appends
+        for need in demand.needs:
+            if pools & need.pools and pools | need.pools not in sets and len(sets) < MAX_UNIONS:
+                sets.append(pools | need.pools)
+    found: dict[Resource, int] = {
+        pools: sum(need.count for need in demand.needs if need.pools <= pools) for pools in sets
+    }
+    return found | {name: amount for name, amount in demand.amounts if amount}
+
+
+class Cards:
+    """The pools of one host, by card."""
+
+    def __init__(self, pools: Iterable[Pool]) -> None:
+        self.sizes: dict[str, dict[str, int]] = {}
+        self.card_of: dict[str, str] = {}
+        for pool in pools:
+            self.sizes.setdefault(pool.card, {})[pool.name] = pool.count - pool.withheld
+            self.card_of[pool.name] = pool.card
+        self._taken: dict[tuple[Demand, Resource], int] = {}
+
+    def cards(self, pools: Iterable[str]) -> set[str]:
+        return {self.card_of[name] for name in pools if name in self.card_of}
+
+    def free(self, card: str, pools: frozenset[str], held: Mapping[str, int]) -> int:
+        """Count the devices of these pools that one card still offers, given the devices ``held`` of each pool."""
+        sizes = self.sizes[card]
+        if used := [name for name in sizes if held.get(name)]:
+            return sum(max(sizes[name] - held[name], 0) for name in used if name in pools)
+        return max((size for name, size in sizes.items() if name in pools), default=0)
+
+    def taken(self, demand: Demand, resource: Resource) -> int:
+        """Return the most that a server's claim can take of a resource."""
+        if (found := self._taken.get((demand, resource))) is None:
+            if isinstance(resource, str):
+                found = dict(demand.amounts).get(resource, 0)
+            else:
+                found = sum(self._taken_by(need, resource) for need in demand.needs)
+                reached = self.cards(name for need in demand.needs for name in need.pools)
+                found = min(found, sum(self.free(card, resource, {}) for card in reached))
+            self._taken[demand, resource] = found
+        return found
+
+    def _taken_by(self, need: Need, pools: frozenset[str]) -> int:
+        """The first device on a card also removes the card's other pools. Each further one costs only itself."""
+        costs: list[int] = []
+        for card in self.cards(need.pools):
+            offered = self.free(card, pools, {})
+            if sizes := [
+                size * (name in pools) for name, size in self.sizes[card].items() if name in need.pools and size
+            ]:
+                costs += [offered - max(min(sizes) - 1, 0), *[1] * (min(max(sizes), need.count) - 1)]
+        return sum(sorted(costs, reverse=True)[: need.count])
+
+
+@lru_cache(maxsize=1024)
+def cards_of(pools: tuple[Pool, ...]) -> Cards:
+    """Equal hosts share one ``Cards``, and with it the results of ``taken``."""
+    return Cards(pools)

@@ -1,0 +1,232 @@
+"""The policy's decisions in small, readable cases."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+import pytest
+
+from jetbridge.queueing.decisions import Cause, Grant, Preemption, Standing, Start, Wait
+from jetbridge.queueing.fair_share import decayed_hours
+from jetbridge.queueing.policy import admit, can_ever_fit, forecast, latest_end, plan, with_started
+from jetbridge.queueing.reservations import grant, review
+from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Reservation, Rules, Shape, State
+
+NOW = datetime(2026, 1, 1)
+HOUR = 3600
+TURNOVER = timedelta(seconds=Rules().turnover)
+
+
+def at(hours):
+    return NOW + timedelta(hours=hours)
+
+
+def host(name="a", gpus=2, cpus=16, failed=0):
+    return Host(name, tuple(Pool(f"g{n}", f"g{n}", 1, int(n < failed)) for n in range(gpus)), {"cpu": cpus})
+
+
+def shape(count=1, pools="g0 g1", cpus=1, hosts="a b"):
+    needs = (Need(count, frozenset(pools.split())),) if count else ()
+    return Shape(dict.fromkeys(hosts.split(), Demand(needs, (("cpu", cpus),))))
+
+
+ONE, TWO = shape(1), shape(2)
+
+
+def holder(name, pools, hours=None, on="a", cpus=1, **more):
+    demand = Demand(tuple(Need(1, frozenset([each])) for each in pools.split()), (("cpu", cpus),))
+    return Holder(name, on, demand, None if hours is None else at(hours), **more)
+
+
+def request(name, kind=ONE, hours=None, project="p", age=0, **more):
+    return Request(name, project, kind, at(-age), hours and hours * HOUR, **more)
+
+
+def reservation(start, end, hosts="a", kind=ONE, name="r"):
+    return Reservation(name, "owner", "f", kind, at(start), at(end), tuple(hosts.split()))
+
+
+def state(holders=(), waiting=(), reservations=(), hosts=None, **usage):
+    return State(NOW, hosts or [host()], holders, waiting, reservations, usage)
+
+
+def started(given):
+    return [each.server for each in plan(given).starts]
+
+
+def test_usage_halves_with_each_half_life():
+    week = timedelta(days=7)
+    fresh = decayed_hours(at(-1), None, NOW, week)
+    assert fresh == pytest.approx(1, rel=0.01)
+    assert decayed_hours(at(-1), NOW, NOW + week, week) == pytest.approx(fresh / 2)
+
+
+def test_the_project_that_used_less_goes_first_and_then_the_older_request():
+    waiting = [request("heavy", project="h", age=3), request("new", age=1), request("old", age=2)]
+    given = state([holder("x", "g0")], waiting, h=5.0, p=1.0)
+    assert started(given) == ["old"]
+    assert list(forecast(given)) == ["old", "new", "heavy"]
+
+
+@pytest.mark.parametrize(("hours", "passes"), [(1, True), (5, False), (None, False)])
+def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(hours, passes):
+    given = state([holder("x", "g0", 4)], [request("large", TWO, 1, age=1), request("small", ONE, hours)])
+    assert started(given) == ["small"] * passes
+    assert forecast(given)["large"] == Wait(1, Cause.BUSY, at(4) + TURNOVER)
+    if not passes:
+        assert forecast(given)["small"] == Wait(2, Cause.QUEUED, at(5) + 2 * TURNOVER)
+
+
+def test_a_large_request_that_was_passed_keeps_its_place_against_lighter_projects():
+    large, small = request("large", TWO, 1, "heavy", age=1), request("small", ONE, 9)
+    first = plan(state([holder("x", "g0", 4)], [large, small], heavy=9.0))
+    assert (first.starts, first.protect) == ((Start("small", "a"),), ("large",))
+    assert started(state([holder("x", "g0", 4)], [large._replace(protected=NOW), small], heavy=9.0)) == []
+
+
+def test_behind_a_server_without_a_limit_only_waiting_requests_with_a_limit_pass():
+    large = request("large", TWO, age=1)
+    given = state([holder("x", "g0")], [large, request("endless"), request("short", hours=1)])
+    assert started(given) == ["short"]
+    assert forecast(given)["large"].expected is None
+    assert admit(replace(given, waiting=[large]), request("impatient", hours=1)).cause is Cause.QUEUED
+
+
+def test_a_request_that_does_not_wait_gets_only_hosts_that_the_queue_does_not_need():
+    given = state(waiting=[request("first", TWO, project="heavy")], hosts=[host(), host("b")], heavy=9.0)
+    admission = admit(given, request("new"))
+    assert admission.hosts == {"b"}
+    assert admit(with_started(given, request("new", TWO), "b"), request("next")).hosts == set()
+
+
+def test_a_start_waits_for_its_own_host():
+    given = state([holder("x", "g0 g1", 2)], [request("start", host="a")], hosts=[host(), host("b")])
+    assert forecast(given)["start"] == Wait(1, Cause.BUSY, at(2) + TURNOVER)
+    assert admit(given, request("boot")).hosts == {"b"}
+
+
+def test_a_host_that_the_scheduler_refused_is_not_tried_again_at_once():
+    given = state([holder("x", "g0", 2)], [request("w", refused_on=frozenset("a"))])
+    assert forecast(given)["w"] == Wait(1, Cause.BUSY, at(2) + TURNOVER)
+
+
+def test_the_cpus_of_a_reserved_server_are_kept_from_servers_without_devices():
+    given = state(reservations=[reservation(2, 3, kind=shape(cpus=8))])
+    assert admit(given, request("fits", shape(0, cpus=8))).hosts == {"a"}
+    assert admit(given, request("too large", shape(0, cpus=9))).refused == {"a": Cause.RESERVED}
+    assert admit(given, request("short", shape(0, cpus=9), hours=1)).hosts == {"a"}
+
+
+def test_a_wider_alias_is_refused_only_while_it_could_get_the_reserved_card():
+    given = state(reservations=[reservation(2, 3, kind=shape(1, "g0"))])
+    assert admit(given, request("any")).cause is Cause.RESERVED
+    assert admit(given, request("other", shape(1, "g1"))).hosts == {"a"}
+    assert admit(replace(given, holders=[holder("x", "g0", 1)]), request("any")).hosts == {"a"}
+
+
+def test_one_vgpu_takes_its_card_from_the_other_types():
+    cards = [Host("a", tuple(Pool(t + c, c, n) for c in "01" for t, n in (("s", 4), ("l", 1))), {"cpu": 16})]
+    small, large = shape(1, "s0 s1"), shape(1, "l0 l1")
+    given = state([holder("x", "s0"), holder("y", "s0")], hosts=cards)
+    assert grant(given, large, 1, at(1), at(2)).hosts == ("a",)
+    assert not grant(given, large, 2, at(1), at(2)).hosts
+    assert (
+        admit(replace(given, reservations=[reservation(1, 2, kind=large)]), request("s", small)).cause is Cause.RESERVED
+    )
+
+
+def test_a_request_can_never_fit_only_if_repairs_would_not_help():
+    given = state(waiting=[request("w", TWO)], hosts=[host(failed=1)])
+    assert can_ever_fit(given, request("two", TWO))
+    assert forecast(given)["w"] == Wait(1, Cause.UNAVAILABLE)
+    assert admit(given, request("one")).hosts == {"a"}
+    assert not can_ever_fit(given, request("three", shape(3)))
+
+
+def test_a_refused_reservation_names_the_earliest_start():
+    given = state([holder("x", "g0", 4)], reservations=[reservation(5, 8)])
+    assert grant(given, ONE, 1, at(1), at(3)) == Grant(("a",))
+    assert grant(given, ONE, 2, at(1), at(3)) == Grant((), at(8) + TURNOVER, Cause.BUSY)
+    assert grant(given, ONE, 2, at(8) + TURNOVER, at(11)) == Grant(("a", "a"))
+
+
+def test_a_reservation_counts_on_preemption_but_not_on_a_server_without_a_limit():
+    assert grant(state([holder("x", "g0")]), TWO, 1, at(900), at(901)) == Grant((), None, Cause.BUSY)
+    assert grant(state([holder("x", "g0", preemptible=True)]), TWO, 1, at(1), at(2)).hosts == ("a",)
+    assert grant(state(), ONE, 3, at(1), at(2)) == Grant((), None, Cause.NEVER)
+
+
+def test_a_reservation_does_not_delay_a_waiting_request():
+    given = state([holder("x", "g0", 4)], [request("large", TWO, 1)])
+    assert grant(given, ONE, 1, at(3), at(6)).earliest == at(5) + 2 * TURNOVER
+
+
+def test_a_failed_card_is_replaced_or_the_newer_reservation_is_at_risk():
+    booked = [reservation(1, 2, name="old"), reservation(1, 2, name="new")]
+    assert review(state(reservations=booked, hosts=[host(failed=1), host("b")]))["new"] == Standing(("b",))
+    assert review(state(reservations=booked, hosts=[host(failed=1)])) == {
+        "old": Standing(("a",)),
+        "new": Standing(("a",), missing=1),
+    }
+
+
+def test_a_reservation_at_risk_does_not_block_the_one_that_has_the_card():
+    booked = [reservation(0, 2), reservation(0, 2, name="new")._replace(project="other")]
+    given = state(reservations=booked, hosts=[host(failed=1)])
+    assert admit(given, request("mine", project="owner", flavor="f")).reservation == "r"
+    assert admit(given, request("theirs", project="other", flavor="f")).cause is Cause.RESERVED
+
+
+def test_the_owner_uses_each_slot_once_and_ahead_of_the_queue():
+    mine = [request(name, project="owner", flavor="f") for name in ("first", "second")]
+    given = state([holder("x", "g0")], [request("other", age=5), *mine], [reservation(-1, 2)], owner=9.0)
+    assert plan(given).starts == (Start("first", "a", "r"),)
+
+
+def test_a_request_that_waits_for_its_reservation_expects_its_start():
+    given = state([holder("x", "g0")], [request("w", project="owner", flavor="f")], [reservation(3, 4)])
+    assert forecast(given)["w"] == Wait(1, Cause.RESERVED, at(3))
+    assert plan(given).review_at == at(3) - TURNOVER
+
+
+def test_a_time_limit_can_be_extended_until_a_reservation_needs_the_device():
+    holders = [holder("x", "g0", 1)]
+    assert latest_end(state(holders, reservations=[reservation(3, 4)]), "x") is None
+    assert latest_end(state(holders, reservations=[reservation(3, 4, "a a")]), "x") == at(3) - TURNOVER
+
+
+def test_a_preemptible_server_takes_a_reserved_device_until_the_owner_needs_it():
+    given = state([holder("x", "g0")], reservations=[reservation(0, 2)])
+    spot, mine = request("spot", preemptible=True), request("mine", project="owner", flavor="f")
+    assert admit(given, spot).hosts == {"a"}
+    given = with_started(given, spot, "a")
+    assert plan(given).preemptions == ()
+    assert admit(given, mine).cause is Cause.PREEMPTING
+    assert admit(given, request("stranger")).cause is Cause.RESERVED
+    assert plan(replace(given, waiting=[mine])).preemptions == (Preemption("mine", ("spot",)),)
+
+
+def test_the_fewest_servers_are_preempted_across_hosts():
+    four = "g0 g1 g2 g3"
+    holders = [holder(f"a{n}", f"g{n}", preemptible=True) for n in range(4)]
+    holders += [
+        holder(name, pools, on="b", preemptible=True) for name, pools in (("b0", "g0"), ("b1", "g1 g2"), ("b2", "g3"))
+    ]
+    given = state(holders, [request("w", shape(2, four))], hosts=[host(gpus=4), host("b", gpus=4)])
+    assert plan(given).preemptions == (Preemption("w", ("b1",)),)
+
+
+def test_the_newest_server_is_preempted_and_only_once():
+    old, new = (
+        holder("old", "g0", preemptible=True, started=at(-2)),
+        holder("new", "g1", preemptible=True, started=at(-1)),
+    )
+    assert plan(state([old, new], [request("w")])).preemptions == (Preemption("w", ("new",)),)
+    assert plan(state([old, new._replace(leaving=True, ends=NOW)], [request("w")])).preemptions == ()
+
+
+def test_a_preempted_server_does_not_take_back_what_it_freed():
+    slow = holder("slow", "g0", 0, preemptible=True, leaving=True)
+    given = state([slow], [request("quick", preemptible=True, age=5), request("large", TWO)])
+    assert plan(given).starts == plan(given).preemptions == ()
