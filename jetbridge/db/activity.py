@@ -8,7 +8,8 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables import instance_actions, instance_faults, instances, spans
+from jetbridge.db.tables import instance_actions, instance_actions_events, instance_faults, instances, spans
+from jetbridge.model.workflow import WAIT_EVENT
 
 RUNNING, SUCCEEDED, FAILED = "running", "succeeded", "failed"
 
@@ -55,6 +56,21 @@ def boots_since(conn: Connection, since: datetime) -> list[ServerRequest]:
     has_fault = sa.exists().where(instance_faults.c.instance_uuid == _i.uuid)
     ended = _a.action == "create", _a.finish_time >= since, sa.or_(_i.launched_at.is_not(None), has_fault)
     return [ServerRequest(*row) for row in conn.execute(_REQUESTS.where(*ended))]
+
+
+def waits_since(conn: Connection, since: datetime) -> list[tuple[int, bool, float]]:
+    """Return the id, success and seconds of each wait in the queue whose action has ended since that time."""
+    _e = instance_actions_events.c
+    query = sa.select(_e.id, _e.result, _e.start_time, _e.finish_time).where(
+        _a.action.in_(("create", "start", "unshelve")),
+        _a.finish_time >= since,
+        _e.action_id == _a.id,
+        _e.event == WAIT_EVENT,
+        _e.finish_time.is_not(None),
+    )
+    return [
+        (key, result == "Success", (end - start).total_seconds()) for key, result, start, end in conn.execute(query)
+    ]
 
 
 def durations(conn: Connection, since: datetime, after_id: int, limit: int) -> list[tuple[int, str, str, float]]:

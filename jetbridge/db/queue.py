@@ -5,7 +5,7 @@ An entry counts only while its operation is unfinished, so no crash or delete ca
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from datetime import datetime
 from typing import Any, NamedTuple
 
@@ -19,6 +19,10 @@ from jetbridge.db.tables import builds, claims, instances, queue_entries
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, WAIT
+
+BEFORE_CLAIM = (SELECT_HOST, FOLLOW, WAIT, "bind-arqs", CLAIM, "roll-back", "schedule", "reserve", "claim-again")
+"""The steps in which an operation may still need the host that was promised to it."""
 
 
 class Entry(NamedTuple):
@@ -37,17 +41,28 @@ class Entry(NamedTuple):
     parked: bool = False
 
 
+class Listed(NamedTuple):
+    spec: RequestSpec
+    name: str
+    user_id: str
+    action: str
+    preempted: bool
+    since: datetime
+    expires_at: datetime | None
+
+
 _t, _b, _c = queue_entries.c, builds.c, claims.c
 _STORED = [name for name in Entry._fields if name != "parked"]
 _CLAIMED = sa.exists().where(
     _c.instance_uuid == _t.instance_uuid,
     one_of(_c.role, LIVE_ROLES),
-    _t.claim_uuid.is_(None) | (_c.uuid == _t.claim_uuid),
+    (_b.kind == "build") | (_c.uuid == _t.claim_uuid),
 )
-_IN_FORCE = sa.and_(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED), _t.compute_node_id.is_(None) | ~_CLAIMED)
+_UNFINISHED = sa.and_(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED))
+_IN_FORCE = sa.and_(_UNFINISHED, one_of(_b.step, BEFORE_CLAIM), _t.compute_node_id.is_(None) | ~_CLAIMED)
 _ALL = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(_IN_FORCE)
 _ONE = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(
-    _b.id == _t.operation_id, one_of(_b.state, UNFINISHED), _t.instance_uuid == sa.bindparam("server")
+    _UNFINISHED, _t.instance_uuid == sa.bindparam("server")
 )
 _ANY = sa.select(_t.operation_id).where(_IN_FORCE, _t.since.is_not(None)).limit(1)
 _CHECKSUM = sa.select(
@@ -56,7 +71,7 @@ _CHECKSUM = sa.select(
     sa.func.max(_t.granted_at),
     sa.func.count(_t.compute_node_id),
     sa.func.sum(sa.case((_b.state == "waiting", 1), else_=0)),
-).where(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED))
+).where(_IN_FORCE)
 _REQUEST = sa.select(_t.request).where(_t.instance_uuid == sa.bindparam("server"))
 _DELETE = queue_entries.delete().where(_t.instance_uuid == sa.bindparam("server"))
 _CHANGE = queue_entries.update().where(_t.instance_uuid == sa.bindparam("server"))
@@ -106,6 +121,10 @@ def grant(conn: Connection, server_uuid: str, compute_node_id: int | None, now: 
     conn.execute(_CHANGE, {"server": server_uuid, "compute_node_id": compute_node_id, "granted_at": now})
 
 
+def set_claim(conn: Connection, server_uuid: str, claim_uuid: str) -> None:
+    conn.execute(_CHANGE, {"server": server_uuid, "claim_uuid": claim_uuid})
+
+
 def protect(conn: Connection, server_uuid: str, now: datetime) -> None:
     conn.execute(_CHANGE, {"server": server_uuid, "protected_at": now})
 
@@ -116,12 +135,24 @@ def purge(conn: Connection) -> None:
     conn.execute(queue_entries.delete().where(~unfinished))
 
 
-def listing(conn: Connection, project_id: str | None = None) -> Sequence[Any]:
-    """Return the requests in the queue with their servers' names and their operations, oldest first."""
+def listing(conn: Connection, project_id: str | None = None) -> list[Listed]:
+    """Return the requests in the queue, oldest first."""
     _i = instances.c
     query = (
-        sa.select(queue_entries, _i.display_name, _i.user_id, _b.details)
+        sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details)
         .where(_IN_FORCE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
         .order_by(_t.since, _t.operation_id)
     )
-    return conn.execute(query if project_id is None else query.where(_t.project_id == project_id)).all()
+    found = []
+    for row in conn.execute(query if project_id is None else query.where(_t.project_id == project_id)):
+        spec, details = request_specs.from_json(decoded(row.request)["spec"]), decoded(row.details)
+        action = details["action"], details.get("preempted", False)
+        found.append(Listed(spec, row.display_name, row.user_id, *action, row.since, row.expires_at))
+    return found
+
+
+def length(conn: Connection) -> tuple[int, datetime | None]:
+    """Return the number of requests that wait for a host, and when the oldest was made."""
+    query = sa.select(sa.func.count(), sa.func.min(_t.since)).where(_IN_FORCE, _t.compute_node_id.is_(None))
+    count, oldest = conn.execute(query).one()
+    return count, oldest

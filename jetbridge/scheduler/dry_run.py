@@ -30,11 +30,12 @@ from jetbridge.scheduler.moves import LEAVING_OR_FAILED
 from jetbridge.scheduler.remedies import smallest_change
 from jetbridge.scheduler.select import (
     CHOSEN,
-    NO_LIMITS,
     PLACEMENT,
+    PROMISED,
     AllocatorFactory,
     HostLimits,
     Outcome,
+    Promised,
     SelectionOptions,
     select_destinations,
 )
@@ -73,15 +74,22 @@ class DryRunner:
         self._placement = placement
         self._explain = explain
         self._cache = options.new_cache()
-        self._stages = [*(each.name for each in options.filters), PLACEMENT]
+        self._stages = [*(each.name for each in options.filters), PLACEMENT, PROMISED]
         self._lock = threading.Lock()
 
     def run(
-        self, context: RequestContext, fleet: Fleet, spec: RequestSpec, count: int, *, name_hosts: bool = True
+        self,
+        context: RequestContext,
+        fleet: Fleet,
+        spec: RequestSpec,
+        count: int,
+        *,
+        name_hosts: bool = True,
+        promised: Promised | None = None,
     ) -> DryRun:
         """Place ``count`` servers. If none fits, look for the smallest change that would help."""
         specs = [replace(spec, instance_uuid=str(uuid4())) for _ in range(count)]
-        outcome = self._select(fleet, specs, NO_LIMITS, self._allocator(context, specs))
+        outcome = self._select(fleet, specs, HostLimits(promised=promised), self._allocator(context, specs))
         verdicts = chain.from_iterable(outcome.verdicts.values())
         chosen = [(each.hosts[0], each.reason) for each in verdicts if each.reason and each.reason.rule == CHOSEN]
         hosts, reasons = Counter(host for host, _ in chosen), dict(reversed(chosen))
@@ -93,6 +101,8 @@ class DryRunner:
             cause, fix = f"only {hosts.total()} of {count} servers fit", f"request {counted(hosts.total(), 'server')}"
         elif not refusals:
             cause, fix = "no compute host is known", "start a compute service"
+        elif groups[0].filter == PROMISED:
+            cause, fix = "the hosts that fit are promised to others", refusals[0].fix
         else:
             change = smallest_change(spec, _sample(fleet, groups), partial(self._fits, context))
             cause = f"no host fits ({counted(len(fleet), 'host')} checked)"
@@ -102,13 +112,21 @@ class DryRunner:
         )
 
     def plan_drain(
-        self, context: RequestContext, fleet: Fleet, host: str, specs: Sequence[RequestSpec]
+        self,
+        context: RequestContext,
+        fleet: Fleet,
+        host: str,
+        specs: Sequence[RequestSpec],
+        promised: Promised | None = None,
     ) -> Iterator[tuple[str, str | None, str | None]]:
         """Yield each server's UUID with a destination, or with the reason why there is none.
 
         The largest go first, so that small ones do not fragment the only host that fits them.
         """
         allocator, limits = self._allocator(context, specs), HostLimits([host], LEAVING_OR_FAILED)
+        planned: list[tuple[RequestSpec, str]] = []
+        if promised is not None:
+            limits = limits._replace(promised=lambda spec, _: promised(spec, planned))
         for spec in sorted(specs, key=_size, reverse=True):
             outcome = self._select(fleet, [spec], limits, allocator)
             if outcome.selections is None:
@@ -117,6 +135,7 @@ class DryRunner:
             (chosen,) = outcome.selections
             (state,) = fleet.states(fleet.named([chosen.host]))
             fleet = fleet.changed([consumed(state, spec, self._options.packing, chosen.providers)])
+            planned.append((spec, chosen.host))
             yield spec.instance_uuid, chosen.host, None
 
     def _select(

@@ -31,6 +31,9 @@ EXCLUDED = "RetryFilter"
 PLACEMENT = "Placement"
 """The filter name shown for hosts whose providers cannot serve the server."""
 
+PROMISED = "Promises"
+"""The filter name shown for hosts that pass the filters, but whose free resources are promised to others."""
+
 CHOSEN = "chosen"
 """The rule in the verdict of the selected host."""
 
@@ -38,6 +41,9 @@ Allocate = Callable[[HostState], Selection | Reason]
 """Allocates one server on a host that passed the filters, or returns the reason for a refusal."""
 
 AllocatorFactory = Callable[[RequestSpec], Allocate]
+
+Promised = Callable[[RequestSpec, Sequence[tuple[RequestSpec, str]]], Mapping[Reason, Collection[str]]]
+"""Returns the hosts that a server must not take, by reason, given the hosts of the request's earlier servers."""
 
 
 @dataclass(frozen=True)
@@ -61,6 +67,7 @@ class HostLimits(NamedTuple):
     excluded: Collection[str] = ()
     reason: Reason = Reason("host.tried", "the build already failed there", hint="`jetbridge journey SERVER` tells why")
     own_host: str | None = None
+    promised: Promised | None = None
 
 
 NO_LIMITS = HostLimits()
@@ -112,6 +119,9 @@ def select_destinations(
     for spec in specs:
         spec = with_fleet_facts(spec, fleet)
         results = filter_hosts(fleet, cache.get(spec), limits)
+        if limits.promised is not None:
+            earlier = [(other, each.host) for other, each in zip(specs, selections, strict=False)]
+            results = _without_promised(fleet, results, limits.promised(spec, earlier))
         ranking = rank_hosts(fleet, results, spec, options, limits.own_host)
         refused: dict[str, Reason] = {}
         chosen = _first_allocated(ranking, _accept if allocator is None else allocator(spec), refused)
@@ -145,6 +155,12 @@ def filter_hosts(fleet: Fleet, filters: FilterPass, limits: HostLimits = NO_LIMI
     if excluded := hosts & fleet.named(limits.excluded):
         results = restricted(results, hosts ^ excluded) | {FilterResult(EXCLUDED, limits.reason): excluded}
     return dict(sorted(results.items(), key=lambda item: item[1] & -item[1]))  # the lowest bit of each mask
+
+
+def _without_promised(fleet: Fleet, results: Results, promised: Mapping[Reason, Collection[str]]) -> Results:
+    passed = union(mask for result, mask in results.items() if result.filter is None)
+    refused = {FilterResult(PROMISED, reason): passed & fleet.named(hosts) for reason, hosts in promised.items()}
+    return restricted(results, fleet.all ^ union(refused.values())) | restricted(refused, passed)
 
 
 def rank_hosts(
@@ -273,6 +289,7 @@ def _log(
         counts[result.filter] += mask.bit_count()
     left = counts.total()
     names = [one.name for one in filters if one.name in counts or not isinstance(one, SubsetFilter)]
+    names += [PROMISED] if PROMISED in counts else []
     for name in [EXCLUDED, *names] if EXCLUDED in counts else names:
         if left:
             left -= counts[name]

@@ -22,7 +22,7 @@ from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.reporting.report_queue import AT_ONCE
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
-from jetbridge.db import commits, operations, services, spans, used_devices, verdicts
+from jetbridge.db import commits, operations, queue, services, spans, used_devices, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -359,6 +359,7 @@ class Process:
 
         def forget(conn: Connection) -> None:
             verdicts.purge(conn, limit)
+            queue.purge(conn)
             operations.purge(conn, limit)
             spans.purge(conn, limit)
             commits.purge(conn, utcnow() - timedelta(seconds=HOUR))

@@ -13,7 +13,7 @@ from jetbridge.api.console.fleet import model_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import space
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, host_audits, inventory, servers, verdicts
+from jetbridge.db import activity, host_audits, inventory, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.server import VmState
@@ -24,6 +24,7 @@ OVERLAP = timedelta(minutes=2)
 """Each scrape looks this far back for boots, because commits can be late and the hosts' clocks differ."""
 MAX_SPANS = 50_000
 BUCKETS = (0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 120, 300, 600)
+WAIT_BUCKETS = (1, 10, 60, 300, 900, 3600, 4 * 3600, 12 * 3600, 86400, 3 * 86400, 7 * 86400)
 
 
 class Metrics:
@@ -33,6 +34,7 @@ class Metrics:
         self._services = services
         self._started = self._scraped = started
         self._counted_boots: set[str] = set()
+        self._counted_waits: set[int] = set()
         self._last_span = 0
         self._registry = CollectorRegistry()
         ours: dict[str, Any] = {"namespace": "jetbridge", "registry": self._registry}
@@ -49,6 +51,11 @@ class Metrics:
         self._findings = Gauge("audit_findings", "Inconsistencies in the last audit.", ("host", "kind"), **ours)
         self._unaudited = Gauge("audit_failed_hosts", "Running hosts that the last audit could not check.", **ours)
         self._audited = Gauge("audit_timestamp_seconds", "When the last audit ended.", **ours)
+        self._queued = Gauge("queue_length", "Requests that wait for devices.", **ours)
+        self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **ours)
+        self._waits = Histogram("queue_wait_seconds", "Time in the queue.", ("outcome",), buckets=WAIT_BUCKETS, **ours)
+        for outcome in ("served", "left"):
+            self._waits.labels(outcome)
         for outcome in ("active", "refused", "failed"):
             self._boots.labels(outcome, "")
             self._boot_seconds.labels(outcome)
@@ -61,6 +68,7 @@ class Metrics:
             by_state = servers.counts_by_state(conn)
             self._report_space(conn)
             self._report_audits(conn, [host.name for host in hosts if host.state != inventory.DOWN])
+            self._report_queue(conn, now)
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
@@ -79,6 +87,16 @@ class Metrics:
         for each in (*space.own(self._services), *space.of_hosts(conn)):
             self._free.labels(each.host, each.use).set(each.space.free)
             self._reserve.labels(each.host, each.use).set(each.space.reserve)
+
+    def _report_queue(self, conn: Connection, now: datetime) -> None:
+        count, oldest = queue.length(conn)
+        self._queued.set(count)
+        self._oldest.set(max((now - (oldest or now)).total_seconds(), 0))
+        waits = activity.waits_since(conn, max(self._started, self._scraped - OVERLAP))
+        for key, served, seconds in waits:
+            if key not in self._counted_waits:
+                self._waits.labels("served" if served else "left").observe(seconds)
+        self._counted_waits = {key for key, _, _ in waits}
 
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))

@@ -1,0 +1,31 @@
+"""Options of the queue and of preemption."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from jetbridge.config.setting import integer
+
+
+@dataclass(frozen=True)
+class QueueOptions:
+    queue_grace_seconds: int = integer(
+        "[queue]grace_seconds",
+        60,
+        "Seconds that a preempted guest gets to shut down before it is powered off.",
+        minimum=0,
+        maximum=3600,
+    )
+    queue_cleaning_seconds: int = integer(
+        "[queue]cleaning_seconds",
+        60,
+        "Seconds that the queue and reservations allow for releasing and cleaning a stopped server's devices.",
+        minimum=0,
+        maximum=86400,
+    )
+    queue_usage_half_life_hours: int = integer(
+        "[queue]usage_half_life_hours",
+        168,
+        "Hours after which a project's device-hours count half for its place in the queue.",
+        maximum=8760,
+    )

@@ -1,0 +1,48 @@
+"""Queries for the facts about claims that change without a new host generation, and for recent use of devices."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db.holdings import PORT
+from jetbridge.db.tables import LIVING, builds, device_holdings, flavor_extra_specs, instances, time_limits
+from jetbridge.model.operation import IN_PROGRESS
+from jetbridge.model.time_limit import Timer
+from jetbridge.model.waiting import PREEMPTIBLE_KEY
+
+_t, _b, _h, _i = time_limits.c, builds.c, device_holdings.c, instances.c
+_TIMERS = sa.select(_t.instance_uuid, _t.started_at, _t.extended_seconds, _t.extended_for).where(
+    _i.uuid == _t.instance_uuid, LIVING, _i.host.is_not(None)
+)
+_PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)
+_USE = sa.select(_h.project_id, _h.started_at, _h.ended_at).where(_h.kind != PORT)
+
+
+def timers(conn: Connection) -> dict[str, Timer]:
+    """Return the running time limits by server."""
+    return {uuid: Timer(*rest) for uuid, *rest in conn.execute(_TIMERS)}
+
+
+def in_operation(conn: Connection, kinds: Collection[str]) -> dict[str, datetime]:
+    """Return the servers that have an operation of these kinds in progress, and when it began."""
+    query = sa.select(_b.instance_uuid, _b.created_at).where(_b.state.in_(IN_PROGRESS), _b.kind.in_(kinds))
+    return {row.instance_uuid: row.created_at for row in conn.execute(query)}
+
+
+def any_preemptible_flavor(conn: Connection) -> bool:
+    return conn.execute(_PREEMPTIBLE).first() is not None
+
+
+def used_between(conn: Connection, start: datetime, end: datetime) -> Sequence[Any]:
+    """Return the project, start and end of the holdings that ended in this period. NICs do not count."""
+    return conn.execute(_USE.where(_h.ended_at >= start, _h.ended_at < end)).all()
+
+
+def used_since(conn: Connection, start: datetime) -> Sequence[Any]:
+    """Like ``used_between``, for those that ended later or are still held."""
+    return conn.execute(sa.union_all(_USE.where(_h.ended_at >= start), _USE.where(_h.ended_at.is_(None)))).all()
