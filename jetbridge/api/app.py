@@ -28,6 +28,7 @@ from jetbridge.api.jetbridge import (
     servers,
     status,
     usage,
+    users,
     vgpus,
 )
 from jetbridge.api.metrics import routes as metrics
@@ -76,6 +77,8 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     authenticator.tokens = StoredTokens(
         services.database, lambda conn, user: objects.TOKENS.admit(conn, services.settings, user)
     )
+    authenticator.use_stored_users(services.database)
+    authenticator.principals()  # read them now, so that they are known during an outage of the database
     errors.install(app)
     openapi.install(app)
     compute_routes.install(app)
@@ -89,6 +92,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         deadlines,
         quotas,
         usage,
+        users,
         hardware,
         hosts,
         drain,

@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from jetbridge.db.tables import auth_tokens
+from jetbridge.db.tables import auth_tokens, users
 from jetbridge.errors import DatabaseUnusable
 
 
@@ -24,7 +24,9 @@ def snapshot(source: Path, target: Path) -> str | None:
             tables = {name for (name,) in copy.execute("SELECT name FROM sqlite_master")}
             if auth_tokens.name in tables:
                 copy.execute(str(auth_tokens.delete()))
-                copy.commit()
+            if users.name in tables:  # a restore must not make a used invitation valid again
+                copy.execute(f"UPDATE {users.name} SET invitation = NULL, invitation_expires = NULL")
+            copy.commit()
             copy.execute("VACUUM")  # free pages may hold erased data
             if "alembic_version" not in tables:
                 return None

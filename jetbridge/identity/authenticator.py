@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import hmac
 import json
 import logging
@@ -18,8 +17,11 @@ from typing import Protocol
 import bcrypt
 
 from jetbridge.config.settings import Settings
-from jetbridge.errors import InvalidConfiguration, Unauthorized
+from jetbridge.db.engine import Database
+from jetbridge.errors import Conflict, InvalidConfiguration, Unauthorized
+from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.keystone import Keystone
+from jetbridge.identity.overrides import digest as _digest
 from jetbridge.identity.throttle import LoginThrottle
 from jetbridge.identity.users import (
     ADMIN,
@@ -91,6 +93,7 @@ class Authenticator:
         self.keystone = keystone
         self.throttle = throttle or LoginThrottle()
         self.tokens: TokenStore = MemoryTokens()
+        self._directory: UserDirectory | None = None
         self._key = secrets.token_bytes(32)
         self._known: OrderedDict[bytes, None] = OrderedDict()
         self._lock = threading.Lock()
@@ -115,8 +118,24 @@ class Authenticator:
             case other:
                 raise InvalidConfiguration(reason=f"[api]auth_strategy={other}: use none, http_basic or keystone")
 
+    def use_stored_users(self, database: Database) -> None:
+        """Apply the changes in the database to the password file's users. Every check then reads the database."""
+        if not (self.open_to_all or self.keystone):
+            self._directory = UserDirectory(lambda: self._file_users() or {}, database, self.clock)
+
+    def require_directory(self) -> UserDirectory:
+        """Raises ``Conflict`` if this service does not keep the users."""
+        if self.keystone:
+            raise Conflict(f"Users and projects are in Keystone at {self.keystone.url}. Manage them there.")
+        if self._directory is None:
+            raise Conflict("This service has no users. Set [api]auth_strategy = http_basic to require passwords.")
+        return self._directory
+
     @property
     def users(self) -> Mapping[str, PasswordEntry] | None:
+        return self._directory.entries() if self._directory else self._file_users()
+
+    def _file_users(self) -> Mapping[str, PasswordEntry] | None:
         return self._users.current() if isinstance(self._users, WatchedFile) else self._users
 
     @property
@@ -235,10 +254,6 @@ class Authenticator:
             chain.append(stored)
             digest = stored.parent
         return chain
-
-
-def _digest(text: str) -> str:
-    return hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()
 
 
 def _credential(entry: PasswordEntry) -> str:

@@ -142,14 +142,18 @@ def hash_password(password: str) -> str:
 
 def user_line(name: str, password: str, project: str, roles: Iterable[str]) -> str:
     """Return a line for the password file. Raises ``Invalid``."""
+    return hashed_line(name, hash_password(password), project, roles)
+
+
+def hashed_line(name: str, password_hash: str, project: str, roles: Iterable[str]) -> str:
     for field, value in (("user", name), ("project", project), ("role", joined := ",".join(roles))):
         if not value.isprintable() or value != value.strip() or ":" in value or value.startswith("#"):
             raise Invalid(
                 f"Invalid {field} name {value!r}: remove colons, outer spaces, control characters and a leading #."
             )
-    line = f"{name}:{hash_password(password)}:{project}:{joined}"
+    line = f"{name}:{password_hash}:{project}:{joined}"
     try:
         parse_user(line)
     except ValueError as error:
-        raise Invalid(f"Cannot add user {name!r}: {error}.") from None
+        raise Invalid(f"Invalid user: {error}.") from None
     return line

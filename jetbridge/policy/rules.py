@@ -124,8 +124,8 @@ ACCELERATOR: Mapping[str, str] = {
 }
 
 IDENTITY: Mapping[str, str] = {
-    **_each("identity:", SELF, "validate_token", "revoke_token"),
-    "identity:list_users": ADMIN,
+    **_each("identity:", SELF, "validate_token", "revoke_token", "change_password"),
+    **_each("identity:", ADMIN, "list_users", "create_user", "update_user", "delete_user"),
 }
 
 JETBRIDGE: Mapping[str, str] = {

@@ -89,6 +89,7 @@ class AllInOne(Process):
                 self._placement_port,
                 self._spawn,
                 settings,
+                settings.database_connection or self.state.database_url,
             )
             self._undo.callback(self.embedded.stop)
             self.embedded.start()

@@ -120,7 +120,7 @@ def _collect(
         created=datetime.now(UTC).isoformat(timespec="seconds"),
         left_out=[
             "guest disks, NVRAM, TPM state and libvirt definitions",
-            "tokens, logs, clouds.yaml and systemd units",
+            "tokens, invitations, logs, clouds.yaml and systemd units",
         ],
     )
     sources = []

@@ -66,6 +66,7 @@ class EmbeddedPlacement:
         port: int,
         spawn: Spawn,
         settings: Settings = Settings(),
+        users_database: str | None = None,
     ) -> None:
         self._socket = bound(listen, port, "--placement-port, or [placement]endpoint_override of the one that is there")
         self._socket.listen(BACKLOG)
@@ -82,6 +83,7 @@ class EmbeddedPlacement:
             log_backups=settings.log_backups,
             failed_login_burst=settings.failed_login_burst,
             failed_login_delay=settings.failed_login_delay,
+            users_database=users_database,
         )
         self._log = log
         self._spawn = spawn

@@ -21,6 +21,7 @@ import waitress.server
 
 from jetbridge.api.middleware.auth import Authenticator, basic_credentials, parse_user
 from jetbridge.api.middleware.guards import is_loopback, refusal_reason
+from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.identity.throttle import LoginThrottle
 from jetbridge.placement.application import load_application
@@ -47,6 +48,8 @@ def serve(config: ChildConfig, listener: socket.socket, parent_pipe: int) -> Non
     if config.password_file:
         with suppress(InvalidConfiguration):  # the parent logs the cause, and keeps its users too
             authenticator = Authenticator(Path(config.password_file))
+    if config.password_file and config.users_database:
+        authenticator.use_stored_users(Database(config.users_database))
     authenticator.throttle = LoginThrottle(config.failed_login_burst, config.failed_login_delay)
     loopback = is_loopback(config.listen)
     middleware = AuthMiddleware(

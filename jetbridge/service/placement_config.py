@@ -27,6 +27,8 @@ class ChildConfig:
     log_backups: int = Settings.log_backups
     failed_login_burst: int = Settings.failed_login_burst
     failed_login_delay: int = Settings.failed_login_delay
+    users_database: str | None = None
+    """The URL of the database that holds changes to the password file's users."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self))

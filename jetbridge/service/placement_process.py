@@ -13,7 +13,9 @@ from jetbridge.service.process import Process
 
 
 class PlacementProcess(Process):
-    """The Placement process. Its state is an SQLite file in the state folder, so it needs no main database or bus.
+    """The Placement process. Its state is an SQLite file in the state folder, so it needs no bus.
+
+    It reads only users from the main database, and works with the password file alone if it cannot reach that.
 
     A ``port`` of 0 picks a free one.
     """
@@ -43,6 +45,7 @@ class PlacementProcess(Process):
             self._port,
             spawn_process,
             self.settings,
+            self.settings.database_connection or self.state.database_url,
         )
         self._undo.callback(placement.stop)
         placement.start()

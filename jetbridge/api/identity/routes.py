@@ -20,6 +20,7 @@ from jetbridge.api.logins import when_admitted
 from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, NotFound, Unauthorized
+from jetbridge.identity.directory import find
 
 REGION = "RegionOne"
 DOMAIN = {"id": "default", "name": "Default"}
@@ -45,6 +46,7 @@ def router(services: ApiServices) -> APIRouter:
     _add_tokens(routes)
     _add_catalog(routes)
     _add_users_and_projects(routes)
+    _add_password_change(routes)
     return routes
 
 
@@ -355,3 +357,23 @@ def _add_users_and_projects(routes: APIRouter) -> None:
         names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
         found = [{"id": _stable("role", name), "name": name, "domain_id": None} for name in names]
         return {"roles": _named(found, request), "links": _links(request)}
+
+
+def _add_password_change(routes: APIRouter) -> None:
+    rule = "identity:change_password"
+
+    @routes.post("/v3/users/{key}/password", status_code=204, dependencies=[policy.needs(rule)])
+    async def change_password(
+        key: str, request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
+    ) -> None:
+        policy.require(request.state.context, rule, None, key)
+        old, new = (_mapping(body, "user").get(field) for field in ("original_password", "password"))
+        if not isinstance(old, str) or not isinstance(new, str):
+            raise Invalid(reason="user needs original_password and password")
+
+        def change() -> None:
+            directory = authenticator.require_directory()
+            authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
+            directory.update(key, password=new)
+
+        await when_admitted(change, request.state.bcrypt_threads)

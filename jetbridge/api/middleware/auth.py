@@ -67,9 +67,10 @@ _OPEN_GET = frozenset(
         "/accelerator",
         "/accelerator/v2",
         "/jetbridge/v1",
+        "/jetbridge/v1/authority",
     ]
 )
-_OPEN_POST = frozenset(["/identity/v3/auth/tokens"])
+_OPEN_POST = frozenset(["/identity/v3/auth/tokens", "/jetbridge/v1/invitations/redeem"])
 TICKETED = ("/remote-console/",)
 """Path prefixes whose handlers check a ticket themselves."""
 
@@ -121,7 +122,9 @@ class AuthenticationMiddleware:
             user, password = basic_credentials(header)
             client, throttle = client_of(request), authenticator.throttle
             # The cache responds at once, so it would let an address test passwords without waiting.
-            if not throttle.has_failures(client, user) and (known := authenticator.remembered(user, password)):
+            if not throttle.has_failures(client, user) and (
+                known := await to_thread.run_sync(authenticator.remembered, user, password)
+            ):
                 throttle.succeeded(client, user)
                 return known
             return await when_admitted(

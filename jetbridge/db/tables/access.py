@@ -1,6 +1,6 @@
 """Tables for credentials and quotas."""
 
-from sqlalchemy import BigInteger, Column, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Integer, Table, UniqueConstraint
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -13,6 +13,20 @@ auth_tokens = Table(
     Column("credential", short_text(64), nullable=False),
     Column("parent", short_text(64)),
     Column("expires", BigInteger, nullable=False, index=True),
+)
+
+users = Table(
+    "users",
+    metadata,
+    Column("name", short_text(255), primary_key=True),
+    Column("password_hash", short_text(64)),
+    Column("project", short_text(255)),
+    Column("roles", long_text()),
+    Column("removed", Boolean, nullable=False),
+    Column("file_password", short_text(64)),
+    Column("file_access", short_text(64)),
+    Column("invitation", short_text(64)),
+    Column("invitation_expires", BigInteger),
 )
 
 console_tickets = Table(

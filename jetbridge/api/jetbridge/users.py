@@ -1,0 +1,108 @@
+"""/jetbridge/v1/users: manages the users of the embedded identity service, and their invitations."""
+
+from __future__ import annotations
+
+import logging
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Request
+from pydantic import Field
+
+from jetbridge import limits
+from jetbridge.api.fields import Body, Line, Name, Positive, Text
+from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.identity.directory import INVITATION_HOURS, UserDirectory
+from jetbridge.identity.invitation import Invitation, authority_pem
+from jetbridge.identity.views import invitation_view, user_view
+
+logger = logging.getLogger(__name__)
+
+
+class NewInvitation(Body):
+    hours: Annotated[Positive, Field(le=limits.INVITATION_HOURS.maximum)] = INVITATION_HOURS
+
+
+class NewUser(NewInvitation):
+    """Without a password, the user is invited."""
+
+    name: Name
+    project: Name | None = None
+    roles: list[Line] = Field(default=["member"])
+    password: Text | None = None
+
+
+class UserChanges(Body):
+    project: Name | None = None
+    roles: list[Line] | None = None
+    password: Text | None = None
+
+
+class Redemption(Body):
+    secret: Line
+    password: Text
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+    settings = services.settings
+
+    def invited(request: Request, directory: UserDirectory, key: str, hours: int) -> dict[str, Any]:
+        account, secret = directory.invite(key, hours)
+        base_url = settings.api_public_endpoint or str(request.base_url)
+        invitation = Invitation.of(base_url, secret, settings.api_ssl_ca_file)
+        return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
+
+    @routes.get("/users", dependencies=[needs("identity:list_users")])
+    def index(authenticator: AuthenticatorOf) -> Any:
+        accounts = authenticator.require_directory().accounts()
+        return {"users": [user_view(accounts[name]) for name in sorted(accounts)]}
+
+    @routes.post("/users", status_code=201, dependencies=[needs("identity:create_user")])
+    def create(body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
+        directory = authenticator.require_directory()
+        account = directory.add(body.name, body.project or body.name, body.roles, body.password)
+        logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
+        if body.password is None:
+            return invited(request, directory, account.entry.principal.user_id, body.hours)
+        return {"user": user_view(account), "invitation": None}
+
+    @routes.patch("/users/{key}", dependencies=[needs("identity:update_user")])
+    def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
+        account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
+        logger.info(
+            "User %a changed %s of user %a", caller.user_name, sorted(body.model_fields_set), account.stored.name
+        )
+        return {"user": user_view(account)}
+
+    @routes.delete("/users/{key}", status_code=204, dependencies=[needs("identity:delete_user")])
+    def remove(key: Line, authenticator: AuthenticatorOf, caller: PrincipalOf) -> None:
+        account = authenticator.require_directory().remove(key)
+        logger.info("User %a removed user %a", caller.user_name, account.stored.name)
+
+    @routes.post("/users/{key}/invitation", status_code=201, dependencies=[needs("identity:update_user")])
+    def invite(
+        key: Line,
+        request: Request,
+        authenticator: AuthenticatorOf,
+        caller: PrincipalOf,
+        body: NewInvitation = NewInvitation(),
+    ) -> Any:
+        view = invited(request, authenticator.require_directory(), key, body.hours)
+        logger.info("User %a invited user %a", caller.user_name, view["user"]["name"])
+        return view
+
+    @routes.post("/invitations/redeem")
+    def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
+        account = authenticator.require_directory().redeem(body.secret, body.password)
+        logger.info("User %a redeemed an invitation", account.stored.name)
+        return {"user": user_view(account)}
+
+    @routes.get("/authority")
+    def authority() -> Any:
+        """Needs no login: a new client compares the certificates with its invitation before it trusts them."""
+        return {"certificates": authority_pem(settings.api_ssl_ca_file) if settings.api_ssl_ca_file else None}
+
+    return routes

@@ -1,0 +1,72 @@
+"""Combines a line of the password file with the stored changes to that user. The later change wins."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from jetbridge.identity.users import PasswordEntry, parse_user
+from jetbridge.model.user import StoredUser
+
+NO_PASSWORD = "$2b$10$" + "." * 53
+"""The hash of an invited user. No password matches it."""
+
+
+@dataclass(frozen=True)
+class Account:
+    """A user as the service sees it. ``stored`` holds the changes that still apply."""
+
+    entry: PasswordEntry
+    stored: StoredUser
+
+    @property
+    def has_password(self) -> bool:
+        return self.entry.bcrypt_hash != NO_PASSWORD.encode()
+
+    @property
+    def is_working_admin(self) -> bool:
+        return self.has_password and "admin" in self.entry.principal.roles
+
+
+def digest(text: str) -> str:
+    return hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()
+
+
+def unchanged(name: str, line: PasswordEntry | None) -> StoredUser:
+    """Return a row that changes nothing, and records the present state of the user's line."""
+    if line is None:
+        return StoredUser(name)
+    _, password, access = line.line.split(":", 2)
+    return StoredUser(name, file_password=digest(password), file_access=digest(access))
+
+
+def still_valid(name: str, line: PasswordEntry | None, stored: StoredUser | None) -> StoredUser:
+    """Drop the stored changes that an edit of the password file has superseded."""
+    now = unchanged(name, line)
+    if stored is None or (stored.file_password is None) != (line is None):
+        return now
+    if stored.file_access != now.file_access:
+        stored = replace(stored, project=None, roles=None, file_access=now.file_access)
+    if stored.file_password != now.file_password:
+        return now if stored.removed else replace(now, project=stored.project, roles=stored.roles)
+    return stored
+
+
+def account(line: PasswordEntry | None, stored: StoredUser) -> Account | None:
+    """Apply changes that are still valid. Return None if no such user exists."""
+    if stored.removed or (line is None and stored.project is None):
+        return None
+    if line is not None and stored == unchanged(stored.name, line):
+        return Account(line, stored)
+    _, password, project, roles = line.line.split(":") if line else ("", NO_PASSWORD, "", "")
+    fields = (stored.name, stored.password_hash or password, stored.project or project, stored.roles or roles)
+    return Account(parse_user(":".join(fields)), stored)
+
+
+def accounts(lines: Mapping[str, PasswordEntry], stored: Mapping[str, StoredUser]) -> dict[str, Account]:
+    found = {
+        name: account(lines.get(name), still_valid(name, lines.get(name), stored.get(name)))
+        for name in {**lines, **stored}
+    }
+    return {name: each for name, each in found.items() if each is not None}

@@ -1,0 +1,24 @@
+from tests.system.access.table import ADMIN, PUBLIC, SELF, J, Row, provides
+
+
+@provides
+def invitee(world):
+    return world.ok("admin", f"POST {J}/users", {"name": "<unique>", "project": "guests"})["user"]["id"]
+
+
+@provides
+def secret(world):
+    return world.ok("admin", f"POST {J}/users/<invitee>/invitation")["invitation"]["url"].rpartition("/")[2]
+
+
+ROWS = [
+    Row(f"GET {J}/users", ADMIN),
+    Row(f"POST {J}/users", ADMIN, {"name": "<unique>", "project": "guests"}),
+    Row(f"PATCH {J}/users/<invitee>", ADMIN, {"roles": ["reader"]}),
+    Row(f"DELETE {J}/users/<invitee>", ADMIN),
+    Row(f"POST {J}/users/<invitee>/invitation", ADMIN),
+    Row(f"POST {J}/invitations/redeem", PUBLIC, {"secret": "<secret>", "password": "pw"}),
+    Row(f"GET {J}/authority", PUBLIC),
+    # The new password is refused, because a change would end the owner's tokens in other tests.
+    Row("POST /identity/v3/users/<user>/password", SELF, {"user": {"original_password": "pw", "password": ""}}, ok=400),
+]
