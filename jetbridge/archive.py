@@ -25,12 +25,17 @@ FIRMWARE_BYTES = 64 << 20
 
 Role = Literal["base", "root", "ephemeral", "volume", "nvram", "tpm"]
 """``base`` is the image under ``root``, which then holds only the guest's changes."""
-FIRMWARE_ROLES = ("nvram", "tpm")
+FIRMWARE_FILES: Mapping[Role, str] = {"nvram": "nvram.fd", "tpm": "tpm.saved"}
+"""By role. A guest folder uses the same names."""
 
 _BLOCK = tarfile.BLOCKSIZE
 _END = bytes(2 * _BLOCK)
 _BACKING = struct.Struct(">8xQI")  # in a qcow2 header: the offset and length of the backing file's name
 _Count = Annotated[int, Field(ge=0, lt=1 << 62)]
+
+
+class BadExport(Invalid):
+    """The file is damaged, truncated or not an export."""
 
 
 class _Part(BaseModel):
@@ -104,9 +109,8 @@ def write(manifest: Manifest, files: Mapping[str, BinaryIO]) -> Iterator[bytes]:
     digests: list[tuple[str, xxhash.xxh3_128]] = []
 
     def member(name: str, size: int, data: Iterable[bytes]) -> Iterator[bytes]:
-        header, digest, written = tarfile.TarInfo(name), xxhash.xxh3_128(), 0
-        header.size, header.mode = size, 0o600
-        yield header.tobuf(tarfile.GNU_FORMAT)
+        digest, written = xxhash.xxh3_128(), 0
+        yield _header(name, size)
         for chunk in data:
             digest.update(chunk)
             written += len(chunk)
@@ -124,6 +128,12 @@ def write(manifest: Manifest, files: Mapping[str, BinaryIO]) -> Iterator[bytes]:
     sums = _checksums(digests)
     yield from member(CHECKSUMS, len(sums), [sums])
     yield _END
+
+
+def head(manifest: Manifest) -> bytes:
+    """Return the start of an archive, which is enough to check whether it can be imported."""
+    text = _encoded(manifest)
+    return _header(MANIFEST, len(text)) + text + bytes(-len(text) % _BLOCK)
 
 
 def chunks_of(file: BinaryIO) -> Iterator[bytes]:
@@ -149,15 +159,15 @@ def with_backing(qcow2: Iterable[bytes], name: str) -> Iterator[bytes]:
 
 
 class Reader:
-    """Reads the manifest at once. Everything raises ``Invalid`` for a file that is damaged, truncated or not an export."""
+    """Reads the manifest at once. Everything raises ``BadExport``."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
         self._chunks, self._rest = iter(chunks), b""
         self._digests: list[tuple[str, xxhash.xxh3_128]] = []
         try:
             size = self._header(MANIFEST)
-        except Invalid:
-            raise Invalid("The file is not a server export. Give a file that `jetbridge export` wrote.") from None
+        except BadExport:
+            raise BadExport("The file is not a server export. Give a file that `jetbridge export` wrote.") from None
         if size > limits.EXPORT_MANIFEST.maximum:
             raise _damaged(f"its manifest is larger than {limits.EXPORT_MANIFEST.maximum} bytes")
         self.manifest = _parsed(b"".join(self._data(MANIFEST, size)))
@@ -207,7 +217,7 @@ class Reader:
         while size:
             chunk = self._rest or next(self._chunks, None)
             if chunk is None:
-                raise Invalid(f"The export is truncated: it ends in {part}. Copy the file again, or export again.")
+                raise BadExport(f"The export is truncated: it ends in {part}. Copy the file again, or export again.")
             chunk, self._rest = chunk[:size], chunk[size:]
             size -= len(chunk)
             yield chunk
@@ -216,7 +226,7 @@ class Reader:
 def _parsed(text: bytes) -> Manifest:
     try:
         if (version := _Versioned.model_validate_json(text).format) != FORMAT:
-            raise Invalid(f"The export has format {version}, and this release reads {FORMAT}. Upgrade Jetbridge.")
+            raise BadExport(f"The export has format {version}, and this release reads {FORMAT}. Upgrade Jetbridge.")
         manifest = Manifest.model_validate_json(text)
     except ValidationError as error:
         first = error.errors()[0]
@@ -229,12 +239,18 @@ def _parsed(text: bytes) -> Manifest:
         "one boot disk": roles["root"] + sum(bool(each.volume and each.volume.boot) for each in files) == 1,
         "a qcow2 root disk over its base": not roles["base"] or (root is not None and root.disk_format == "qcow2"),
         "the size of each volume": all((each.role == "volume") == (each.volume is not None) for each in files),
-        "firmware of at most 64 MiB": all(each.size <= FIRMWARE_BYTES for each in files if each.role in FIRMWARE_ROLES),
+        "firmware of at most 64 MiB": all(each.size <= FIRMWARE_BYTES for each in files if each.role in FIRMWARE_FILES),
     }
     for rule, holds in rules.items():
         if not holds:
             raise _damaged(f"its manifest must list {rule}")
     return manifest
+
+
+def _header(name: str, size: int) -> bytes:
+    header = tarfile.TarInfo(name)
+    header.size, header.mode = size, 0o600
+    return header.tobuf(tarfile.GNU_FORMAT)
 
 
 def _encoded(manifest: Manifest) -> bytes:
@@ -246,5 +262,5 @@ def _checksums(digests: Iterable[tuple[str, xxhash.xxh3_128]]) -> bytes:
     return "".join(f"{digest.hexdigest()}  {name}\n" for name, digest in digests).encode()
 
 
-def _damaged(reason: str) -> Invalid:
-    return Invalid(f"The export is damaged: {reason}. Use another copy, or export the server again.")
+def _damaged(reason: str) -> BadExport:
+    return BadExport(f"The export is damaged: {reason}. Use another copy, or export the server again.")

@@ -15,7 +15,7 @@ from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
-from jetbridge.compute.operations import power, recovery, resume
+from jetbridge.compute.operations import export, power, recovery, resume
 from jetbridge.compute.operations.registry import workflow_runner
 from jetbridge.compute.reconcile import reconcile
 from jetbridge.compute.reporting.allocations import reconcile_allocations
@@ -178,6 +178,7 @@ class ComputeAgent:
             "console_output": self._console_output,
             "list_consoles": partial(queries.list_consoles, self.host),
             "open_console": partial(queries.open_console, self.host),
+            "open_export": partial(export.open_export, self.host),
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,

@@ -1,4 +1,7 @@
-"""Stores a shelved server's firmware files beside the ID of the image that holds its disk."""
+"""Stores a shelved server's firmware files beside the ID of the image that holds its disk.
+
+An imported server's files wait for its build under its own UUID.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,7 @@ import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import instances, shelved_firmware
+from jetbridge.model.server import VmState
 
 _t = shelved_firmware.c
 
@@ -33,6 +37,11 @@ def delete(conn: Connection, image_id: str) -> None:
     conn.execute(shelved_firmware.delete().where(_t.image_id == image_id))
 
 
-def images_of_deleted_servers(conn: Connection) -> list[str]:
-    query = sa.select(_t.image_id).join(instances, instances.c.uuid == _t.instance_uuid).where(instances.c.deleted != 0)
-    return list(conn.scalars(query.distinct()))
+def unneeded(conn: Connection) -> list[str]:
+    """Return the keys of deleted servers' files, and of those that a build has imported."""
+    imported = sa.and_(_t.image_id == _t.instance_uuid, instances.c.vm_state != VmState.BUILDING.value)
+    query = sa.select(_t.image_id).join(instances, instances.c.uuid == _t.instance_uuid)
+    return list(conn.scalars(query.where(sa.or_(instances.c.deleted != 0, imported)).distinct()))
+
+
+images_of_deleted_servers = unneeded

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -51,9 +51,14 @@ class ImageClient:
             headers={"Content-Type": "application/openstack-images-v2.1-json-patch"},
         )
         with file.open("rb") as data:
-            headers = {"Content-Type": "application/octet-stream", **({CLAIM_HEADER: claim} if claim else {})}
-            # A second attempt after a 401 would send only the unread rest of the file.
-            self.request(context, "PUT", f"{_path(image_id)}/file", data=data, headers=headers, allow_reauth=False)
+            self.send_data(context, image_id, data, claim)
+
+    def send_data(
+        self, context: RequestContext | None, image_id: str, data: Iterable[bytes], claim: str | None = None
+    ) -> None:
+        headers = {"Content-Type": "application/octet-stream", **({CLAIM_HEADER: claim} if claim else {})}
+        # A second attempt after a 401 would send only the unread rest of the data.
+        self.request(context, "PUT", f"{_path(image_id)}/file", data=data, headers=headers, allow_reauth=False)
 
     def delete(self, context: RequestContext | None, image_id: str) -> None:
         self.request(context, "DELETE", _path(image_id))

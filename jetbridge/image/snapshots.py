@@ -1,8 +1,8 @@
-"""Creates and deletes the images that hold snapshots, in the embedded store or in Glance."""
+"""Creates and deletes the images that hold snapshots and imported disks, in the embedded store or in Glance."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -54,10 +54,17 @@ class Snapshots:
             if self._glance is None:
                 self.directory.create(image)
                 return
-            body = {
-                name: getattr(image, name) for name in ("id", "name", "owner", "visibility", "min_disk", "protected")
-            }
+            names = ("id", "name", "owner", "visibility", "min_disk", "protected", "disk_format", "container_format")
+            body = {name: value for name in names if (value := getattr(image, name)) is not None}
             self._glance.request(context, "POST", "/images", json={**image.properties, **body})
+
+    def store(self, context: RequestContext, image: Image, data: Iterable[bytes], size: int) -> None:
+        """Create the image with this data. After a failure the caller deletes it."""
+        self.create(context, image)
+        if self._glance is None:
+            self.directory.upload(image.id, data, size)
+        else:
+            self._glance.send_data(context, image.id, data)
 
     def has_data(self, context: RequestContext | None, image_id: str) -> bool:
         with suppress(NotFound):

@@ -82,6 +82,10 @@ class OpenConsole(OneServer):
     kind: str
 
 
+class OpenExport(OneServer):
+    key: str
+
+
 class RunOperation(OneServer):
     operation_id: int
     kind: str
@@ -127,6 +131,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "replace_devices": Method(OneServer, replies.Replacements),
         "list_consoles": Method(OneServer, replies.ConsoleKinds),
         "open_console": Method(OpenConsole, replies.ConsoleEndpoint),
+        "open_export": Method(OpenExport, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),

@@ -202,7 +202,7 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
             claim=request.headers.get(CLAIM_HEADER),
         )
         try:
-            async for piece in _pieces(request.stream()):
+            async for piece in pieces(request.stream()):
                 await run_in_threadpool(taking.write, piece)
             await run_in_threadpool(taking.finish)
         finally:
@@ -218,7 +218,7 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
         return FileResponse(images.path(image_id), media_type="application/octet-stream", headers=headers)
 
 
-async def _pieces(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
+async def pieces(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
     """Merge the stream into larger chunks, because each chunk costs a thread switch."""
     buffer = bytearray()
     async for chunk in stream:

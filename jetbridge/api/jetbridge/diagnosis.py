@@ -36,8 +36,10 @@ def router(services: ApiServices) -> APIRouter:
         count: Annotated[int, Query(ge=1, le=SERVERS.maximum)] = 1,
         availability_zone: str | None = None,
     ) -> Any:
-        found = _find_flavor(call, flavor)
-        result = _schedule(call, found, _find_image(call, image) if image else None, count, availability_zone or None)
+        found = find_flavor(call, flavor)
+        result = try_schedule(
+            call, found, _find_image(call, image) if image else None, count, availability_zone or None
+        )
         error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
         summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
         return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
@@ -59,7 +61,7 @@ def _call_agent(call: Call, host: str, method: str) -> Any:
     return call.services.bus.call(call.context, "compute", method, {}, source="api", server=host, timeout=SCAN_SECONDS)
 
 
-def _schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:
+def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:
     try:
         image = boot_image(call, image_id, flavor) if image_id else None
         spec = request_for(call, sized_for(flavor, image) if image else flavor, image)
@@ -90,7 +92,7 @@ def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
     return [Finding("request.quota", ERROR, f"project {call.context.project}", cause, fix).to_message()]
 
 
-def _find_flavor(call: Call, key: str) -> Flavor:
+def find_flavor(call: Call, key: str) -> Flavor:
     with call.services.database.read() as conn:
         visible = flavors.find(conn, is_public=None, project_id=call.context.project_scope, include_disabled=False)
     known = {each.name: each for each in visible} | {each.flavorid: each for each in visible}

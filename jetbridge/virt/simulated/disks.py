@@ -41,6 +41,18 @@ def read_data(disk: Path) -> str:
     return str(content.get("data", inherited))
 
 
+def write_image(disk: Path, target: Path) -> None:
+    """Write the disk's content as a raw image."""
+    content = _SNAPSHOT + read_data(disk).encode()
+    target.write_bytes(content + bytes(-len(content) % _SECTOR))
+
+
+def disk_from_image(image: Path, target: Path, size_gb: int) -> Path:
+    """Write a standalone disk with the image's content."""
+    target.write_text(json.dumps({"base": str(image), "size_gb": size_gb}))
+    return _save(target, target, base=None, data=read_data(target))
+
+
 class SimulatedDisks(Disks):
     """``call`` journals a hypervisor call and applies the fleet file's failures. Both hosts must be on one machine."""
 
@@ -69,8 +81,7 @@ class SimulatedDisks(Disks):
 
     def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
         with self._call("snapshot_disk", domain=disk.parent.name):
-            content = _SNAPSHOT + read_data(disk).encode()
-            target.write_bytes(content + bytes(-len(content) % _SECTOR))
+            write_image(disk, target)
         return "raw"
 
     def _create_blank(self, folder: Path, size_mb: int, content: ScratchKind | None) -> Path:

@@ -1,0 +1,107 @@
+"""/jetbridge/v1/servers/KEY/exports: starts an export, shows its progress and streams its file from the host."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from typing import Annotated, Any
+from urllib.parse import quote
+
+import anyio
+from anyio.abc import SocketStream
+from fastapi import APIRouter, Path
+from fastapi.responses import StreamingResponse
+from starlette.concurrency import run_in_threadpool
+
+from jetbridge.api.agents import call_agent
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_workflows import begin, subject
+from jetbridge.api.console_proxy import connect_relay
+from jetbridge.api.fields import Body
+from jetbridge.api.host_names import hidden_hosts, without
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.archive import CHUNK
+from jetbridge.db import operations
+from jetbridge.errors import Conflict, NotFound
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.operation import IN_PROGRESS, Operation
+from jetbridge.model.server import Server, VmState
+
+EXPORT = "jetbridge:servers:export"
+
+ExportId = Annotated[int, Path(ge=1, lt=1 << 31)]
+
+
+class NewExport(Body):
+    volumes: bool = False
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(
+        prefix=f"{PREFIX}/servers/{{key}}/exports", include_in_schema=False, dependencies=[needs(EXPORT)]
+    )
+
+    @routes.post("", status_code=202)
+    def create(key: str, body: NewExport, call: ComputeCall) -> Any:
+        server, spec = subject(call, find_server(services, call.context, key).uuid, "export")
+        quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
+        if quiesce and server.vm_state is not VmState.STOPPED:
+            raise Conflict(
+                f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's"
+                " file systems. Stop the server, then export it."
+            )
+        return _view(call, server, begin(call, server, "export", export={"volumes": body.volumes}))
+
+    @routes.get("/{export_id}")
+    def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
+        return _view(call, *_find(call, key, export_id))
+
+    @routes.get("/{export_id}/file")
+    async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
+        server, operation = await run_in_threadpool(_find, call, key, export_id)
+        if (size := operation.details["export"].get("size")) is None or operation.reason:
+            raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
+        request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
+        host = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
+        name = quote(f"{server.display_name}.tar", safe="")
+        headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
+        return StreamingResponse(_received(host), media_type="application/x-tar", headers=headers)
+
+    return routes
+
+
+async def _received(host: SocketStream) -> AsyncIterator[bytes]:
+    async with host:
+        with suppress(anyio.EndOfStream, anyio.BrokenResourceError):
+            while True:
+                yield await host.receive(CHUNK)
+
+
+def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:
+    server = find_server(call.services, call.context, key)
+    call.require_owner(server.project_id, server.user_id)
+    with call.services.database.read() as conn, suppress(NotFound):
+        operation = operations.get(conn, export_id)
+        if (operation.kind, operation.instance_uuid) == ("export", server.uuid):
+            return server, operation
+    raise NotFound(noun="Export", key=export_id)
+
+
+def _view(call: Call, server: Server, operation: Operation) -> dict[str, Any]:
+    """``busy`` tells whether the export still keeps other actions from the server."""
+    export, error = operation.details["export"], operation.reason
+    with call.services.database.read() as conn:
+        hidden = hidden_hosts(conn, call.context, [error])
+    view = {
+        "id": operation.id,
+        "server_id": server.uuid,
+        "state": "failed" if error else "ready" if "size" in export else "preparing",
+        "busy": operation.state in IN_PROGRESS,
+        "progress": server.progress,
+        "size": export.get("size"),
+        "left_out": export.get("left_out", []),
+        "error": error and without(hidden, error),
+    }
+    return {"export": view}

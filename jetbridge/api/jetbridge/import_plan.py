@@ -1,0 +1,151 @@
+"""Turns an export's manifest into the request for a new server. The manifest is checked like any request body."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from pydantic import ValidationError
+
+from jetbridge.api.call import Call
+from jetbridge.api.compute import server_create
+from jetbridge.api.compute.server_requests import CreateServer, check_new_server
+from jetbridge.api.jetbridge.diagnosis import find_flavor
+from jetbridge.api.validation import describe_validation
+from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
+from jetbridge.db import flavors
+from jetbridge.errors import Invalid, NotFound
+from jetbridge.extra_specs.image_properties import effective_properties
+from jetbridge.extra_specs.resolve import guest_settings
+from jetbridge.image import fields
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.image import Image
+from jetbridge.model.network import Network
+from jetbridge.model.space import GIB
+from jetbridge.network.nics import choose
+from jetbridge.network.ports import visible_networks
+
+_GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
+"""Other properties describe the original image's data, or name other images."""
+
+
+@dataclass(frozen=True)
+class ImportOptions:
+    name: str | None = None
+    flavor: str | None = None
+    networks: Sequence[str] = ()
+    key_name: str | None = None
+
+
+@dataclass(frozen=True)
+class ImportPlan:
+    """``images`` has an image to create for each disk, by the name of its file."""
+
+    manifest: Manifest
+    flavor: Flavor
+    networks: tuple[str, ...]
+    body: CreateServer
+    images: dict[str, Image]
+
+    @property
+    def copied(self) -> dict[str, str]:
+        """The images that the build copies into the guest's folder, by role."""
+        disks = (self.manifest.file("root"), self.manifest.file("ephemeral"))
+        found = {each.role: self.images[each.name].id for each in disks if each}
+        return {str(role): image for role, image in found.items() if image != self.body.server.imageRef}
+
+
+def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
+    """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
+    flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
+    _require_room(manifest, flavor)
+    name, bottom = options.name or manifest.name, manifest.file("base") or manifest.file("root")
+    properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
+    guest_settings(flavor, effective_properties(flavor, properties))
+    disks = [each for each in manifest.files if each.role not in FIRMWARE_FILES]
+    boot = bottom or manifest.boot_volume
+    images = {each.name: _image(call, name, each, properties if each is boot else {}) for each in disks}
+    networks = _networks(call, manifest, options)
+    server: dict[str, Any] = {
+        "name": name,
+        "flavorRef": flavor.flavorid,
+        "imageRef": images[bottom.name].id if bottom else "",
+        "networks": [{"uuid": each.id} for each in networks] or "none",
+        "metadata": manifest.metadata,
+        "tags": manifest.tags,
+        "description": manifest.description,
+        "hostname": None if options.name else manifest.hostname,
+        "key_name": options.key_name,
+        "config_drive": True,  # a new instance ID makes cloud-init configure the new NICs
+    }
+    try:
+        body = CreateServer.model_validate({"server": server})
+    except ValidationError as error:
+        raise Invalid(f"The export cannot be imported. {describe_validation(error.errors())}") from None
+    check_new_server(body.server, call.version)
+    server_create.requested_keypair(call, options.key_name)
+    return ImportPlan(manifest, flavor, tuple(each.name for each in networks), body, images)
+
+
+def _same_flavor(call: Call, wanted: ExportedFlavor) -> Flavor:
+    """Return the caller's flavor of the same name, or else one with the same description."""
+    with call.services.database.read() as conn:
+        visible = flavors.find(conn, is_public=None, project_id=call.context.project_scope, include_disabled=False)
+    described = (wanted.vcpus, wanted.memory_mb, wanted.root_gb, wanted.ephemeral_gb, wanted.extra_specs)
+    same = [each for each in visible if each.name == wanted.name] or [
+        each
+        for each in visible
+        if (each.vcpus, each.memory_mb, each.root_gb, each.ephemeral_gb, each.extra_specs) == described
+    ]
+    if not same:
+        keys = "".join(f", {key}={value}" for key, value in wanted.extra_specs.items())
+        raise Invalid(
+            f"No flavor that you may use matches the export's flavor {wanted.name!r}: {wanted.vcpus} vCPUs,"
+            f" {wanted.memory_mb} MiB, a disk of {wanted.root_gb} GiB{keys}. Choose one of `openstack flavor list`"
+            " with --flavor."
+        )
+    return same[0]
+
+
+def _require_room(manifest: Manifest, flavor: Flavor) -> None:
+    """Refuse before the upload. The host checks the disks' real sizes again."""
+    root, ephemeral = manifest.file("root"), manifest.file("ephemeral")
+    image = manifest.file("base") or root
+    as_large_as_image = -(-image.virtual_size // GIB) if image else 0
+    for disk, size_gb in ((root, flavor.root_gb or as_large_as_image), (ephemeral, flavor.ephemeral_gb)):
+        if disk is not None and (disk.virtual_size > size_gb * GIB or not size_gb):
+            raise Invalid(
+                f"The export's {disk.role} disk needs {-(-disk.virtual_size // GIB)} GiB, but flavor {flavor.name} has"
+                f" {size_gb} GiB for it. Choose a larger flavor with --flavor."
+            )
+
+
+def _image(call: Call, server_name: str, disk: Member, properties: dict[str, str]) -> Image:
+    body = {
+        **properties,
+        "name": f"{server_name[:180]}-imported-{disk.name}",
+        "description": "Part of an import. Jetbridge deletes it when the imported server no longer needs it.",
+        "visibility": "private",
+        "container_format": "bare",
+        "disk_format": disk.disk_format,
+    }
+    return fields.new_image(call.context, body, call.services.new_id())
+
+
+def _networks(call: Call, manifest: Manifest, options: ImportOptions) -> list[Network]:
+    """Return the requested networks, or else those of the export that exist here."""
+    if list(options.networks) == ["none"]:
+        return []
+    visible = visible_networks(call.services.ports, call.context)
+    found = []
+    for key in options.networks or manifest.networks:
+        matches = [each for each in visible if key in (each.id, each.name)]
+        if len(matches) == 1:
+            found += matches
+        elif options.networks:
+            raise NotFound(f"No single network is named {key}. Give a name or id from `openstack network list`.")
+    if not found and manifest.networks:
+        return [nic.network for nic in choose(call.services.ports, call.context, "auto")]
+    return found

@@ -1,0 +1,165 @@
+"""/jetbridge/v1/imports: creates a server from an export.
+
+Each disk becomes a private image, which inspects it and counts it in the quota. The server is created only after the
+whole file has been verified. The images are recorded first, so that the conductor deletes them if this process dies.
+"""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import AsyncIterator, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Annotated, Any
+
+import anyio
+from fastapi import APIRouter, Query, Request
+from starlette.requests import ClientDisconnect
+
+from jetbridge import archive, limits
+from jetbridge.api.agents import send_operations
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute import server_create
+from jetbridge.api.image.routes import pieces
+from jetbridge.api.jetbridge import import_plan
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.diagnosis import try_schedule
+from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
+from jetbridge.api.microversions import MAXIMUM
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import imported_images, shelved_firmware
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
+from jetbridge.findings import ERROR
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.model.server import Server
+from jetbridge.quota.images import image_allowance, require_space
+
+logger = logging.getLogger(__name__)
+
+IDLE_SECONDS = 120.0
+"""An upload fails if no piece of it arrives for this long."""
+_HEARTBEAT_SECONDS = 30.0
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+    threads = anyio.CapacityLimiter(limits.IMPORTS.maximum)  # uploads must not take the threads of other requests
+
+    @routes.post("/imports", dependencies=[needs("jetbridge:servers:import")])
+    async def create(
+        request: Request,
+        call: ComputeCall,
+        name: str | None = None,
+        flavor: str | None = None,
+        network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
+        key_name: str | None = None,
+        check: bool = False,
+    ) -> Any:
+        """With ``check``, the body needs only the start of the file, and nothing changes."""
+        if not threads.available_tokens:
+            raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
+        options = ImportOptions(name, flavor, network, key_name)
+        work = partial(_import, replace(call, version=MAXIMUM), _blocking(pieces(request.stream())), options, check)
+        return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
+
+    return routes
+
+
+def _blocking(stream: AsyncIterator[bytes]) -> Iterator[bytes]:
+    """Read a request's body from a worker thread. A lost client ends it early."""
+
+    async def receive() -> bytes:
+        with anyio.move_on_after(IDLE_SECONDS), suppress(ClientDisconnect):
+            return await anext(stream, b"")
+        return b""
+
+    while piece := anyio.from_thread.run(receive):
+        yield piece
+
+
+def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_check: bool) -> dict[str, Any]:
+    call.require("os_compute_api:servers:create")
+    if call.services.glance is None:
+        call.require("add_image")
+        call.require("upload_image")
+    reader = archive.Reader(body)
+    plan = import_plan.plan(call, reader.manifest, options)
+    _require_capacity(call, plan)
+    server = None if only_check else _receive(call, plan, reader)
+    return {
+        "id": server and server.uuid,
+        "name": plan.body.server.name,
+        "flavor": plan.flavor.name,
+        "networks": plan.networks,
+        "volumes": [each.volume.name for each in plan.manifest.files if each.volume],
+        "exported_at": plan.manifest.created_at,
+        "left_out": plan.manifest.left_out,
+    }
+
+
+def _require_capacity(call: Call, plan: ImportPlan) -> None:
+    """Refuse before the upload if the server or its images would not fit now."""
+    with call.services.database.read() as conn:
+        size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
+        require_space(image_allowance(conn, call.context.project), size)
+    for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
+        if finding["severity"] == ERROR:
+            raise Conflict(
+                f"A server of flavor {plan.flavor.name} does not fit now: {finding['cause']}. Retry later, or choose"
+                " another flavor with --flavor and resize the server afterwards."
+            )
+
+
+def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
+    database, store = call.services.database, Snapshots(call.services.settings, call.services.images)
+    made: list[str] = []
+    firmware: dict[str, bytes] = {}
+
+    def with_heartbeat(data: Iterable[bytes]) -> Iterator[bytes]:
+        last = time.monotonic()
+        for piece in data:
+            if time.monotonic() - last > _HEARTBEAT_SECONDS:
+                last = time.monotonic()
+                database.write(partial(imported_images.keep, image_ids=made))
+            yield piece
+
+    def record(conn: Connection, server: Server) -> None:
+        imported_images.keep(conn, made, server.uuid)
+        shelved_firmware.save(conn, server.uuid, server.uuid, firmware)
+
+    try:
+        for member, data in reader.members():
+            if member.role in archive.FIRMWARE_FILES:
+                firmware[archive.FIRMWARE_FILES[member.role]] = b"".join(data)
+                continue
+            image = plan.images[member.name]
+            database.write(partial(imported_images.add, image_id=image.id))
+            made.append(image.id)
+            if member.role == "root" and plan.manifest.file("base"):
+                data = archive.with_backing(data, "")
+            try:
+                store.store(call.context, image, with_heartbeat(data), member.size)
+            except archive.BadExport:
+                raise
+            except Invalid as error:
+                raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
+        planned = replace(server_create.plan(call, plan.body), imported=plan.copied)
+        (server,), builds = server_create.create(call, planned, record)
+    except Exception:
+        _discard(call, store, made)
+        raise
+    send_operations(call, builds)
+    return server
+
+
+def _discard(call: Call, store: Snapshots, image_ids: Iterable[str]) -> None:
+    for image_id in image_ids:
+        try:
+            store.delete(call.context, image_id)
+            call.services.database.write(partial(imported_images.forget, image_id=image_id))
+        except JetbridgeError as error:
+            logger.warning("Could not delete image %s of a failed import; the conductor will: %s", image_id, error)

@@ -1,0 +1,244 @@
+"""``jetbridge export`` and ``jetbridge import``: a whole server as one file."""
+
+from __future__ import annotations
+
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
+from itertools import chain
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, BinaryIO
+
+import typer
+
+from jetbridge.cli.failures import FAILURE, USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.transfer import bar, shown
+
+if TYPE_CHECKING:
+    from jetbridge.cli.client import Client
+
+_POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
+_HEAD_BYTES = 2 << 20  # holds the largest manifest
+_TAR = {"Content-Type": "application/x-tar"}
+
+Libvirt = Annotated[
+    bool,
+    typer.Option("--libvirt", help="Read a stopped guest of this machine's libvirt that is not a server. Needs root."),
+]
+
+
+def export(
+    server: Annotated[str, typer.Argument(help="Name or id.")],
+    file: Annotated[Path, typer.Argument(help="The file to write, or - for standard output.", allow_dash=True)],
+    volumes: Annotated[bool, typer.Option("--volumes", help="Include the attached volumes.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Replace FILE once the new export is complete.")] = False,
+    libvirt: Libvirt = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Save a server's disks, UEFI variables, TPM state and description in one file.
+
+    A running server is saved as of one instant, and keeps running. The file
+    is not encrypted. Restore it with `jetbridge import`.
+
+    [bold]Examples[/bold]
+
+      jetbridge export train train.tar
+
+      jetbridge export train --volumes - | zstd -o train.tar.zst
+    """
+    from jetbridge import archive
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import note, print_json
+    from jetbridge.model.space import size_text
+
+    if str(file) == "-" and (as_json or sys.stdout.isatty()):
+        raise CliError("with FILE -, the export goes to standard output. Redirect it, and leave out --json", USAGE)
+    with ExitStack() as stack:
+        target = stack.enter_context(_written(file, replace=force))
+        if libvirt:
+            size, chunks = stack.enter_context(_of_libvirt(server))
+        else:
+            size, chunks = stack.enter_context(_downloaded(connect(url, state_dir, user, password), server, volumes))
+        reader = archive.Reader(_copied(shown("Exporting", size, chunks), target))
+        reader.verify()
+    manifest = reader.manifest
+    if as_json:
+        print_json({"file": str(file), "size": size, **manifest.model_dump(mode="json")})
+        return
+    note(f"Exported {manifest.name} to {'standard output' if str(file) == '-' else file} ({size_text(size)}).")
+    _print_left_out(manifest.left_out)
+
+
+def import_(
+    file: Annotated[
+        Path,
+        typer.Argument(help="An export, or - for standard input. With --libvirt, the guest's name.", allow_dash=True),
+    ],
+    name: Annotated[str | None, typer.Option(help="The new server's name. Default: the exported one.")] = None,
+    flavor: Annotated[str | None, typer.Option(help="Default: the flavor with the same name or description.")] = None,
+    network: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the networks of the same names.")
+    ] = None,
+    key_name: Annotated[str | None, typer.Option(help="A key pair for cloud-init to add to the guest.")] = None,
+    libvirt: Libvirt = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Create and start a server from an export, or from a copy of a libvirt guest.
+
+    The server belongs to your project and counts in its quotas. A damaged
+    file is refused, and leaves nothing behind.
+
+    [bold]Examples[/bold]
+
+      jetbridge import train.tar
+
+      jetbridge import train.tar --name train-2 --flavor gpu.tesla-t4
+
+      jetbridge import --libvirt old-vm --flavor gpu.tesla-t4
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import note, print_json
+
+    client = connect(url, state_dir, user, password)
+    given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name}
+    options = {key: value for key, value in given.items() if value is not None}
+
+    def check(head: bytes) -> None:
+        client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
+
+    with _of_libvirt(str(file), check) if libvirt else _of_file(file, check) as (size, chunks):
+        client.seconds = 3600  # the service answers only after it has stored the last disk
+        reply = client.send(
+            "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=shown("Importing", size, chunks)
+        )
+    result = reply["import"]
+    result["status"] = _built(client, result["id"])
+    if as_json:
+        print_json(result)
+        return
+    print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
+    if result["status"] == "BUILD":
+        note("It waits for devices. See `jetbridge queue`.")
+    _print_left_out(result["left_out"])
+
+
+@contextmanager
+def _downloaded(client: Client, server: str, volumes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
+    """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
+    from jetbridge.cli.client import segment
+
+    started = client.post(f"/jetbridge/v1/servers/{segment(server)}/exports", {"volumes": volumes})["export"]
+    path = f"/jetbridge/v1/servers/{started['server_id']}/exports/{started['id']}"
+
+    def state() -> Mapping[str, Any]:
+        found: Mapping[str, Any] = client.get(path)["export"]
+        if found["error"]:
+            raise CliError(f"the export failed: {found['error']}", FAILURE)
+        return found
+
+    with bar("Copying the disks", 100) as advance:
+        for _ in _polls():
+            if (found := state())["state"] == "ready":
+                break
+            advance(found["progress"])
+    yield found["size"], client.download(f"{path}/file")
+    next(None for _ in _polls() if not state()["busy"])
+
+
+def _built(client: Client, uuid: str) -> str:
+    """Wait for the server and return its status. If it fails, delete it and raise ``CliError``."""
+    path = f"/compute/v2.1/servers/{uuid}"
+    for _ in _polls():
+        server = client.get(path)["server"]
+        if server["status"] != "BUILD" or server.get("jetbridge:queue"):
+            break
+    if server["status"] != "ERROR":
+        return str(server["status"])
+    client.send("DELETE", path, {})
+    next(None for _ in _polls() if client.get_or_none(path, "server") is None)
+    raise CliError(f"the imported server could not be started, and was deleted: {server['fault']['message']}", FAILURE)
+
+
+def _polls() -> Iterator[None]:
+    pause, longest = _POLL_SECONDS
+    while True:
+        yield
+        time.sleep(pause)
+        pause = min(pause * 1.2, longest)
+
+
+@contextmanager
+def _written(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
+    """Yield a private temporary file, which gets the name ``file`` only if the block succeeds."""
+    if str(file) == "-":
+        yield sys.stdout.buffer
+        sys.stdout.buffer.flush()
+        return
+    if os.path.lexists(file) and not (replace and file.is_file()):
+        fix = "Choose another name, or add --force" if file.is_file() else "Name a new file"
+        raise CliError(f"{file} exists. {fix}", USAGE)
+    try:
+        descriptor, partial = tempfile.mkstemp(".partial", f".{file.name[:100]}.", file.parent)
+        try:
+            with open(descriptor, "wb") as target:
+                yield target
+                target.flush()
+                os.fsync(descriptor)
+            os.replace(partial, file)
+        finally:
+            with suppress(FileNotFoundError):
+                os.unlink(partial)
+    except OSError as error:
+        raise CliError(f"cannot write {file}: {error.strerror or error}", FAILURE) from None
+
+
+@contextmanager
+def _of_file(file: Path, check: Callable[[bytes], None]) -> Iterator[tuple[int | None, Iterator[bytes]]]:
+    from jetbridge.archive import chunks_of
+
+    try:
+        with sys.stdin.buffer if str(file) == "-" else file.open("rb") as source:
+            check(head := source.read(_HEAD_BYTES))
+            yield os.fstat(source.fileno()).st_size or None, chain([head], chunks_of(source))
+    except OSError as error:
+        raise CliError(f"cannot read {file}: {error.strerror or error}", FAILURE) from None
+
+
+@contextmanager
+def _of_libvirt(name: str, check: Callable[[bytes], None] = lambda head: None) -> Iterator[tuple[int, Iterator[bytes]]]:
+    """Copy the guest's disks to a temporary folder, and yield the size and data of their archive."""
+    from jetbridge import archive
+    from jetbridge.cli.output import note
+    from jetbridge.virt.libvirt.foreign import ForeignGuest
+
+    guest = ForeignGuest.read(name)
+    check(archive.head(guest.manifest))
+    with tempfile.TemporaryDirectory(prefix="jetbridge-", dir=os.environ.get("TMPDIR", "/var/tmp")) as folder:
+        note(f"Copying the disks of {name} to {folder}")
+        with guest.copied(Path(folder)) as (manifest, files):
+            yield archive.size_of(manifest), archive.write(manifest, files)
+
+
+def _copied(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
+    for chunk in chunks:
+        target.write(chunk)
+        yield chunk
+
+
+def _print_left_out(left_out: Iterable[str]) -> None:
+    from jetbridge.cli.output import note
+
+    for each in left_out:
+        note(f"Not in the export: {each}")

@@ -1,0 +1,141 @@
+"""The host's step of an export, and its part of the build of an imported server."""
+
+from __future__ import annotations
+
+from contextlib import ExitStack, nullcontext
+from itertools import product
+from typing import Literal
+
+from jetbridge.archive import ExportedFlavor, Manifest
+from jetbridge.compute import firmware, ownership, space
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import guest, power
+from jetbridge.db import request_specs, shelved_firmware, time_limits
+from jetbridge.errors import Conflict
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.context import RequestContext
+from jetbridge.model.image_use import BOOT_FILES
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.pci.port import VnicType
+from jetbridge.rpc import payloads, replies
+from jetbridge.steps.runner import Job
+from jetbridge.virt.exports import ExportRequest
+from jetbridge.virt.storage import GuestFiles
+from jetbridge.virt.xml import parse_xml
+
+_FROM_FLAVOR = {"hw:tpm_version": "hw_tpm_version", "hw:tpm_model": "hw_tpm_model", "os:secure_boot": "os_secure_boot"}
+"""The flavor keys on which the firmware state depends. They travel as image properties, so that any flavor works."""
+
+
+def send(host: AgentHost, job: Job) -> None:
+    """Offer the archive for download.
+
+    A stopped guest's own disks are sent, so the step lasts until the download ends. A running guest's are copied first,
+    and the step ends before the download.
+    """
+    server, exports, key = job.server, host.connection.exports, job.details.uuid
+    ownership.require_folder(host, server)
+    host.connection.disks.clear_staging(server.folder)
+    if job.resumed:
+        raise Conflict("A restart of the host's agent interrupted the export. Export the server again")
+    firmware.back_up(host, server.uuid)
+    request, record = _request(host, job), guest.progress_of(host, job)
+
+    def progress(percent: int) -> None:
+        record(percent)
+        with host.database.read() as conn:
+            timer = time_limits.of_server(conn, server)
+        if timer is not None and timer.has_ended(server.flavor, host.now()):
+            raise Conflict("The server has reached its time limit. Export it again once it has given back its devices")
+
+    needed = exports.staged_bytes(request)
+    with (
+        space.copying(host, "copying the disks for an export", needed) if needed else nullcontext(),
+        host.hypervisor_span(job.context, "export_guest", server.uuid),
+    ):
+        size = exports.offer(key, request, progress)
+    with ExitStack() as undo:
+        undo.callback(exports.withdraw, key)
+        job.commit(export={**job.details.export, "size": size, "left_out": list(request.manifest.left_out)})
+        if request.domain is None:
+            exports.wait(key, progress)
+        else:
+            undo.pop_all()
+
+
+def open_export(host: AgentHost, context: RequestContext, payload: payloads.OpenExport) -> replies.ConsoleEndpoint:
+    address = host.settings.console_relay_address
+    port, secret = host.connection.exports.relay(payload["key"], address)
+    return {"address": address, "port": port, "secret": secret}
+
+
+def restore(host: AgentHost, job: Job, server: Server) -> None:
+    """Give a new guest the imported disks and firmware state, if it has any."""
+    if (images := job.details.imported) is None:
+        return
+    flavor = server.flavor
+    sizes: dict[Literal["root", "ephemeral"], int] = {"root": flavor.root_disk_gb, "ephemeral": flavor.ephemeral_gb}
+    for role, size_gb in sizes.items():
+        if role in images:
+            image = host.image_files.fetch(job.context, images[role])
+            with (
+                space.copying(host, f"importing the {role} disk", image.size),
+                host.hypervisor_span(job.context, "import_disk", server.uuid, image=images[role]),
+            ):
+                host.connection.exports.restore(server.folder, role, image, size_gb)
+    with host.database.read() as conn:
+        files = shelved_firmware.load(conn, server.uuid)
+    host.connection.firmware.put(server.folder, files)
+
+
+def _request(host: AgentHost, job: Job) -> ExportRequest:
+    server, flavor, info = job.server, job.server.flavor, power.info_of(host, job.server)
+    with host.database.read() as conn:
+        spec = request_specs.get(conn, server.uuid)
+    settings = stored_settings(flavor, spec.image_properties)
+    properties = {name: value for key, name in _FROM_FLAVOR.items() if (value := settings.text(key))}
+    xml = host.connection.domain_xml(info.name) if info else "<domain/>"
+    manifest = Manifest(
+        created_at=f"{host.now():%Y-%m-%dT%H:%M:%SZ}",
+        name=server.display_name,
+        description=server.display_description,
+        hostname=server.hostname,
+        metadata=dict(server.metadata),
+        tags=server.tags,
+        networks=tuple(nic.network for nic in server.networks if nic.vnic_type is VnicType.NORMAL),
+        flavor=ExportedFlavor(
+            name=flavor.name,
+            vcpus=flavor.vcpus,
+            memory_mb=flavor.memory_mb,
+            root_gb=flavor.root_disk_gb,
+            ephemeral_gb=flavor.ephemeral_gb,
+            extra_specs=dict(flavor.extra_specs),
+        ),
+        properties={**spec.image_properties, **properties},
+    )
+    running = info.name if info and info.state != "shutoff" else None
+    left_out = _left_out(server, spec, host.connection.disks.paths(server.folder), xml, running=running is not None)
+    manifest = manifest.model_copy(update={"left_out": left_out})
+    return ExportRequest(server.folder, running, manifest, "hw_tpm_version" in properties)
+
+
+def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *, running: bool) -> tuple[str, ...]:
+    own = {str(path) for path in vars(files).values()}
+    domain = parse_xml(xml)
+    by_hand = [
+        f"the disk {target.get('dev')}, which was added to the guest by hand"
+        for disk in domain.iterfind("devices/disk")
+        for source, target in product(disk.iterfind("source"), disk.iterfind("target"))
+        if source.get("file") not in own
+    ]
+    parts = {
+        "the guest's memory, and data that it has not yet written to disk": running,
+        "passed-through devices, and any data on them": spec.pci_requests or domain.find("devices/hostdev") is not None,
+        "ports, with their MAC and IP addresses": server.networks,
+        "the user data and key pair, which have already been applied to the disk": server.user_data or server.key_name,
+        "the swap disk": files.swap_disk,
+        "the ISO image in the CD-ROM drive": files.iso,
+        "the kernel and ramdisk images": any(map(spec.image_properties.get, BOOT_FILES)),
+    }
+    return (*(text for text, applies in parts.items() if applies), *by_hand)

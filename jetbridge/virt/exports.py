@@ -1,0 +1,214 @@
+"""Streams a guest's disks and firmware state from its host as an archive, and puts imported disks into a guest folder."""
+
+from __future__ import annotations
+
+import os
+import socket
+import threading
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, field
+from io import BytesIO
+from pathlib import Path
+from typing import BinaryIO, Literal
+
+from jetbridge import archive
+from jetbridge.archive import ExportedVolume, Manifest, Member, Role
+from jetbridge.errors import Conflict, HypervisorError
+from jetbridge.model.space import GIB
+from jetbridge.virt.disks import Disks, publish
+from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.relay import serve_once
+from jetbridge.virt.storage import EPHEMERAL_DISK, HostPath, ImageFile, Progress
+
+IDLE_SECONDS = 60.0
+"""An export ends if its download does not start, or stalls, for this long."""
+
+
+@dataclass(frozen=True)
+class VolumeSource:
+    """``path`` is None for a volume that only the running guest's QEMU can read."""
+
+    id: str
+    path: HostPath | None
+    volume: ExportedVolume
+
+
+@dataclass(frozen=True)
+class ExportRequest:
+    """``manifest`` lacks its files. ``domain`` is the running guest that has the disks open, if there is one."""
+
+    folder: str
+    domain: str | None
+    manifest: Manifest
+    has_tpm: bool = False
+    volumes: tuple[VolumeSource, ...] = ()
+
+
+@dataclass(frozen=True)
+class Source:
+    """A disk to export. A volume is identified by its serial in a running guest."""
+
+    role: Role
+    stem: str
+    path: Path | None
+    volume: VolumeSource | None = None
+
+
+@dataclass(frozen=True)
+class DiskFile:
+    """A file that holds one ``Source``, or the base of one."""
+
+    source: Source
+    path: Path
+    disk_format: Literal["raw", "qcow2"]
+    virtual_size: int
+
+
+@dataclass
+class _Offer:
+    """An archive that waits for its download, or is being sent. Its files are open, and may already be unlinked."""
+
+    folder: str
+    manifest: Manifest
+    files: Mapping[str, BinaryIO]
+    closing: ExitStack
+    sent: int = 0
+    taken: bool = False
+    complete: bool = False
+    ended: threading.Event = field(default_factory=threading.Event)
+
+    def send(self, api: socket.socket) -> None:
+        api.settimeout(IDLE_SECONDS)
+        with suppress(ValueError):  # ``close`` has closed the files
+            for chunk in archive.write(self.manifest, self.files):
+                api.sendall(chunk)
+                self.sent += len(chunk)
+            self.complete = True
+
+    def close(self) -> None:
+        self.closing.close()
+        self.ended.set()
+
+
+class Exports(ABC):
+    """A guest folder has at most one export at a time. Methods raise ``HypervisorError``."""
+
+    def __init__(self, disks: Disks, firmware: Firmware) -> None:
+        self._disks, self._firmware = disks, firmware
+        self._offers: dict[str, _Offer] = {}
+        self._lock = threading.Lock()
+
+    def staged_bytes(self, request: ExportRequest) -> int:
+        """Return the space that ``offer`` needs beside the guest's disks. A stopped guest's own disks need none."""
+        with self._disks.folders.errors("measuring the disks"):
+            size = sum(
+                os.stat(each.path).st_blocks * 512 if each.path else each.volume.size_gb * GIB
+                for each in request.volumes
+            )
+        if request.domain is not None:
+            size += self._disks.measure(request.folder).get(EPHEMERAL_DISK, 0)
+            size += self._disks.standalone_size(request.folder) if self._disks.paths(request.folder).root_disk else 0
+        return size
+
+    def offer(self, key: str, request: ExportRequest, progress: Progress) -> int:
+        """Prepare the archive for one download under ``key``, and return its size. It replaces an earlier export."""
+        for other in [name for name, each in list(self._offers.items()) if each.folder == request.folder]:
+            self.withdraw(other)
+        state = self._firmware.current(request.folder, tpm=request.has_tpm)
+
+        def require_same_firmware() -> None:
+            if self._firmware.current(request.folder, tpm=request.has_tpm) != state:
+                raise Conflict("The guest changed its UEFI variables or TPM just then. Export again, or stop it first")
+
+        root = self._disks.root_disk(request.folder)
+        with ExitStack() as closing, self._disks.staging(root, "exporting the disks") as staging:
+            sources = self._sources(request)
+            if request.domain is None:
+                disks = [file for each in sources for file in self._of_stopped(each, staging)]
+            else:
+                disks = self._of_running(request.domain, sources, staging, require_same_firmware, progress)
+            files: dict[Member, BinaryIO] = {
+                _member(each): closing.enter_context(each.path.open("rb")) for each in disks
+            }
+            for role, name in archive.FIRMWARE_FILES.items():
+                if name in state:
+                    files[Member(name=name, role=role, size=len(state[name]))] = BytesIO(state[name])
+            manifest = request.manifest.model_copy(update={"files": tuple(files)})
+            named = {member.name: file for member, file in files.items()}
+            self._offers[key] = _Offer(request.folder, manifest, named, closing.pop_all())
+        timer = threading.Timer(IDLE_SECONDS, self._expire, [key])
+        timer.daemon = True
+        timer.start()
+        return archive.size_of(manifest)
+
+    def relay(self, key: str, address: str) -> tuple[int, str]:
+        """Serve the archive on a one-time port. Return port and secret. Raises ``Conflict`` for a second download."""
+        with self._lock:
+            offer = self._offers.get(key)
+            if offer is None or offer.taken or offer.ended.is_set():
+                raise Conflict("The export has expired or was downloaded already. Export the server again.")
+            offer.taken = True
+        return serve_once(address, offer.send, offer.close)
+
+    def wait(self, key: str, progress: Progress) -> None:
+        """Wait until the archive has been sent whole."""
+        offer = self._offers[key]
+        size = archive.size_of(offer.manifest)
+        while not offer.ended.wait(1):
+            progress(100 * offer.sent // size)
+        if not offer.complete:
+            reason = "the download ended early" if offer.taken else f"no download began in {IDLE_SECONDS:.0f} seconds"
+            raise HypervisorError(operation="exporting the disks", host=self._disks.folders.host, reason=reason)
+
+    def withdraw(self, key: str) -> None:
+        """End the export, also in the middle of its download."""
+        if offer := self._offers.pop(key, None):
+            offer.close()
+
+    def restore(self, folder: str, role: Literal["root", "ephemeral"], image: ImageFile, size_gb: int) -> None:
+        """Fill a new guest's disk of ``size_gb`` from an inspected image. A root disk keeps the base that it has."""
+        disk = self._disks.root_disk(folder) if role == "root" else self._disks.folders.path(folder) / EPHEMERAL_DISK
+        with self._disks.staging(disk, f"importing the {role} disk") as staging:
+            publish(self._restored(image, disk, staging / "disk", size_gb), disk, replace=True)
+        if role == "root":
+            self._disks.grow(folder, size_gb)
+
+    def _expire(self, key: str) -> None:
+        with self._lock:
+            if (offer := self._offers.get(key)) and not offer.taken:
+                offer.close()
+
+    def _sources(self, request: ExportRequest) -> list[Source]:
+        paths = self._disks.paths(request.folder)
+        own: Mapping[Role, HostPath | None] = {"root": paths.root_disk, "ephemeral": paths.ephemeral_disk}
+        return [Source(role, role, Path(path)) for role, path in own.items() if path] + [
+            Source("volume", f"volume-{number}", Path(each.path) if each.path else None, each)
+            for number, each in enumerate(request.volumes, 1)
+        ]
+
+    @abstractmethod
+    def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
+        """Return the files that hold a stopped guest's disk, its base first."""
+
+    @abstractmethod
+    def _of_running(
+        self, domain: str, sources: Sequence[Source], staging: Path, begun: Callable[[], None], progress: Progress
+    ) -> list[DiskFile]:
+        """Copy all disks as of one instant, and call ``begun`` right after that instant."""
+
+    @abstractmethod
+    def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
+        """Write the new content of ``disk`` to ``target``, and return that."""
+
+
+def _member(file: DiskFile) -> Member:
+    return Member(
+        name=f"{file.source.stem}.{file.disk_format}",
+        role=file.source.role,
+        disk_format=file.disk_format,
+        size=file.path.stat().st_size,
+        virtual_size=file.virtual_size,
+        volume=file.source.volume.volume if file.source.volume else None,
+    )

@@ -1,0 +1,59 @@
+"""Exports and imports of qcow2 disks."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from uuid import uuid4
+
+from jetbridge.errors import BuildAborted
+from jetbridge.model.space import GIB
+from jetbridge.virt.exports import DiskFile, Exports, Source
+from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.libvirt.disks import QcowDisks
+from jetbridge.virt.storage import ImageFile, Progress
+
+
+class QcowExports(Exports):
+    def __init__(self, disks: QcowDisks, firmware: Firmware) -> None:
+        super().__init__(disks, firmware)
+        self._qcow = disks
+
+    def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
+        """A guest's own disks are sent as they are. A volume is a sparse raw file, so only its data is copied."""
+        assert source.path is not None
+        if source.volume is not None:
+            copy = staging / source.stem
+            self._qcow.qemu_img("convert", "-O", "qcow2", source.path, copy, disk_format="raw")
+            return [self._file(source, copy)]
+        self._qcow.qemu_img("info", source.path)  # without --force-share, this fails while a guest has the disk open
+        if (base := self._qcow.backing_of(source.path)) is None:
+            return [self._file(source, source.path)]
+        under = Source("base", "base", base.image)
+        if base.disk_format == "qcow2":
+            return [self._file(under, base.image), self._file(source, source.path)]
+        return [DiskFile(under, base.image, "raw", base.image.stat().st_size), self._file(source, source.path)]
+
+    def _of_running(
+        self, domain: str, sources: Sequence[Source], staging: Path, begun: Callable[[], None], progress: Progress
+    ) -> list[DiskFile]:
+        copies = {each: staging / uuid4().hex for each in sources}
+        targets = {each.volume.id if each.volume else str(each.path): copy for each, copy in copies.items()}
+        self._qcow.back_up(domain, targets, begun, progress)
+        return [self._file(each, copy) for each, copy in copies.items()]
+
+    def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
+        """Rewrite the image, so that no qcow2 metadata from outside reaches a running guest."""
+        source = {"driver": "qcow2", "file": {"driver": "file", "filename": str(image.path)}, "backing": None}
+        options: tuple[str, ...] = ()
+        if (size := self._qcow.virtual_size(Path(image.path))) > size_gb * GIB:
+            raise BuildAborted(f"An imported disk has {size / GIB:g} GiB, but the flavor only {size_gb} GiB for it")
+        if disk.exists() and (base := self._qcow.backing_of(disk)):
+            source["backing"] = {"driver": base.disk_format, "file": {"driver": "file", "filename": str(base.image)}}
+            options = ("-B", str(base.image), "-F", base.disk_format)
+        self._qcow.qemu_img("convert", "-O", "qcow2", *options, f"json:{json.dumps(source)}", target)
+        return target
+
+    def _file(self, source: Source, path: Path) -> DiskFile:
+        return DiskFile(source, path, "qcow2", self._qcow.virtual_size(path))

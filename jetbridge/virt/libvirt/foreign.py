@@ -1,0 +1,209 @@
+"""Reads a stopped libvirt guest that is not a server, and copies it into an export. The guest is never changed."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from io import BytesIO
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, BinaryIO
+
+from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, ExportedVolume, Manifest, Member, Role
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.space import GIB
+from jetbridge.space import measure
+from jetbridge.virt.firmware import LibvirtFirmware
+from jetbridge.virt.guest.definition import has_tpm, nvram_of
+from jetbridge.virt.storage import BLANK
+from jetbridge.virt.xml import parse_xml
+
+if TYPE_CHECKING:
+    from lxml.etree import _Element as Element
+
+
+@dataclass(frozen=True)
+class _Disk:
+    path: str
+    disk_format: str
+
+    def qemu_img(self, command: str, *arguments: str, target: Path | None = None) -> str:
+        return _run(
+            "qemu-img", command, "-f", self.disk_format, *arguments, self.path, *([str(target)] if target else [])
+        )
+
+    def info(self) -> Any:
+        return json.loads(self.qemu_img("info", "--output=json"))
+
+
+@dataclass(frozen=True)
+class ForeignGuest:
+    """``manifest`` lists the disks without their file sizes. Methods raise ``Invalid`` or ``Conflict``."""
+
+    name: str
+    xml: str
+    manifest: Manifest
+    disks: tuple[_Disk, ...]
+
+    @classmethod
+    def read(cls, name: str) -> ForeignGuest:
+        _require_stopped(name)
+        xml = _virsh("dumpxml", "--inactive", "--domain", name)
+        domain = parse_xml(xml)
+        drives = [each for each in domain.iterfind("devices/disk") if each.get("device", "disk") == "disk"]
+        drives.sort(key=lambda each: int(_text(each, "boot/@order") or 1 << 31))
+        if not drives:
+            raise Invalid(f"The guest {name} has no disk to copy.")
+        disks = tuple(map(_disk, drives))
+        sizes = [int(each.info()["virtual-size"]) for each in disks]
+        files = [Member(name="root.qcow2", role="root", disk_format="qcow2", virtual_size=sizes[0])]
+        for number, (drive, size) in enumerate(zip(drives[1:], sizes[1:], strict=True), 1):
+            volume = ExportedVolume(name=f"{name}-{_text(drive, 'target/@dev')}", size_gb=-(-size // GIB))
+            files.append(
+                Member(
+                    name=f"volume-{number}.qcow2", role="volume", disk_format="qcow2", virtual_size=size, volume=volume
+                )
+            )
+        manifest = Manifest(
+            created_at=f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%SZ}",
+            name=_text(domain, "name"),
+            networks=tuple(
+                _text(each, "source/@network|source/@bridge") for each in domain.iterfind("devices/interface")
+            ),
+            flavor=ExportedFlavor(
+                name=name,
+                vcpus=int(_text(domain, "vcpu") or 1),
+                memory_mb=int(_text(domain, "memory")) // 1024,
+                root_gb=-(-sizes[0] // GIB),
+            ),
+            properties=_properties(domain, drives[0]),
+            left_out=_left_out(name, domain),
+            files=tuple(files),
+        )
+        return cls(name, xml, manifest, disks)
+
+    @contextmanager
+    def copied(self, folder: Path) -> Iterator[tuple[Manifest, dict[str, BinaryIO]]]:
+        """Copy the disks into ``folder``, and yield the complete manifest with its open files."""
+        needed = sum(
+            json.loads(each.qemu_img("measure", "--output=json", "-O", "qcow2"))["required"] for each in self.disks
+        )
+        if refusal := measure(folder, None).refusal(needed):
+            raise Conflict(f"The copy does not fit: {refusal}. Name a larger file system in TMPDIR.")
+        modified, firmware = self._modified(), self._firmware()
+        with ExitStack() as closing:
+            files: dict[Member, BinaryIO] = {}
+            for disk, member in zip(self.disks, self.manifest.files, strict=True):
+                disk.qemu_img("convert", "-O", "qcow2", target=(copy := folder / member.name))
+                files[member.model_copy(update={"size": copy.stat().st_size})] = closing.enter_context(copy.open("rb"))
+            _require_stopped(self.name)
+            if self._modified() != modified:
+                raise Conflict(f"The guest {self.name} ran during the copy. Keep it shut off, and try again.")
+            for role, content in firmware.items():
+                files[Member(name=FIRMWARE_FILES[role], role=role, size=len(content))] = BytesIO(content)
+            manifest = self.manifest.model_copy(update={"files": tuple(files)})
+            yield manifest, {member.name: file for member, file in files.items()}
+
+    def _modified(self) -> list[int]:
+        return [os.stat(each.path).st_mtime_ns for each in self.disks]
+
+    def _firmware(self) -> dict[Role, bytes]:
+        stored = LibvirtFirmware.session() if "/session" in _uri() else LibvirtFirmware.system()
+        state: dict[Role, bytes] = {}
+        try:
+            if (nvram := nvram_of(self.xml)) and os.path.lexists(nvram):
+                state["nvram"] = Path(nvram).read_bytes()
+            if has_tpm(self.xml) and (tpm := stored.read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
+                state["tpm"] = tpm
+        except (OSError, ValueError) as error:
+            raise Invalid(f"Cannot read the firmware state of {self.name}: {error}. Run the command as root.") from None
+        return state
+
+
+def _require_stopped(name: str) -> None:
+    facts = _virsh("dominfo", "--domain", name)
+    if not re.search(r"^State:\s+shut off$", facts, re.MULTILINE):
+        raise Conflict(f"The guest {name} is not shut off. Shut it down first, so that its disks are consistent.")
+    if re.search(r"^Managed save:\s+yes$", facts, re.MULTILINE):
+        raise Conflict(f"The guest {name} is saved with its memory. Start it, shut it down, and try again.")
+
+
+def _disk(drive: Element) -> _Disk:
+    """Return a disk whose every file has a declared format. QEMU would otherwise guess from data that the guest wrote."""
+    path, device = _text(drive, "source/@file|source/@dev"), _text(drive, "target/@dev")
+    if pool := _text(drive, "source/@pool"):
+        path = _virsh("vol-path", "--pool", pool, "--vol", _text(drive, "source/@volume")).strip()
+    if not os.path.isabs(path) or drive.find(".//encryption") is not None:
+        raise Invalid(f"The disk {device} is on the network or encrypted by libvirt. Convert it to a plain file first.")
+    layer = disk = _Disk(path, _text(drive, "driver/@type") or "raw")
+    seen = set()
+    while layer not in seen and (base := (info := layer.info()).get("full-backing-filename")):
+        if "backing-filename-format" not in info:
+            raise Invalid(
+                f"{layer.path} does not record the format of its backing file. Set it with `qemu-img rebase -u`."
+            )
+        seen.add(layer)
+        layer = _Disk(base, info["backing-filename-format"])
+    return disk
+
+
+def _properties(domain: Element, root: Element) -> dict[str, str]:
+    """Return the image properties that give the guest the hardware for which it has drivers."""
+    uefi = domain.xpath("boolean(os[@firmware='efi' or loader/@type='pflash'])")
+    if (
+        _text(domain, "os/nvram/@format") not in ("", "raw")
+        or domain.find("devices/tpm/backend/encryption") is not None
+    ):
+        raise Invalid("The guest has UEFI variables in qcow2 or an encrypted TPM, which cannot be imported.")
+    machine, tpm = _text(domain, "os/type/@machine"), "devices/tpm[backend/@type='emulator']"
+    found = {
+        "hw_machine_type": "q35" if "q35" in machine else "pc" if machine.startswith("pc") else "",
+        "hw_firmware_type": "uefi" if uefi else "",
+        "os_secure_boot": "required" if _text(domain, "os/loader/@secure") == "yes" else "",
+        "hw_disk_bus": _text(root, "target/@bus"),
+        "hw_vif_model": _text(domain, "devices/interface/model/@type"),
+        "hw_tpm_version": _text(domain, f"{tpm}/backend/@version"),
+        "hw_tpm_model": _text(domain, f"{tpm}/@model"),
+        "os_type": "windows" if domain.find("features/hyperv") is not None else "",
+    }
+    return {name: value for name, value in found.items() if value}
+
+
+def _left_out(name: str, domain: Element) -> tuple[str, ...]:
+    parts = {
+        "passed-through devices, and any data on them": "devices/hostdev|devices/disk[@device='lun']",
+        "the MAC and IP addresses": "devices/interface",
+        "the media in its CD-ROM and floppy drives": "devices/disk[@device='cdrom' or @device='floppy']/source",
+        "shared folders": "devices/filesystem",
+        "the kernel and ramdisk files": "os/kernel",
+    }
+    snapshots = ["libvirt's snapshots"] if _virsh("snapshot-list", "--name", "--domain", name).strip() else []
+    return (*(text for text, path in parts.items() if domain.xpath(path)), *snapshots)
+
+
+def _text(element: Element, path: str) -> str:
+    return str(element.xpath(f"string({path})"))
+
+
+def _uri() -> str:
+    return os.environ.get("LIBVIRT_DEFAULT_URI") or "qemu:///system"
+
+
+def _virsh(*arguments: str) -> str:
+    return _run("virsh", "--readonly", "--connect", _uri(), *arguments)
+
+
+def _run(*command: str) -> str:
+    try:
+        done = subprocess.run(command, capture_output=True, text=True, env={**os.environ, "LC_ALL": "C.UTF-8"})
+    except OSError as error:
+        raise Invalid(f"Cannot run {command[0]}: {error.strerror}. Run this command on the guest's host.") from None
+    if done.returncode:
+        fix = "" if os.geteuid() == 0 else " Run the command as root."
+        raise Invalid(f"{command[0]} failed: {' '.join(done.stderr.split())}.{fix}")
+    return done.stdout
