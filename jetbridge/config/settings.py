@@ -13,6 +13,7 @@ from jetbridge.config.limit_options import LimitOptions
 from jetbridge.config.neutron_options import NeutronOptions
 from jetbridge.config.process_options import ProcessOptions
 from jetbridge.config.queue_options import QueueOptions
+from jetbridge.config.reservation_options import ReservationOptions
 from jetbridge.config.scheduler_options import SchedulerOptions
 from jetbridge.config.storage_options import StorageOptions
 from jetbridge.errors import JetbridgeError
@@ -22,6 +23,7 @@ from jetbridge.numa.networks import PhysnetOptions
 
 @dataclass(frozen=True)
 class Settings(
+    ReservationOptions,
     QueueOptions,
     LimitOptions,
     AuthOptions,

@@ -15,7 +15,7 @@ from functools import partial
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import tables
+from jetbridge.db import reservations, tables
 from jetbridge.db.batches import batches
 from jetbridge.db.engine import Database
 from jetbridge.db.tables import (
@@ -42,6 +42,7 @@ _HISTORY = (
     tables.verdicts,
     tables.console_tickets,
     tables.queue_entries,
+    tables.reservation_servers,
     builds,
     quota_reservations,
     server_group_members,
@@ -78,6 +79,8 @@ def purge(
         result.skipped += len(batch) - servers
         result.rows += rows
         progress(result.servers + result.skipped, len(old))
+    if ended := database.write(partial(reservations.purge, before=before, dry_run=dry_run)):
+        result.rows[tables.reservations.name] = ended
     return result
 
 

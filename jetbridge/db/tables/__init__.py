@@ -15,4 +15,5 @@ from jetbridge.db.tables.hosts import *
 from jetbridge.db.tables.networking import *
 from jetbridge.db.tables.operations import *
 from jetbridge.db.tables.queue import *
+from jetbridge.db.tables.reservations import *
 from jetbridge.db.tables.servers import *
