@@ -43,6 +43,7 @@ def backup(
     files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
     images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
     files.pop(images, None)
+    files |= operator_files.authority_key(files)
     manifest = write_backup(file, state, files, images if with_images else None, note, None if force else timeout)
     if as_json:
         print_json(manifest.model_dump(mode="json"))

@@ -13,7 +13,7 @@ from urllib.parse import quote, urlsplit
 
 from jetbridge.cli.clouds import DEFAULT_CLOUD, Login, read_cloud
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.cli.options import clouds_to_query, state_dir_or_default
+from jetbridge.cli.options import clouds_to_query, selected_cloud, state_dir_or_default
 from jetbridge.cli.output import warn
 
 if TYPE_CHECKING:
@@ -119,9 +119,20 @@ class Client:
         try:
             response = self._http.request(method, path, params=dict(parameters), json=body, headers=headers)
         except httpx.ConnectError as error:
+            if "certificate has expired" in str(error):
+                raise CliError(
+                    f"the certificate of {self.base} has expired. Its administrator renews it with `jetbridge init --listen`",
+                    UNREACHABLE,
+                ) from None
             if "SSL" in str(error):
                 raise CliError(
                     f"TLS to {self.base} failed: {error}. Use the certificate's name, and give its authority in OS_CACERT",
+                    UNREACHABLE,
+                ) from None
+            if self.base.startswith("https:") and urlsplit(self.base).hostname not in _LOCAL:
+                raise CliError(
+                    f"nothing listens at {self.base}, or it cannot be reached: {error}. Check the service and the"
+                    " firewall. If the address has changed, run `jetbridge login https://HOST:PORT`",
                     UNREACHABLE,
                 ) from None
             guess = other = ""
@@ -202,7 +213,7 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     default address.
     """
     path = clouds_to_query(state_dir)
-    name = (None if state_dir else os.environ.get("OS_CLOUD")) or DEFAULT_CLOUD
+    name = selected_cloud(state_dir)
     cloud = {} if url else read_cloud(path, name)
     if cloud is None and name != DEFAULT_CLOUD:
         raise CliError(f"no clouds.yaml defines the cloud {name!r}: correct or unset OS_CLOUD, or give --url", USAGE)

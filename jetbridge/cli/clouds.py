@@ -12,6 +12,7 @@ from typing import Any
 from jetbridge.cli.failures import FAILURE, UNREACHABLE, CliError
 
 DEFAULT_CLOUD = "jetbridge"
+SYSTEM_CLOUDS = Path("/etc/openstack/clouds.yaml")
 
 
 def read_cloud(path: Path, name: str) -> Mapping[str, Any] | None:
@@ -31,10 +32,13 @@ def read_cloud(path: Path, name: str) -> Mapping[str, Any] | None:
     raise CliError(f"{path} does not define the cloud {name!r}: correct the file or OS_CLOUD, or give --url")
 
 
+def config_folder() -> Path:
+    return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "openstack"
+
+
 def standard_file(name: str) -> Path | None:
     """Return the first clouds.yaml in openstacksdk's search path that defines the cloud."""
-    home = Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config")
-    for folder in (Path.cwd(), home / "openstack", Path("/etc/openstack")):
+    for folder in (Path.cwd(), config_folder(), SYSTEM_CLOUDS.parent):
         for path in (folder / "clouds.yaml", folder / "clouds.yml"):
             with suppress(CliError):
                 if read_cloud(path, name) is not None:

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import difflib
 import os
+import re
 import shlex
-import sys
 import textwrap
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.output import note, warn
+from jetbridge.cli.prompts import confirm
 from jetbridge.cli.up import DEFAULT_PORT
 
 if TYPE_CHECKING:
@@ -22,12 +24,21 @@ if TYPE_CHECKING:
     from jetbridge.model.flavor import Flavor
 
 SYSTEM = Path("/")
+_REMOTE = "Remote access"
+
+
+def _pem_option(flag: str, text: str) -> Any:
+    return typer.Option(
+        flag, metavar="FILE", exists=True, dir_okay=False, help=text, show_default=False, rich_help_panel=_REMOTE
+    )
 
 
 def init(
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Write without asking.")] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
-    port: Annotated[int, typer.Option("--port", min=1024, max=65535, help="Port of the API.")] = DEFAULT_PORT,
+    port: Annotated[
+        int | None, typer.Option("--port", min=1024, max=65535, help="Port of the API.", show_default=str(DEFAULT_PORT))
+    ] = None,
     root: Annotated[Path, typer.Option("--root", help="Write below this folder, and create no system user.")] = SYSTEM,
     state_dir: Annotated[
         Path | None,
@@ -35,15 +46,39 @@ def init(
             "--state-dir", help="Folder for the database, images and guest disks.", show_default="/var/lib/jetbridge"
         ),
     ] = None,
+    listen: Annotated[
+        str | None,
+        typer.Option(
+            "--listen",
+            help="Serve other computers over TLS: this machine's DNS name, one of its addresses, 0.0.0.0 or ::.",
+            show_default="only this machine",
+            rich_help_panel=_REMOTE,
+        ),
+    ] = None,
+    name: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--name",
+            help="A name or address that clients use. Can be repeated; invitations have the first.",
+            show_default="from --listen",
+            rich_help_panel=_REMOTE,
+        ),
+    ] = None,
+    cert: Annotated[Path | None, _pem_option("--cert", "Your own certificate with its chain. It is copied.")] = None,
+    key: Annotated[Path | None, _pem_option("--key", "The key of --cert, without a passphrase.")] = None,
+    ca: Annotated[Path | None, _pem_option("--ca", "The authority of --cert, if it is not a public one.")] = None,
 ) -> None:
     """Set up this machine: configuration, admin user, clouds.yaml, systemd units and flavors.
 
     It offers the GPUs to guests, and never a disk, a NIC or a BMC display.
     It shows its plan first, names missing programs, keeps every file that exists, and starts nothing.
+    Only --listen changes existing files. It keeps a copy of each, and restarts the service if that is running.
 
     [bold]Examples[/bold]
 
       sudo jetbridge init
+
+      sudo jetbridge init --listen gpu.example.org
 
       sudo jetbridge init --state-dir /srv/jetbridge
 
@@ -51,40 +86,66 @@ def init(
     """
     from jetbridge.install import machine, plan
     from jetbridge.install.gpus import propose_flavors
+    from jetbridge.install.remote_access import Request, plan_remote_access
 
+    if listen is None and (name or cert):
+        raise CliError("--name and --cert need --listen ADDRESS", USAGE)
+    if cert is None and (key or ca):
+        raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
     state, gpus = root / state_in_units.relative_to(SYSTEM), _scan()
     try:
         if state_dir:
             machine.check_state(state_in_units, root)
-        files = _show_files(plan.plan_files(root, gpus, kvm=machine.has_kvm(), port=port, state=state_in_units), root)
+        planned = plan.plan_files(root, gpus, kvm=machine.has_kvm(), port=port or DEFAULT_PORT, state=state_in_units)
+        request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
+        remote = request and plan_remote_access(root, request, _missing(planned, root))
+        files, changes = _show_files(planned, remote.files if remote else (), root)
+        restarts = bool(changes) and root == SYSTEM and machine.is_running("jetbridge")
+        if restarts:
+            typer.echo("restart the service jetbridge. Guests keep running")
         # An existing configuration may lack the aliases.
         configured = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
-        flavors = _show_flavors(propose_flavors(configured, machine.host_size(state)), state) if files else ()
+        sets_up = bool(_missing(planned, root))
+        flavors = _show_flavors(propose_flavors(configured, machine.host_size(state)), state) if sets_up else ()
         needs_account = root == SYSTEM and machine.find_account() is None
         if needs_account:
             typer.echo(f"create the system user {plan.ACCOUNT}, in the group libvirt")
         if root == SYSTEM:
             _check_programs(dry_run)
-        if not (files or needs_account):
+        if not (files or changes or needs_account):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
             _check_machine(dry_run)
         if dry_run:
             return
-        _confirm(yes)
+        confirm(yes, "nothing was written")
         account = (machine.find_account() or machine.create_account(state)) if root == SYSTEM else None
         if flavors:
             machine.create_state(state, flavors, account)
         for file in files:
             machine.write_file(file, account)
+        for file in changes:
+            typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
+        if changes and root == SYSTEM and machine.has_systemd():
+            machine.systemctl("daemon-reload")
+        if restarts:
+            machine.systemctl("restart", "jetbridge")
     except OSError as error:
         raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
-    by_hand = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={state}", f"--port={port}"]
-    typer.echo("\nDone. Next:\n  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(by_hand)))
+    by_hand = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={state}"]
+    by_hand += [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port or DEFAULT_PORT}"]
+    typer.echo("\nDone. Next:")
+    if not restarts:
+        typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(by_hand)))
     typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
+    if remote:
+        typer.echo("  jetbridge user add NAME --invite")
+        typer.echo(f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}.")
+        if remote.is_guess:
+            note("if clients reach this machine by another name or address, repeat the command with --name")
 
 
 def _scan() -> Sequence[Gpu]:
@@ -107,23 +168,45 @@ def _scan() -> Sequence[Gpu]:
     return gpus
 
 
-def _show_files(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
-    """Print the plan for each file, and return the files to write."""
-    from jetbridge.install.plan import CLOUDS, CONFIG, USERS
+def _missing(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
+    """Return the files to create. The admin's password is in two files, so both or neither are."""
+    from jetbridge.install.plan import CLOUDS, USERS
 
     login = {root / CLOUDS, root / USERS}
-    new = []
-    for file in planned:
-        if os.path.lexists(file.path):
-            typer.echo(f"keep   {file.path}: it exists")
-        elif file.path in login and any(map(os.path.lexists, login)):
-            typer.echo(f"skip   {file.path}: a new password would not match the existing one. See `jetbridge user`")
-        else:
+    skipped = login if any(map(os.path.lexists, login)) else set()
+    return [file for file in planned if not os.path.lexists(file.path) and file.path not in skipped]
+
+
+def _show_files(
+    planned: Sequence[PlannedFile], remote: Sequence[PlannedFile], root: Path
+) -> tuple[list[PlannedFile], list[PlannedFile]]:
+    """Print the plan for each file. Return the files to create, and those that ``remote`` changes."""
+    from jetbridge.install.plan import CONFIG
+
+    missing, final = {file.path for file in _missing(planned, root)}, {file.path: file for file in remote}
+    new, changed = [], []
+    for file in (*final.values(), *(each for each in planned if each.path not in final)):
+        if not os.path.lexists(file.path) and (file.path in missing or file.path in final):
             new.append(file)
             typer.echo(f"write  {file.path}: {file.purpose}")
             if file.path == root / CONFIG:
                 typer.echo("\n" + textwrap.indent(file.text, " " * 7))
-    return new
+        elif not os.path.lexists(file.path):
+            typer.echo(f"skip   {file.path}: a new password would not match the existing one. See `jetbridge user`")
+        elif file.path in final and (before := file.path.read_text("utf-8", "surrogateescape")) != file.text:
+            changed.append(file)
+            typer.echo(f"change {file.path}, and keep a copy: {file.purpose}")
+            if file.path.suffix not in (".pem", ".key"):
+                _show_difference(before, file.text)
+        else:
+            typer.echo(f"keep   {file.path}: it exists")
+    return new, changed
+
+
+def _show_difference(before: str, after: str) -> None:
+    for line in list(difflib.unified_diff(before.splitlines(), after.splitlines(), n=0, lineterm=""))[2:]:
+        if not line.startswith("@@"):
+            typer.echo(" " * 7 + re.sub(r"""(password["']?\s*:).*""", r"\1 ...", line))
 
 
 def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
@@ -160,14 +243,6 @@ def _check_machine(dry_run: bool) -> None:
         raise CliError(f"nothing was written: {'. Also, '.join(problems)}")
     for problem in problems:
         warn(problem)
-
-
-def _confirm(yes: bool) -> None:
-    if not yes and not sys.stdin.isatty():
-        raise CliError("nothing was written: there is no terminal to confirm on. Add --yes", USAGE)
-    if not yes and not typer.confirm("\nContinue?"):
-        note("nothing was written")
-        raise typer.Exit(1)
 
 
 def files(

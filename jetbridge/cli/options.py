@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.clouds import standard_file
+from jetbridge.cli.clouds import DEFAULT_CLOUD, standard_file
 from jetbridge.cli.failures import USAGE, CliError
 
 
@@ -37,9 +37,18 @@ def clouds_to_query(state_dir: Path | None) -> Path:
     """Return the clouds.yaml with the service's address.
 
     It is the one in ``state_dir`` if that is given, else the OpenStack clients' file, which may describe a remote
-    service, else the one in the default state folder.
+    service, else the one in the default state folder, else the one to which ``jetbridge login`` added its cloud.
     """
-    return (None if state_dir else _clouds_of_clients()) or state_dir_or_default(state_dir) / "clouds.yaml"
+    in_state = state_dir_or_default(state_dir) / "clouds.yaml"
+    if state_dir:
+        return in_state
+    if of_clients := _clouds_of_clients():
+        return of_clients
+    return in_state if in_state.exists() else standard_file(DEFAULT_CLOUD) or in_state
+
+
+def selected_cloud(state_dir: Path | None) -> str:
+    return (None if state_dir else os.environ.get("OS_CLOUD")) or DEFAULT_CLOUD
 
 
 def _clouds_of_clients() -> Path | None:

@@ -1,8 +1,9 @@
-"""Inspects and changes this machine for ``jetbridge init``. Existing files are never changed."""
+"""Inspects and changes this machine for ``jetbridge init``. An existing file is changed only after a copy is made."""
 
 from __future__ import annotations
 
 import importlib.util
+import itertools
 import os
 import pwd
 import re
@@ -13,6 +14,7 @@ import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import closing, suppress
+from datetime import UTC, datetime
 from pathlib import Path
 
 from jetbridge.db import flavors as flavor_rows
@@ -114,7 +116,7 @@ def create_account(home: Path) -> pwd.struct_passwd:
 def write_file(file: PlannedFile, account: pwd.struct_passwd | None) -> None:
     """Create the file atomically. Raises ``FileExistsError`` if it exists."""
     _make_folder(file.path.parent)
-    with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=file.path.parent) as new:
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", errors="surrogateescape", dir=file.path.parent) as new:
         new.write(file.text)
         new.flush()
         os.fchmod(new.fileno(), file.mode)
@@ -122,6 +124,43 @@ def write_file(file: PlannedFile, account: pwd.struct_passwd | None) -> None:
             os.fchown(new.fileno(), -1, account.pw_gid)
         os.fsync(new.fileno())
         os.link(new.name, file.path)
+
+
+def replace_file(file: PlannedFile) -> Path:
+    """Replace a file atomically, with the same owner and mode. Return the copy that keeps its previous content."""
+    path = file.path.resolve()
+    before, stamp = path.stat(), f"{datetime.now(UTC):%Y%m%d-%H%M%S}"
+    copies = (
+        path.with_name(f"{path.name}.{stamp}{f'-{number}' if number else ''}.bak") for number in itertools.count()
+    )
+    copy = next(each for each in copies if not os.path.lexists(each))
+    with tempfile.TemporaryDirectory(dir=path.parent) as folder, Path(folder, "new").open("wb") as new:
+        os.fchown(new.fileno(), before.st_uid, before.st_gid)
+        os.fchmod(new.fileno(), before.st_mode)
+        new.write(file.text.encode(errors="surrogateescape"))
+        new.flush()
+        os.fsync(new.fileno())
+        os.link(path, copy)
+        Path(new.name).replace(path)
+    return copy
+
+
+def systemctl(*arguments: str) -> None:
+    done = subprocess.run(["systemctl", *arguments], capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise JetbridgeError(f"`systemctl {' '.join(arguments)}` failed: {done.stderr.strip()}")
+
+
+def has_systemd() -> bool:
+    return Path("/run/systemd/system").is_dir()
+
+
+def is_running(unit: str) -> bool:
+    """Whether the unit is active, or is being restarted after a failure."""
+    if not has_systemd():
+        return False
+    state = subprocess.run(["systemctl", "is-active", unit], capture_output=True, text=True, check=False).stdout
+    return state.strip() in ("active", "activating", "reloading")
 
 
 def is_unused(state: Path) -> bool:

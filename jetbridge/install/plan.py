@@ -19,6 +19,7 @@ ACCOUNT = "jetbridge"
 CONFIG = Path("etc/jetbridge/jetbridge.conf")
 USERS = CONFIG.with_name("users")
 CLOUDS = CONFIG.with_name("clouds.yaml")
+TLS = CONFIG.with_name("tls")
 STATE = Path("var/lib/jetbridge")
 UNITS = Path("etc/systemd/system")
 

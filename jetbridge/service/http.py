@@ -2,20 +2,28 @@
 
 from __future__ import annotations
 
+import logging
 import socket
 import ssl
 import threading
 import time
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from urllib.parse import urlsplit
 
 import uvicorn
+from cryptography import x509
 from fastapi import FastAPI
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.service.connections import Connections, reserve_descriptors
 
+logger = logging.getLogger(__name__)
+
+RENEWAL_PERIOD = timedelta(days=21)
+"""How long before its expiry a certificate is due. ACME clients renew earlier."""
 START_SECONDS = 30.0
 STOP_SECONDS = 5
 HEAD_LIMIT = 64 * 1024
@@ -49,6 +57,19 @@ class Certificate:
 
     def check(self) -> None:
         self.load_into(ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER))
+
+    def warn_of_expiry(self) -> None:
+        try:
+            expiry = x509.load_pem_x509_certificates(Path(self.cert_file).read_bytes())[0].not_valid_after_utc
+        except (OSError, ValueError):  # a reload reports this
+            return
+        if expiry - datetime.now(UTC) < RENEWAL_PERIOD:
+            logger.warning(
+                "The API's certificate %s is valid only until %s. Renew it by repeating `jetbridge init --listen`,"
+                " or replace the file and reload the service",
+                self.cert_file,
+                expiry.date(),
+            )
 
     def load_into(self, context: ssl.SSLContext) -> None:
         try:
@@ -116,7 +137,7 @@ class HttpServer:
     """
 
     def __init__(self, listen: str, port: int, certificate: Certificate | None = None) -> None:
-        self._certificate = certificate
+        self.certificate = certificate
         self._socket = bound(listen, port, "--listen or --port (0: any free one)")
         self.port: int = self._socket.getsockname()[1]
         self._listen = listen
@@ -126,13 +147,13 @@ class HttpServer:
     @property
     def base_url(self) -> str:
         """The URL for local clients."""
-        return reachable_at(self._listen, self.port, "https" if self._certificate else "http")
+        return reachable_at(self._listen, self.port, "https" if self.certificate else "http")
 
     def reload_certificate(self) -> None:
         """Use the files' current content for new connections. Raises ``InvalidConfiguration`` and keeps the old one."""
-        if self._certificate and self._server and self._server.config.ssl:
-            self._certificate.check()
-            self._certificate.load_into(self._server.config.ssl)
+        if self.certificate and self._server and self._server.config.ssl:
+            self.certificate.check()
+            self.certificate.load_into(self._server.config.ssl)
 
     def start(self, app: FastAPI, settings: Settings = Settings()) -> None:
         """Start the server and wait until it accepts requests. Raises ``JetbridgeError``."""
@@ -151,8 +172,8 @@ class HttpServer:
             forwarded_allow_ips=list(settings.trusted_proxies) or None,
             h11_max_incomplete_event_size=HEAD_LIMIT,
             log_config=None,
-            ssl_certfile=self._certificate.cert_file if self._certificate else None,
-            ssl_keyfile=self._certificate.key_file if self._certificate else None,
+            ssl_certfile=self.certificate.cert_file if self.certificate else None,
+            ssl_keyfile=self.certificate.key_file if self.certificate else None,
             ssl_ciphers="ECDHE+AESGCM:ECDHE+CHACHA20",
             access_log=False,
             lifespan="off",

@@ -14,7 +14,7 @@ from jetbridge.image.client import ImageClient
 from jetbridge.pci.request import AliasTable
 from jetbridge.service import operator_files
 from jetbridge.service.http import HttpServer
-from jetbridge.service.process import Process, new_id
+from jetbridge.service.process import HOUR, Process, new_id
 from jetbridge.service.statedir import write_clouds
 from jetbridge.sessions import is_configured
 
@@ -61,6 +61,9 @@ def start_http_api(
     server.start(app, settings)
     process.app = app
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
+    if server.certificate:
+        server.certificate.warn_of_expiry()
+        process.ticker.add("certificate", 24 * HOUR, server.certificate.warn_of_expiry)
     operator_files.record(process.state.path, process.settings)
     write_clouds(
         process.state.clouds,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -15,6 +16,7 @@ NOTE = "files.json"
 CONFIGURATION = "configuration"
 USERS = "password file"
 IMAGES = "image folder"
+AUTHORITY = "TLS authority"
 
 
 def named_by(settings: Settings) -> dict[Path, str]:
@@ -24,11 +26,19 @@ def named_by(settings: Settings) -> dict[Path, str]:
         (settings.http_basic_auth_user_file, USERS),
         (settings.policy_file, "policy file"),
         (settings.image_dir, IMAGES),
-        (settings.api_ssl_ca_file, "TLS authority"),
+        (settings.api_ssl_ca_file, AUTHORITY),
         (settings.api_ssl_cert_file, "TLS certificate"),
         (settings.api_ssl_key_file, "TLS key"),
     ]
     return {Path(path).expanduser().absolute(): purpose for path, purpose in named if path}
+
+
+def authority_key(files: Mapping[Path, str]) -> dict[Path, str]:
+    """Return the key of the authority that `init --listen` created. No option names it, and only root can read it."""
+    keys = (
+        path.with_name("ca.key") for path, purpose in files.items() if purpose == AUTHORITY and path.match("tls/ca.pem")
+    )
+    return {key: "TLS authority's key" for key in keys if os.access(key, os.R_OK)}
 
 
 def settings_in(files: Mapping[Path, str]) -> Settings:

@@ -1,0 +1,183 @@
+"""jetbridge login: turns an invitation into an entry in clouds.yaml."""
+
+from __future__ import annotations
+
+import itertools
+import os
+import re
+import secrets
+import shlex
+import sys
+from collections.abc import Mapping
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import urlsplit
+
+import typer
+
+from jetbridge.cli.client import Client
+from jetbridge.cli.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
+from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
+from jetbridge.cli.options import Json
+from jetbridge.cli.output import note, print_json, warn
+from jetbridge.cli.own_clouds import OwnClouds
+from jetbridge.cli.prompts import read_password
+
+if TYPE_CHECKING:
+    from jetbridge.identity.invitation import Invitation
+
+_ADDRESS = re.compile(r"https?://[^/\s]+/?")
+
+
+def login(
+    target: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="INVITATION",
+            help="The invitation's URL. To update your entry, the service's address.",
+            show_default="ask for it",
+        ),
+    ] = None,
+    cloud: Annotated[
+        str | None, typer.Option("--cloud", help="Name of the entry in clouds.yaml.", show_default=DEFAULT_CLOUD)
+    ] = None,
+    user: Annotated[
+        str | None, typer.Option("--user", help="Log in as this user, who already has a password.", show_default=False)
+    ] = None,
+    password_stdin: Annotated[
+        bool, typer.Option("--password-stdin", help="Read the password from standard input.")
+    ] = False,
+    as_json: Json = False,
+) -> None:
+    """Accept an invitation, and add the service to ~/.config/openstack/clouds.yaml.
+
+    The entry trusts only that installation's certificate authority, and also works with `openstack`.
+    Choose a password at the prompt; the web console needs it too. Without a terminal, one is generated.
+
+    [bold]Examples[/bold]
+
+      jetbridge login 'https://gpu.example.org:8774/ui/#/invitation/...'
+
+      jetbridge login 'https://gpu.example.org:8774/ui/#/invitation/...' --user alice   # on a second computer
+
+      jetbridge login https://gpu2.example.org:8774   # after the address or your password has changed
+    """
+    from jetbridge.api.middleware.guards import is_loopback
+    from jetbridge.identity.invitation import Invitation
+
+    target = target or str(typer.prompt("Invitation", err=True))
+    clouds = OwnClouds.find()
+    entries = clouds.entries()  # fails before the invitation is used up
+    invitation = None if _ADDRESS.fullmatch(target) else Invitation.parse(target)
+    base = invitation.base_url if invitation else target.rstrip("/")
+    known = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
+    if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
+        warn(f"{base} has no TLS, so your password crosses the network unencrypted")
+    ca_file = _pinned_authority(invitation, clouds) if invitation else known.get("cacert")
+    with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
+        if invitation and not user:
+            name, project, password = _redeem(client, invitation, password_stdin)
+        else:
+            name, project, password = _log_in(client, user, known, password_stdin)
+    entry = _entry(base, name, project, password, ca_file)
+    chosen = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
+    if _mapping(entries.get(chosen)).get("verify") is False:
+        entry["verify"] = True
+    if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
+        warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
+    clouds.update(chosen, entry)
+    if as_json:
+        print_json({"cloud": chosen, "file": str(clouds.path), "url": base, "user": name, "project": project})
+        return
+    typer.echo(f"logged in as {name} of project {project}; the cloud {chosen} is in {clouds.path}")
+    typer.echo(f"The web console is at {base}/ui/. For the commands, run:\n  export OS_CLOUD={shlex.quote(chosen)}")
+
+
+def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:
+    """Fetch the service's authority, and store it if it is the one that the invitation names. No secret is sent."""
+    from jetbridge.identity.invitation import fingerprint_of
+
+    if invitation.fingerprint is None:
+        return None
+    with closing(Client(invitation.base_url, verify=False)) as unverified:
+        pem = _mapping(unverified.get("/jetbridge/v1/authority")).get("certificates")
+    if not isinstance(pem, str) or fingerprint_of(pem) != invitation.fingerprint:
+        raise CliError(
+            f"{invitation.base_url} does not have the certificate authority that the invitation names. The invitation"
+            " was not sent. Another machine may be answering at this address: tell your administrator"
+        )
+    return str(clouds.write_beside(f"jetbridge-{invitation.fingerprint[:16]}.pem", pem))
+
+
+def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:
+    """Return the user, the project and the new password."""
+    if from_stdin or sys.stdin.isatty():
+        password = read_password("Choose a password", new=True)
+    else:
+        password = secrets.token_urlsafe(18)
+        note("generating a password. `jetbridge user passwd` replaces it with one of your own")
+    try:
+        user = client.post("/jetbridge/v1/invitations/redeem", {"secret": invitation.secret, "password": password})
+    except CliError as error:
+        if error.code == NOT_FOUND:
+            raise CliError(
+                f"{error.message} If you have already chosen a password, add --user NAME", NOT_FOUND
+            ) from None
+        raise
+    return user["user"]["name"], user["user"]["project"], password
+
+
+def _log_in(client: Client, user: str | None, known: Mapping[str, Any], from_stdin: bool) -> tuple[str, str, str]:
+    """Check an existing password. Return the user, the project and the password."""
+    auth = _mapping(known.get("auth"))
+    if not (name := user or auth.get("username")):
+        raise CliError("give an invitation, or --user NAME with the address", USAGE)
+
+    def attempt(password: str) -> tuple[str, str, str]:
+        identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
+        token = client.post("/identity/v3/auth/tokens", {"auth": {"identity": identity}})["token"]
+        return name, token["project"]["name"], password
+
+    # The stored password goes only to a service that proves to be the same installation.
+    is_same = client.base.startswith("https:") and Path(known.get("cacert") or "").name.startswith("jetbridge-")
+    if is_same and not from_stdin and name == auth.get("username") and "password" in auth:
+        with suppress(CliError):
+            return attempt(str(auth["password"]))
+    client.get("/jetbridge/v1/authority")  # report a wrong address or certificate before asking for the password
+    try:
+        return attempt(read_password(f"Password for {name}", new=False))
+    except CliError as error:
+        if error.code == FAILURE and "refused the credentials" in error.message:
+            raise CliError(
+                f"{client.base} refused the password of {name!r}. Retry, or ask for a new invitation"
+            ) from None
+        raise
+
+
+def _entry(base: str, user: str, project: str, password: str, ca_file: str | None) -> dict[str, Any]:
+    from jetbridge.service.statedir import cloud_entry
+
+    entry = cloud_entry(base, "http_basic")
+    entry["auth"] |= {"username": user, "password": password, "project_name": project, "project_domain_name": "Default"}
+    return entry | ({"cacert": ca_file} if ca_file else {})
+
+
+def _free_name(entries: Mapping[str, Any], wanted: str, entry: Mapping[str, Any]) -> str:
+    """Return a name that is unused, or that belongs to the same user of the same installation."""
+
+    def is_ours(other: Mapping[str, Any]) -> bool:
+        auth = _mapping(other.get("auth"))
+        same_authority = "cacert" in entry and other.get("cacert") == entry["cacert"]
+        same_service = same_authority or auth.get("auth_url") == entry["auth"]["auth_url"]
+        return same_service and auth.get("username") == entry["auth"]["username"]
+
+    names = itertools.chain([wanted], (f"{wanted}-{number}" for number in itertools.count(2)))
+    name = next(each for each in names if each not in entries or is_ours(_mapping(entries[each])))
+    if name != wanted:
+        note(f"the cloud {wanted} belongs to another service or user, so this one is named {name}")
+    return name
+
+
+def _mapping(value: Any) -> Mapping[str, Any]:
+    return value if isinstance(value, Mapping) else {}

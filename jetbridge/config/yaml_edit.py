@@ -1,0 +1,88 @@
+"""Sets values in a YAML file's text. All other characters stay, including comments and the layout."""
+
+from __future__ import annotations
+
+import json
+import textwrap
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import yaml
+
+
+def with_values(text: str, changes: Mapping[str, Any]) -> str:
+    """Merge nested mappings into the document. Raises ``ValueError`` if other values would change too."""
+    try:
+        expected = _merged(yaml.safe_load(text), changes)
+        for path, value in _leaves(changes):
+            edited = _with_value(text, path, value)
+            text = text if yaml.safe_load(edited) == yaml.safe_load(text) else edited
+        if yaml.safe_load(text) != expected:
+            raise ValueError("the values are shared with other entries through a YAML anchor")
+    except yaml.YAMLError as error:
+        mark = getattr(error, "problem_mark", None)  # the error's own text quotes the line, which may hold a password
+        raise ValueError("it is not valid YAML" + (f" near line {mark.line + 1}" if mark else "")) from None
+    return text
+
+
+def _merged(before: Any, changes: Any) -> Any:
+    if not isinstance(changes, Mapping):
+        return changes
+    if not isinstance(before, Mapping | None):
+        raise ValueError(f"it has no mapping in which to set {', '.join(changes)}")
+    before = before or {}
+    return {**before, **{key: _merged(before.get(key), value) for key, value in changes.items()}}
+
+
+def _leaves(changes: Mapping[str, Any], above: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any]]:
+    for key, value in changes.items():
+        if isinstance(value, Mapping):
+            yield from _leaves(value, (*above, key))
+        else:
+            yield (*above, key), value
+
+
+def _with_value(text: str, path: Sequence[str], value: Any) -> str:
+    node, column, in_flow = yaml.compose(text), 0, False
+    while path and isinstance(node, yaml.MappingNode):
+        found = [pair for pair in node.value if pair[0].value == path[0]]
+        if not found:
+            break
+        in_flow, (key, node), path = bool(node.flow_style), found[-1], path[1:]
+        column = key.start_mark.column + 2
+    for name in reversed(path):
+        value = {name: value}
+    if node is None:
+        return _after_line(text, len(text), _block(value, 0))
+    start, end = node.start_mark.index, node.end_mark.index
+    if isinstance(node, yaml.MappingNode) and path:
+        if not node.flow_style:
+            return _after_line(text, _content_end(node), _block(value, node.value[0][0].start_mark.column))
+        if node.value:
+            start = node.value[0][0].start_mark.index
+            return f"{text[:start]}{_flow(value)[1:-1]}, {text[start:]}"
+    if path and not in_flow:  # in place of null or {}
+        return _after_line(text[:start] + text[end:], start, _block(value, column))
+    return f"{text[:start]}{' ' if start == end else ''}{_flow(value)}{text[end:]}"
+
+
+def _content_end(node: Any) -> int:
+    """Return the position of the node's last character. A block's own end lies after the comments that follow it."""
+    while isinstance(node, yaml.CollectionNode) and not node.flow_style:
+        node = node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1]
+    return int(node.end_mark.index) - 1
+
+
+def _after_line(text: str, position: int, lines: str) -> str:
+    if text and not text.endswith("\n"):
+        text += "\n"
+    end = text.find("\n", position) + 1 or len(text)
+    return text[:end] + (lines.replace("\n", "\r\n") if "\r\n" in text else lines) + text[end:]
+
+
+def _block(value: Any, column: int) -> str:
+    return textwrap.indent(yaml.safe_dump(value, sort_keys=False, width=1 << 16), " " * column)
+
+
+def _flow(value: Any) -> str:
+    return json.dumps(value, ensure_ascii=False)

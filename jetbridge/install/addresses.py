@@ -1,0 +1,106 @@
+"""Turns ``init --listen`` into the address to bind, and the names under which clients reach this machine."""
+
+from __future__ import annotations
+
+import ipaddress
+import json
+import re
+import socket
+import subprocess
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from jetbridge.errors import Invalid
+from jetbridge.service.http import leads_to
+
+WILDCARDS = ("0.0.0.0", "::")
+LOOPBACK = ("localhost", "127.0.0.1", "::1")
+_DNS_NAME = re.compile(
+    r"(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*(?![0-9]+$)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+)
+
+
+@dataclass(frozen=True)
+class Reach:
+    """``hosts`` are the names and addresses for clients. The first is the one in invitations."""
+
+    bind: str
+    hosts: tuple[str, ...]
+    is_guess: bool = False
+
+
+def reach(listen: str, names: Sequence[str], before: str | None) -> Reach:
+    """``before`` is the host of the present ``[api]public_endpoint``. Raises ``Invalid``."""
+    listen, given = _host("--listen", listen), [_host("--name", name) for name in names]
+    if wildcard := next((name for name in given if name in WILDCARDS), None):
+        raise Invalid(f"Clients cannot connect to --name {wildcard}. Give this machine's name or address.")
+    if not _is_address(listen):
+        bind = "127.0.0.1" if listen == "localhost" else "::" if _has_ipv6_address(listen) else "0.0.0.0"
+        return Reach(bind, (*given, listen))
+    if listen not in WILDCARDS:
+        if not leads_to(url_of(listen, 443), 443):
+            raise Invalid(
+                f"--listen {listen} is not a usable address of this machine. `ip address` lists them. If a router"
+                f" forwards it to this machine, use --listen 0.0.0.0 --name {listen}"
+            )
+        return Reach(listen, (*given, listen))
+    own = machine_addresses(ipv6=listen == "::")
+    kept = [before] if before and before not in LOOPBACK and (before in own or not _is_address(before)) else []
+    host_name = [name for name in [socket.gethostname().lower()] if _DNS_NAME.fullmatch(name)]
+    if not (hosts := (*given, *kept, *own, *host_name)):
+        raise Invalid("This machine has no network address. Add --name with the name that clients will use.")
+    return Reach(listen, hosts, is_guess=not given)
+
+
+def url_of(host: str, port: int) -> str:
+    return f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
+
+
+def machine_addresses(*, ipv6: bool) -> list[str]:
+    """Return the lasting global addresses. Those on the interface of a default route come first."""
+    routes = [*_ip("route", "show", "default"), *_ip("-6", "route", "show", "default")]
+    return ordered_addresses(_ip("address", "show", "up"), [route.get("dev") for route in routes], ipv6=ipv6)
+
+
+def ordered_addresses(interfaces: Sequence[Any], outward: Sequence[str], *, ipv6: bool) -> list[str]:
+    found = [
+        (interface.get("ifname") not in outward, address["family"] != "inet", address["local"])
+        for interface in interfaces
+        for address in interface.get("addr_info", ())
+        if address.get("scope") == "global" and not address.get("temporary") and (ipv6 or address["family"] == "inet")
+    ]
+    return [address for *_, address in sorted(found, key=lambda each: each[:2])]
+
+
+def _ip(*arguments: str) -> Any:
+    with suppress(OSError, ValueError):
+        return json.loads(subprocess.run(["ip", "-json", *arguments], capture_output=True, check=False).stdout)
+    return []
+
+
+def _host(option: str, text: str) -> str:
+    host = text.lower().removesuffix(".")
+    if "%" not in host and _is_address(bare := host.removeprefix("[").removesuffix("]")):
+        return str(ipaddress.ip_address(bare))
+    if not _DNS_NAME.fullmatch(host):
+        raise Invalid(
+            f"{option} {text!r} is not an IP address or a DNS name. Leave out the scheme, the port (see --port) and"
+            " an IPv6 zone."
+        )
+    return host
+
+
+def _is_address(host: str) -> bool:
+    with suppress(ValueError):
+        ipaddress.ip_address(host)
+        return True
+    return False
+
+
+def _has_ipv6_address(name: str) -> bool:
+    with suppress(OSError):
+        socket.create_server(("::1", 0), family=socket.AF_INET6).close()  # fails where IPv6 is turned off
+        return bool(socket.getaddrinfo(name, None, socket.AF_INET6))
+    return False

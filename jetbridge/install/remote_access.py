@@ -1,0 +1,237 @@
+"""Plans the files with which ``init --listen`` serves the API to other computers over TLS."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+import requests.certs
+import yaml
+
+from jetbridge.config.load import read_settings
+from jetbridge.config.settings import Settings
+from jetbridge.config.yaml_edit import with_values
+from jetbridge.errors import Invalid
+from jetbridge.identity.invitation import authority_pem
+from jetbridge.install import addresses, certificates
+from jetbridge.install.addresses import LOOPBACK, Reach, url_of
+from jetbridge.install.certificates import KeyPair
+from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
+from jetbridge.service.http import RENEWAL_PERIOD, reachable_at
+
+UNIT = UNITS / "jetbridge.service"
+_COMMAND = re.compile(r"^ExecStart=.* up\b.*[^\\\n]$", re.MULTILINE)
+
+
+@dataclass(frozen=True)
+class Request:
+    """The options of ``init``. A ``port`` of None keeps the installed one."""
+
+    listen: str
+    names: Sequence[str] = ()
+    port: int | None = None
+    cert: Path | None = None
+    key: Path | None = None
+    ca: Path | None = None
+
+
+@dataclass(frozen=True)
+class RemoteAccess:
+    """``files`` have their final content, whether or not they exist."""
+
+    files: list[PlannedFile]
+    bind: str
+    port: int
+    url: str
+    is_guess: bool
+
+
+@dataclass(frozen=True)
+class _Tls:
+    files: list[PlannedFile]
+    cert: Path
+    key: Path
+    ca: Path | None
+    host: str
+    covers_loopback: bool
+
+
+def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFile]) -> RemoteAccess:
+    """``planned`` are the files that ``init`` is about to create. Raises ``Invalid`` and ``OSError``."""
+    new = {file.path: file for file in planned}
+    config, unit = (new.get(root / path) or _existing(root / path) for path in (CONFIG, UNIT))
+    settings = Settings(auth_strategy="http_basic") if config.path in new else read_settings([config.path]).settings
+    if settings.auth_strategy == "none":
+        raise Invalid(
+            f"{config.path} does not require passwords, so anyone on the network would be an administrator. First set"
+            " auth_strategy = http_basic and http_basic_auth_user_file in [api]."
+        )
+    command, old_port = _command(unit), 8774
+    if found := re.search(r" --port[ =](\d+)", command):
+        old_port = int(found[1])
+    port, old_host = request.port or old_port, urlsplit(settings.api_public_endpoint or "").hostname
+    reach = addresses.reach(request.listen, request.names, old_host)
+    tls = _tls(root / TLS, request, reach, settings)
+    url = url_of(tls.host, port)
+    options = {"public_endpoint": url, "ssl_cert_file": tls.cert, "ssl_key_file": tls.key, "ssl_ca_file": tls.ca}
+    listening = _with_flag(_with_flag(command, "--listen", reach.bind), "--port", str(port))
+    files = [
+        *tls.files,
+        replace(config, text=with_api_options(config.text, options)),
+        replace(unit, text=unit.text.replace(command, listening)),
+    ]
+    if root / CLOUDS in new or (root / CLOUDS).exists():
+        clouds = new.get(root / CLOUDS) or _existing(root / CLOUDS)
+        local = reachable_at(reach.bind, port, "https") if tls.covers_loopback else url
+        old_bind = re.findall(r" --listen[ =](\S+)", command)
+        files.append(_redirected(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local, tls.ca))
+    return RemoteAccess(files, reach.bind, port, url, reach.is_guess and tls.covers_loopback)
+
+
+def _existing(path: Path) -> PlannedFile:
+    return PlannedFile(path, _read(path), path.stat().st_mode & 0o777, "remote access")
+
+
+def _read(path: Path) -> str:
+    return path.read_text(encoding="utf-8", errors="surrogateescape")
+
+
+def _command(unit: PlannedFile) -> str:
+    for drop_in in unit.path.with_suffix(".service.d").glob("*.conf"):
+        if re.search(r"^\s*ExecStart\s*=", _read(drop_in), re.MULTILINE):
+            raise Invalid(f"{drop_in} overrides the command of the service. Move its ExecStart line to {unit.path}.")
+    if not (found := _COMMAND.search(unit.text)):
+        raise Invalid(f"{unit.path} does not run `jetbridge up` on one ExecStart line. Join the lines and repeat this.")
+    return found[0]
+
+
+def _with_flag(command: str, flag: str, value: str) -> str:
+    changed, count = re.subn(rf" {flag}[ =]\S+", f" {flag} {value}", command)
+    return changed if count else f"{command} {flag} {value}"
+
+
+def with_api_options(text: str, options: Mapping[str, object | None]) -> str:
+    """Set options of the section ``[api]``, or remove those that are None. All other lines stay."""
+    missing = {name: f"{name} = {value}".replace("$", "$$") for name, value in options.items() if value is not None}
+    wanted, section, end = dict(missing), "", None
+    lines: list[str] = []
+    for line in text.splitlines():
+        if header := re.match(r"\[(.*)\]", line):
+            section = header[1].lower()
+        name = re.split("[=:]", line)[0].rstrip()
+        if section == "api" and name in options:
+            missing.pop(name, None)
+            lines += [wanted[name]] if name in wanted else []
+        else:
+            lines.append(line)
+        if section == "api" and line.strip() and not line.lstrip().startswith(("#", ";")):
+            end = len(lines)
+    if end is None:
+        lines += ["", "[api]"]
+        end = len(lines)
+    return "\n".join([*lines[:end], *missing.values(), *lines[end:]]) + "\n"
+
+
+def _redirected(clouds: PlannedFile, hosts: set[str], port: int, url: str, ca: Path | None) -> PlannedFile:
+    """Point every URL that leads to the API at its new address."""
+    old = re.compile(rf"https?://\[?({'|'.join(map(re.escape, hosts))})\]?:{port}(?=/|$)")
+
+    def changes(values: Any) -> Iterator[tuple[str, Any]]:
+        for key, value in values.items() if isinstance(values, Mapping) else ():
+            if isinstance(value, str) and old.match(value):
+                yield key, old.sub(url, value, 1)
+            elif below := dict(changes(value)):
+                yield key, below
+
+    try:
+        entries = (yaml.safe_load(clouds.text) or {}).get("clouds") or {}
+        changed = dict(changes(entries))
+        for name, values in changed.items():
+            if ca or "cacert" in entries[name]:
+                values["cacert"] = ca and str(ca)
+        return replace(clouds, text=with_values(clouds.text, {"clouds": changed}) if changed else clouds.text)
+    except (yaml.YAMLError, ValueError, AttributeError):
+        raise Invalid(f"{clouds.path} is not a plain clouds.yaml. Correct it, or move it away.") from None
+
+
+def _tls(folder: Path, request: Request, reach: Reach, settings: Settings) -> _Tls:
+    try:
+        if request.cert:
+            return _copied(folder, request, reach)
+        if settings.api_ssl_cert_file in (None, str(folder / "server.pem")):
+            return _generated(folder, reach)
+        cert, ca = Path(settings.api_ssl_cert_file), settings.api_ssl_ca_file
+        key, ca_file = Path(settings.api_ssl_key_file or cert), Path(ca) if ca else None
+        return _Tls([], cert, key, ca_file, _certified_host(cert, key, ca_file, request, reach), False)
+    except ValueError as error:
+        source = request.cert or settings.api_ssl_cert_file or folder
+        raise Invalid(f"Cannot use the certificate or key in {source}: {error}. They must be in PEM format.") from None
+
+
+def _generated(folder: Path, reach: Reach) -> _Tls:
+    """Keep the authority, because the clients trust it. Renew the server's certificate when necessary."""
+    ca, ca_key, cert, key = (folder / name for name in ("ca.pem", "ca.key", "server.pem", "server.key"))
+    hosts, files = list(dict.fromkeys((*reach.hosts, *LOOPBACK))), []
+    if ca.exists() and cert.exists() and key.exists():
+        present = certificates.load(_read(cert))
+        hosts = list(dict.fromkeys((*hosts, *certificates.hosts_of(present))))  # clients may still use these
+        is_fresh = present.not_valid_after_utc - datetime.now(UTC) > RENEWAL_PERIOD
+        if is_fresh and not any(certificates.handshake_problem(cert, key, ca, host) for host in hosts):
+            return _Tls([], cert, key, ca, hosts[0], True)
+    if not ca.exists():
+        authority = certificates.new_authority()
+        files += [
+            PlannedFile(ca_key, authority.key, 0o600, "the authority's key, which only root can read"),
+            PlannedFile(ca, authority.certificate, 0o644, "this installation's certificate authority"),
+        ]
+    elif ca_key.exists():
+        authority = KeyPair(_read(ca), _read(ca_key))
+    else:
+        raise Invalid(
+            f"{ca_key} is missing, so no certificate can be issued. Restore it from a backup. Or move {ca} away to"
+            " get a new authority; every user then needs a new invitation."
+        )
+    server = certificates.new_server(authority, hosts)
+    files += [
+        PlannedFile(key, server.key, 0o640, "the API's TLS key"),
+        PlannedFile(cert, server.certificate, 0o644, f"a certificate for {', '.join(hosts)}"),
+    ]
+    return _Tls(files, cert, key, ca, hosts[0], True)
+
+
+def _copied(folder: Path, request: Request, reach: Reach) -> _Tls:
+    """Copy the operator's files, because the service can rarely read them where they are."""
+    assert request.cert is not None
+    source_key, leaf = request.key or request.cert, certificates.load(_read(request.cert))
+    trusted = request.ca or (request.cert if certificates.is_issued_by(leaf, leaf) else None)
+    host = _certified_host(request.cert, source_key, trusted, request, reach)
+    cert, key, ca = (folder / name for name in ("own.pem", "own.key", "own-ca.pem"))
+    files = [
+        PlannedFile(key, _read(source_key), 0o640, f"a copy of {source_key}"),
+        PlannedFile(cert, authority_pem(str(request.cert)), 0o644, f"the certificates of {request.cert}"),
+    ]
+    if trusted:
+        files.append(PlannedFile(ca, authority_pem(str(trusted)), 0o644, f"the certificates of {trusted}"))
+    return _Tls(files, cert, key, ca if trusted else None, host, False)
+
+
+def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: Reach) -> str:
+    """Return the first host that clients accept with this certificate. A name that the operator gave must be one."""
+    in_certificate = [each for each in certificates.hosts_of(certificates.load(_read(cert))) if "*" not in each]
+    trust = ca or Path(requests.certs.where())
+    given = reach.hosts[: len(request.names)] if request.listen.strip("[]") == reach.bind else reach.hosts
+    problems = {
+        host: certificates.handshake_problem(cert, key, trust, host) for host in (*reach.hosts, *in_certificate)
+    }
+    usable = [host for host, problem in problems.items() if problem is None]
+    if refused := [host for host in given if host not in usable] or ([] if usable else list(problems)):
+        raise Invalid(
+            f"Clients would refuse the certificate {cert} for {refused[0]}: {problems[refused[0]]}. Give a valid"
+            " certificate for that name with --cert and --key, and a private authority with --ca."
+        )
+    return usable[0]

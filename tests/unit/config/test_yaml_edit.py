@@ -1,0 +1,44 @@
+"""Setting values in clouds.yaml keeps every other character."""
+
+import pytest
+import yaml
+
+from jetbridge.config.yaml_edit import with_values
+
+NEW = {"clouds": {"new": {"auth": {"password": 'no: #"ü', "username": "0123"}, "cacert": "/a b"}}}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "",
+        "# only a comment",
+        "clouds:",
+        "clouds:  # none yet\ncache: {a: 1}\n",
+        "clouds: {}  # none yet\n",
+        "---\nclouds:\n    # work\n    a:\n        regions:\n        - x  # first\n\n# end\ncache:\n  b: 1\n",
+        "clouds:\n  a:\n    note: |\n      text\n  b:\n    verify:\n",
+        "clouds:\r\n  a: {auth: {username: x}}\r\n",
+        '{"clouds": {"a": {"auth": {}}}}',
+        '{"clouds": {}}',
+        "clouds:\n  a: &base\n    region: x\n  b:\n    <<: *base\n",
+    ],
+)
+def test_an_entry_is_added_to_any_layout(text):
+    edited = with_values(text, NEW)
+    before = yaml.safe_load(text) or {}
+    assert yaml.safe_load(edited) == {**before, "clouds": {**(before.get("clouds") or {}), **NEW["clouds"]}}
+    characters = iter(edited)
+    assert all(each in characters for each in text.replace("{}", ""))
+
+
+def test_a_value_is_replaced_in_place():
+    text = "clouds:\n  a:\n    auth:\n      password: old  # secret\n"
+    assert with_values(text, {"clouds": {"a": {"auth": {"password": "no"}}}}) == text.replace("old", '"no"')
+
+
+@pytest.mark.parametrize("text", ["clouds: [1]", "- 1", "password: 'secret", "clouds:\n  a: &x\n    b: 1\n  new: *x\n"])
+def test_a_file_that_would_be_damaged_is_refused_without_quoting_it(text):
+    with pytest.raises(ValueError, match=r"mapping|valid YAML|anchor") as refusal:
+        with_values(text, NEW)
+    assert "secret" not in str(refusal.value)

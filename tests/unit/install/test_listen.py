@@ -1,0 +1,146 @@
+"""jetbridge init --listen: the certificate, and the changes to a new or an existing installation."""
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+import yaml
+
+from jetbridge.cli.main import run
+from jetbridge.config.load import load_settings
+from jetbridge.install import certificates
+from jetbridge.install.addresses import ordered_addresses, reach
+from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
+from jetbridge.install.remote_access import UNIT, with_api_options
+from jetbridge.service.http import Certificate
+from tests.servers.certificates import Certificates
+
+
+@pytest.fixture
+def root(tmp_path):
+    """A machine whose state folder is in use, which saves creating a database."""
+    (tmp_path / "root" / STATE).mkdir(parents=True)
+    (tmp_path / "root" / STATE / "jetbridge.sqlite3").touch()
+    return tmp_path / "root"
+
+
+@pytest.fixture
+def init(root, capsys):
+    def command(*words, code=0):
+        result, output = run(["init", "--root", str(root), *map(str, words)]), capsys.readouterr()
+        assert result == code, output
+        return output.out + output.err
+
+    return command
+
+
+def contents(root):
+    return {path: path.read_bytes() for path in root.rglob("*") if path.is_file()}
+
+
+def cloud(root):
+    return yaml.safe_load((root / CLOUDS).read_text())["clouds"]["jetbridge"]
+
+
+def problem(root, host):
+    settings = load_settings([root / CONFIG]).settings
+    files = (settings.api_ssl_cert_file, settings.api_ssl_key_file, cloud(root)["cacert"])
+    return certificates.handshake_problem(*map(Path, files), host)
+
+
+def test_an_existing_installation_is_shown_its_changes_and_keeps_copies(root, init):
+    init("--yes", "--port", "9000")
+    for path in (CONFIG, CLOUDS):
+        (root / path).write_text("# mine\n" + (root / path).read_text())
+    before = contents(root)
+    plan = init("--listen", "0.0.0.0", "--name", "GPU.example.org", code=2)
+    assert "+public_endpoint = https://gpu.example.org:9000" in plan
+    assert cloud(root)["auth"]["password"] not in plan
+    assert contents(root) == before
+
+    init("--listen", "0.0.0.0", "--name", "gpu.example.org", "--yes")
+    for path in (root / CONFIG, root / CLOUDS, root / UNIT):
+        (copy,) = path.parent.glob(f"{path.name}.*.bak")
+        assert (copy.read_bytes(), copy.stat().st_mode) == (before[path], path.stat().st_mode)
+    assert all((root / path).read_text().startswith("# mine\n") for path in (CONFIG, CLOUDS))
+    assert "up --listen 0.0.0.0 --port 9000 " in (root / UNIT).read_text()
+    assert cloud(root)["auth"]["auth_url"] == "https://127.0.0.1:9000/identity/v3"
+    assert (problem(root, "gpu.example.org"), problem(root, "127.0.0.1")) == (None, None)
+    assert "mismatch" in problem(root, "other.example.org")
+    assert [(root / TLS / name).stat().st_mode & 0o777 for name in ("ca.key", "server.key")] == [0o600, 0o640]
+    assert "Nothing to do" in init("--listen", "0.0.0.0")
+
+
+def test_a_new_address_keeps_the_authority_that_clients_trust(root, init):
+    init("--listen", "127.0.0.2", "--yes")
+    authority = (root / TLS / "ca.pem").read_bytes()
+    assert not list(root.rglob("*.bak"))
+    init("--listen", "::", "--name", "2001:DB8::1", "--port", "9000", "--yes")
+    assert load_settings([root / CONFIG]).settings.api_public_endpoint == "https://[2001:db8::1]:9000"
+    assert cloud(root)["compute_endpoint_override"] == "https://[::1]:9000/compute/v2.1"
+    assert [problem(root, host) for host in ("2001:db8::1", "::1", "127.0.0.2")] == [None] * 3
+    assert (root / TLS / "ca.pem").read_bytes() == authority
+    (root / TLS / "ca.key").unlink()
+    assert "Restore it from a backup" in init("--listen", "127.0.0.3", "--yes", code=1)
+
+
+def test_a_certificate_that_expires_soon_is_reported_and_renewed(root, init, monkeypatch, caplog):
+    with monkeypatch.context() as earlier:
+        earlier.setattr(certificates, "SERVER_LIFETIME", timedelta(days=3))
+        init("--listen", "127.0.0.2", "--yes")
+    served = Certificate(str(root / TLS / "server.pem"), None)
+    served.warn_of_expiry()
+    init("--listen", "127.0.0.2", "--yes")
+    served.warn_of_expiry()
+    assert (caplog.text.count("is valid only until"), problem(root, "127.0.0.2")) == (1, None)
+
+
+def test_the_operators_certificate_is_checked_copied_and_kept(root, init, tmp_path):
+    own = Certificates(tmp_path)
+    files = ("--cert", own.cert_file, "--key", own.key_file)
+    assert "--ca" in init("--listen", "0.0.0.0", *files, "--yes", code=1)
+    assert "mismatch" in init("--listen", "0.0.0.0", "--name", "x.example", *files, "--ca", own.ca_file, code=1)
+    assert "key does not match" in init("--listen", "0.0.0.0", "--cert", own.cert_file, "--ca", own.ca_file, code=1)
+    assert "PEM format" in init("--listen", "0.0.0.0", "--cert", own.key_file, code=1)
+    init("--listen", "0.0.0.0", *files, "--ca", own.ca_file, "--yes")
+    Path(own.key_file).unlink()
+    assert (problem(root, "127.0.0.1"), (root / TLS / "ca.key").exists()) == (None, False)
+    assert "Nothing to do" in init("--listen", "0.0.0.0")
+
+
+@pytest.mark.parametrize(
+    ("words", "code", "advice"),
+    [
+        (["--listen", ""], 1, "not an IP address or a DNS name"),
+        (["--listen", "gpu:8774"], 1, "see --port"),
+        (["--listen", "10.0.0.256"], 1, "not an IP address"),
+        (["--listen", "192.0.2.77"], 1, "--listen 0.0.0.0 --name 192.0.2.77"),
+        (["--listen", "::", "--name", "0.0.0.0"], 1, "cannot connect"),
+        (["--name", "gpu"], 2, "need --listen"),
+    ],
+)
+def test_an_unusable_address_changes_nothing(root, init, words, code, advice):
+    assert advice in init(*words, "--yes", code=code)
+    assert not (root / "etc").exists()
+
+
+def test_a_service_without_passwords_is_not_exposed(root, init):
+    (root / CONFIG).parent.mkdir(parents=True)
+    (root / CONFIG).write_text("[api]\n")
+    assert "does not require passwords" in init("--listen", "0.0.0.0", "--yes", code=1)
+
+
+def test_the_outward_address_comes_first_and_a_lost_one_is_dropped():
+    def interface(name, *addresses):
+        info = [{"family": "inet6" if ":" in each else "inet", "local": each, "scope": "global"} for each in addresses]
+        return {"ifname": name, "addr_info": info}
+
+    interfaces = [interface("virbr0", "192.168.122.1"), interface("eno1", "2001:db8::5", "192.0.2.5")]
+    assert ordered_addresses(interfaces, ["eno1"], ipv6=True) == ["192.0.2.5", "2001:db8::5", "192.168.122.1"]
+    assert ordered_addresses(interfaces, ["eno1"], ipv6=False) == ["192.0.2.5", "192.168.122.1"]
+    assert "192.0.2.77" not in reach("0.0.0.0", [], "192.0.2.77").hosts
+
+
+def test_options_go_into_the_api_section_only():
+    text = "[api]\na=1\nb = 2\n\n# other\n[other]\na = 1\n"
+    assert with_api_options(text, {"a": "x", "b": None, "c": "y"}) == "[api]\na = x\nc = y\n\n# other\n[other]\na = 1\n"
