@@ -12,7 +12,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import aggregates, claims, consumers, pci_devices, request_specs, servers, verdicts
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import NoValidHost, ServerNotFound
+from jetbridge.errors import NoValidHost, ServerNotFound, WaitsForDevices
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
@@ -32,6 +32,11 @@ from jetbridge.scheduler.filters.host import PlacementFilter
 from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.scheduler.moves import LEAVING_OR_FAILED, Move
 from jetbridge.scheduler.provider_view import ProviderView
+from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
+from jetbridge.scheduler.queue.forecast import places
+from jetbridge.scheduler.queue.reader import StateReader
+from jetbridge.scheduler.queue.service import QueueService
+from jetbridge.scheduler.queue.shapes import ShapeBuilder
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
@@ -81,6 +86,11 @@ class SchedulerManager:
         self._external_cyborg = is_configured(settings, "cyborg")
         self._view = None if placement is None else ProviderView(placement.by(SOURCE))
         self._coordinator = Coordinator(database, settings, self._snapshot, self._options, placement)
+        self._reader = StateReader(
+            database, settings, self._snapshot, ShapeBuilder(self._options, self._view and self._view.client)
+        )
+        self._admissions = Admissions(database, settings, self._reader)
+        self.queue = QueueService(database, self._reader, self._options)
         self._explainer = Explainer(database, self._snapshot.hosts)
         self._dry_runner = DryRunner(self._options, placement, self._explainer.explain)
         self._capacity = CapacityCounter(self._options, self._view)
@@ -94,6 +104,8 @@ class SchedulerManager:
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
             "plan_drain": self.handle_plan_drain,
+            "serve_queue": lambda context, payload: self.queue.wake(),
+            "forecast_queue": lambda context, payload: {"waiting": places(self._reader.read().state)},
             "count_capacity": self.handle_count_capacity,
         }
 
@@ -110,10 +122,12 @@ class SchedulerManager:
     ) -> Sequence[Selection]:
         """Return a host for each new server. Raises ``NoValidHost``, or ``ServerNotFound`` if one has no request spec."""
         with self._database.read() as conn:
-            stored = request_specs.get_many(conn, server_uuids)
+            stored, guarded = request_specs.get_many(conn, server_uuids), self._admissions.has_promises(conn)
         if missing := [uuid for uuid in server_uuids if uuid not in stored]:
             raise ServerNotFound(server=missing[0])
-        return self._schedule(Request(context, [stored[uuid] for uuid in server_uuids], HostLimits(exclude_hosts)))
+        return self._schedule(
+            Request(context, [stored[uuid] for uuid in server_uuids], HostLimits(exclude_hosts)), guarded
+        )
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
@@ -121,32 +135,52 @@ class SchedulerManager:
         with self._database.read() as conn:
             source = claims.current(conn, servers.get(conn, payload["server_uuid"]))
             owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
+            guarded = self._admissions.has_promises(conn)
         move = Move(payload["claim_uuid"], payload["held"], owned)
         limits = HostLimits(
             excluded, LEAVING_OR_FAILED, source.host if source and source.host not in excluded else None
         )
-        (selection,) = self._schedule(Request(context, [spec], limits, move))
+        (selection,) = self._schedule(Request(context, [spec], limits, move), guarded)
         return {
             "selection": selection.to_message(),
             "spec": request_specs.to_json(_with_providers(spec, selection)),
             "allocation": {provider: dict(amounts) for provider, amounts in (selection.allocation or {}).items()},
         }
 
-    def _schedule(self, request: Request) -> Sequence[Selection]:
-        """Select hosts, and store the verdicts with the servers. Raises ``NoValidHost``."""
+    def _schedule(self, request: Request, guarded: bool) -> Sequence[Selection]:
+        """Select hosts, and store the verdicts with the servers. If ``guarded``, respect the promises.
+
+        Raises ``NoValidHost``, which is ``WaitsForDevices`` if the request has joined the queue.
+        """
         self._update_view(request.specs, current=False)
-        outcome = self._coordinator.schedule(request)
-        if outcome.selections is None and self._update_view(request.specs, current=True):
-            outcome = self._coordinator.schedule(request)
+        outcome = self._admissions.schedule(request, self._select, self._undo) if guarded else self._select(request)
         outcome, message = self._explainer.explain(outcome, request.specs)
         self._store(request, outcome)
         request_id = request.context.request_id
         if outcome.selections is None:
             logger.info("[%s] [instance: %s] %s", request_id, list(outcome.verdicts)[-1], message)
-            raise NoValidHost(reason=message)
+            raise self._refusal(request, message)
         for spec, selection in zip(request.specs, outcome.selections, strict=True):
             logger.info("[%s] [instance: %s] Selected host %s", request_id, spec.instance_uuid, selection.host)
         return outcome.selections
+
+    def _select(self, request: Request) -> Outcome:
+        outcome = self._coordinator.schedule(request)
+        if outcome.selections is None and self._update_view(request.specs, current=True):
+            return self._coordinator.schedule(request)
+        return outcome
+
+    def _undo(self, request: Request) -> None:
+        if self._placement is not None:
+            for uuid in request.uuids:
+                consumer = request.move.claim if request.move else uuid
+                self._placement.by(SOURCE, request.context, uuid).delete_allocations(consumer)
+
+    def _refusal(self, request: Request, message: str) -> NoValidHost:
+        try:
+            return (WaitsForDevices if self._admissions.enqueue(request) else NoValidHost)(reason=message)
+        except NeverFits:
+            return NoValidHost(reason=f"{NEVER_FITS}. {message}")
 
     def _update_view(self, specs: Sequence[RequestSpec], *, current: bool) -> bool:
         """Add the facts that only Placement has to the host states, if they matter. Return whether any changed."""
@@ -182,7 +216,8 @@ class SchedulerManager:
     def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> replies.DryRun:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
         (spec,), named = self._prepare([payload["spec"]]), payload["name_hosts"]
-        result = self._dry_runner.run(context, self._coordinator.hosts(), spec, payload["count"], name_hosts=named)
+        fleet, promised = self._coordinator.hosts(), self._admissions.guard([spec])
+        result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, promised=promised)
         return {
             "placeable": result.hosts.total(),
             "placements": [
@@ -201,7 +236,9 @@ class SchedulerManager:
     def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> replies.DrainPlan:
         """Return a destination for each server of a host, or the reason why there is none."""
         specs = self._prepare(payload["specs"])
-        moves = self._dry_runner.plan_drain(context, self._snapshot.hosts(), payload["host"], specs)
+        moves = self._dry_runner.plan_drain(
+            context, self._snapshot.hosts(), payload["host"], specs, self._admissions.guard(specs)
+        )
         return {"moves": [{"server": server, "destination": host, "reason": reason} for server, host, reason in moves]}
 
     def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:

@@ -103,7 +103,7 @@ class AllInOne(Process):
         self._open_placement()
         self._open_accelerators(server.port)
         self._open_bus(lambda executor: InProcessBus(executor, self.hops))
-        conductor = self._start_control_plane()
+        scheduler, conductor = self._start_control_plane()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
         self._warn_of_unserved_hosts()
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
@@ -117,6 +117,7 @@ class AllInOne(Process):
         self._settle_reports()
         conductor.reconcile(starting=True)  # only now: a resumed build needs the hosts in Placement
         self._schedule_conductor_tasks(conductor)
+        self._serve_queue(scheduler.queue)
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
 
     def _keep_host_name(self) -> None:
@@ -144,9 +145,10 @@ class AllInOne(Process):
             some(left, MAX_NAMED),
         )
 
-    def _start_control_plane(self) -> ConductorTasks:
+    def _start_control_plane(self) -> tuple[SchedulerManager, ConductorTasks]:
         self._register(self.host_name, ("nova-conductor", "conductor"), ("nova-scheduler", "scheduler"))
-        self.bus.serve("scheduler", SchedulerManager(self.database, self.settings, placement=self.placement).handlers())
+        scheduler = SchedulerManager(self.database, self.settings, placement=self.placement)
+        self.bus.serve("scheduler", scheduler.handlers())
         conductor = self._conductor_tasks()
         self.bus.serve("conductor", conductor.handlers())
-        return conductor
+        return scheduler, conductor

@@ -13,5 +13,7 @@ class SchedulerProcess(SeparateProcess):
         self._open()
         self._register(self.name, ("nova-scheduler", "scheduler"))
         self._start_heartbeat()
-        self.bus.serve("scheduler", SchedulerManager(self.database, self.settings, placement=self.placement).handlers())
+        scheduler = SchedulerManager(self.database, self.settings, placement=self.placement)
+        self.bus.serve("scheduler", scheduler.handlers())
+        self._serve_queue(scheduler.queue)
         return self.name

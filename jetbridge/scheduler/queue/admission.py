@@ -1,0 +1,172 @@
+"""Keeps boots and moves from taking promised resources, and puts refused requests into the queue.
+
+Selection avoids promised hosts. Its choice is then checked again and recorded under the lock, so that every later
+promise, in any process, counts it until the server has claimed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+
+from jetbridge.config.settings import Settings
+from jetbridge.db import holders, operations, queue, reservations
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.db.queue import Entry
+from jetbridge.errors import NoValidHost
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.verdict import Selection
+from jetbridge.model.waiting import wait_seconds
+from jetbridge.model.workflow import WAIT, WORKFLOWS
+from jetbridge.scheduler.coordinator import Request
+from jetbridge.scheduler.queue.guard import ADMITTED, ELSEWHERE, Guard
+from jetbridge.scheduler.queue.reader import StateReader, View
+from jetbridge.scheduler.queue.shapes import shape_key
+from jetbridge.scheduler.select import Outcome, Promised
+
+MAX_ATTEMPTS = 10
+"""Each failed attempt means that another request was admitted to the chosen host first."""
+
+PREEMPTION_MARGIN = timedelta(minutes=5)
+"""A request that waits only for preemptible servers fails this long after their devices should have been free."""
+
+NEVER_FITS = "The request does not wait, because it would not fit on any host even if that host were empty"
+
+
+@dataclass(frozen=True)
+class Admissions:
+    database: Database
+    settings: Settings
+    reader: StateReader
+
+    def has_promises(self, conn: Connection) -> bool:
+        """While this is false, scheduling reads nothing else of the queue and takes no lock."""
+        return self.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
+
+    def guard(self, specs: Sequence[RequestSpec]) -> Promised | None:
+        """Return the promises that a query must respect."""
+        with self.database.read() as conn:
+            if not self.has_promises(conn):
+                return None
+        return Guard(self.reader.read(specs), specs).refusals
+
+    def schedule(
+        self, request: Request, select: Callable[[Request], Outcome], undo: Callable[[Request], None]
+    ) -> Outcome:
+        """Run ``select`` within the promises, and record its choice. ``undo`` deletes the allocations of a choice."""
+        specs, limits = request.specs, request.limits
+        if (granted := self._granted(request)) is not None:
+            return self._schedule_granted(request, granted, select)
+        for _ in range(MAX_ATTEMPTS):
+            guard = Guard(self.reader.read(specs, limits.excluded), specs)
+            outcome = select(replace(request, limits=limits._replace(promised=guard.refusals)))
+            if outcome.selections is None:
+                return outcome
+            if self.reader.locked(partial(self._record, request, outcome.selections), specs, limits.excluded):
+                return outcome
+            undo(request)
+        raise NoValidHost(reason=f"On each chosen host, {ADMITTED.text}. Try again.")
+
+    def enqueue(self, request: Request) -> bool:
+        """Put a refused request into the queue if it may wait. Of several servers, only the first one joins.
+
+        Raises ``NeverFits``.
+        """
+        spec, excluded = request.specs[0], request.limits.excluded
+        with self.database.read() as conn:
+            operation = _scheduling(conn, spec.instance_uuid)
+            if operation is None or WAIT not in WORKFLOWS[operation.kind].steps:
+                return False
+            seconds = wait_seconds(spec.flavor, spec.hints if operation.kind == "build" else None)
+            waits = bool(seconds or operation.details.get("preempted"))
+            if not (waits or operation.details.get("waited") or holders.any_preemptible_flavor(conn)):
+                return False
+            earlier = queue.of_server(conn, spec.instance_uuid)
+        key, now = shape_key(spec, excluded), utcnow()
+        if earlier is not None and earlier.since is not None:
+            if earlier.shape != key:  # a host has failed. The request keeps its place, but not that host.
+                entry = earlier._replace(shape=key, compute_node_id=None, granted_at=None)
+                self._require_fit(request)
+                self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
+            return True
+        if waits:
+            self._require_fit(request)
+            expires = operation.created_at + timedelta(seconds=seconds) if seconds else None
+        elif self.fits_by_preempting(request):
+            turnover = self.settings.queue_grace_seconds + self.settings.queue_cleaning_seconds
+            expires = now + timedelta(seconds=turnover) + PREEMPTION_MARGIN
+        else:
+            return False
+        entry = Entry(spec.instance_uuid, operation.id, spec.project_id, key, operation.created_at, expires)
+        self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
+        return True
+
+    def fits_by_preempting(self, request: Request) -> bool:
+        return self._guard(request).fits_by_preempting(request.specs)
+
+    def _require_fit(self, request: Request) -> None:
+        spec = request.specs[0]
+        if not (self._guard(request).can_ever_fit(spec) or self._guard(request, fresh=True).can_ever_fit(spec)):
+            raise NeverFits
+
+    def _guard(self, request: Request, *, fresh: bool = False) -> Guard:
+        view = self.reader.read(request.specs, request.limits.excluded, fresh=fresh)
+        return Guard(view, request.specs)
+
+    def _granted(self, request: Request) -> Entry | None:
+        spec = request.specs[0]
+        with self.database.read() as conn:
+            entry = queue.of_server(conn, spec.instance_uuid)
+        if entry is None or entry.since is None or entry.compute_node_id is None:
+            return None
+        return entry if entry.shape == shape_key(spec, request.limits.excluded) else None
+
+    def _schedule_granted(self, request: Request, entry: Entry, select: Callable[[Request], Outcome]) -> Outcome:
+        """Select the host that the queue has promised. The promise holds until the server claims or waits again."""
+        others = {
+            ELSEWHERE: [each.host for each in self.reader.hosts() if each.compute_node_id != entry.compute_node_id]
+        }
+        outcome = select(replace(request, limits=request.limits._replace(promised=lambda spec, earlier: others)))
+        if outcome.selections is not None and (move := request.move) is not None:
+            self.database.write(lambda conn: queue.set_claim(conn, entry.instance_uuid, move.claim))
+        return outcome
+
+    def _record(self, request: Request, selections: Sequence[Selection], conn: Connection, view: View) -> bool:
+        """Store the chosen hosts as promises, unless one of them is now promised to another request."""
+        guard, excluded = Guard(view, request.specs), request.limits.excluded
+        placed: list[tuple[RequestSpec, str]] = []
+        used = []
+        for spec, selection in zip(request.specs, selections, strict=True):
+            if any(selection.host in hosts for hosts in guard.refusals(spec, placed).values()):
+                return False
+            used.append(guard.admission(spec, placed).reservation if view.state.reservations else None)
+            placed.append((spec, selection.host))
+        for spec, selection, reservation in zip(request.specs, selections, used, strict=True):
+            uuid = spec.instance_uuid
+            if (operation := _scheduling(conn, uuid)) is None:
+                continue  # it was deleted meanwhile
+            entry = (queue.of_server(conn, uuid) or Entry(uuid, operation.id, spec.project_id, ""))._replace(
+                shape=shape_key(spec, excluded),
+                compute_node_id=selection.compute_node_id,
+                granted_at=view.state.now,
+                claim_uuid=request.move.claim if request.move else None,
+            )
+            queue.save(conn, entry, spec, excluded)
+            if uuid not in view.running:  # a move stays in its reservation, or outside all
+                reservations.enter(conn, uuid, reservation)
+        return True
+
+
+class NeverFits(Exception):
+    """A request that may wait would not fit on any empty host."""
+
+
+def _scheduling(conn: Connection, server_uuid: str) -> Operation | None:
+    """Return the server's operation that asks for a host."""
+    found = operations.unfinished(conn, instance_uuid=server_uuid)
+    return next((each for each in found if each.host is None and each.kind != "delete"), None)

@@ -1,0 +1,162 @@
+"""Describes one host in the policy's terms: its pools, its amounts, and what each claim holds of them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from jetbridge.db import claims, compute_nodes, kinds, pci_devices
+from jetbridge.db.connection import Connection
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.host_state import DeviceInventory, HostState
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.pci.device import Condition, PciDevice, Status
+from jetbridge.pci.pool import Pool as PciPool
+from jetbridge.pci.pool import pool_key, pools_of
+from jetbridge.placement.host_tree import server_resources
+from jetbridge.queueing.state import Demand, Host, Need, Pool
+from jetbridge.scheduler.devices import candidates, device_groups
+
+CPUS, PINNED_CPUS, MEMORY = "vcpus", "pinned CPUs", "memory"
+
+
+@dataclass(frozen=True)
+class HostModel:
+    """``empty`` is ``state`` without servers, faults or downtime. ``pci`` and ``cards`` are its pools by name.
+
+    ``held`` has the live claims, and ``cleaning`` the devices that no claim has and that are not free yet.
+    """
+
+    state: HostState
+    empty: HostState
+    host: Host
+    pci: Mapping[str, PciPool]
+    cards: Mapping[str, DeviceInventory]
+    held: Sequence[tuple[Claim, Demand]]
+    cleaning: Demand
+
+
+def read_host(conn: Connection, state: HostState) -> HostModel:
+    """Read a host in the snapshot that ``state`` came from."""
+    node = state.compute_node_id
+    devices = pci_devices.of_host(conn, node) if state.installed or state.pools is None else []
+    live = [claim for claim in claims.of_node(conn, node) if claim.live] if state.running_servers else []
+    installed = pools_of(
+        replace(each, status=Status.AVAILABLE, condition=Condition.OK, problem=None) for each in devices
+    )
+    pci = {f"pci {number}": pool for number, pool in enumerate(installed)}
+    cards = {f"{each.kind} {each.name} {each.resource_class}": each for each in state.inventories}
+
+    held: dict[str | None, Counter[str]] = {claim.uuid: Counter() for claim in live}
+    cleaning, withheld = Counter[str](), Counter[str]()
+    names = {pool_key(pool): name for name, pool in pci.items()}
+    for device in devices:
+        if device.owned:
+            held.get(device.claim_uuid, cleaning)[names[pool_key(device)]] += 1
+        elif device.problem is not None or device.condition not in (Condition.OK, Condition.CLEANING):
+            withheld[names[pool_key(device)]] += 1
+        elif _awaits_cleaning(device):
+            cleaning[names[pool_key(device)]] += 1
+
+    missing = Counter({name: card.total - card.free for name, card in cards.items()})
+    for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
+        held[claim.uuid].update(_take_cards(claim.spec, cards, missing))
+    if missing.total():
+        being_cleaned = _cleaning_by_card(conn, node)
+        for name, card in cards.items():
+            cleaning[name] = min(missing[name], being_cleaned[card.kind, card.name])
+            withheld[name] = missing[name] - cleaning[name]
+
+    pools = [
+        *(Pool(name, _card_of(pool), pool.count, withheld[name]) for name, pool in pci.items()),
+        *(Pool(name, name, card.total, withheld[name]) for name, card in cards.items()),
+    ]
+    available = state.enabled and state.alive and state.reported
+    current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
+    return HostModel(
+        state,
+        _emptied(conn, state, installed),
+        Host(state.host, tuple(pools), _capacity(state, has_devices=bool(pools)), available),
+        pci,
+        cards,
+        [(claim, Demand(_needs(held[claim.uuid]), _claimed(claim, current.get(claim.server.uuid)))) for claim in live],
+        Demand(_needs(cleaning)),
+    )
+
+
+def amounts_of(spec: RequestSpec) -> Counter[str]:
+    pinned = server_resources(spec.flavor, spec.numa_topology).get("PCPU", 0)
+    return +Counter({CPUS: spec.flavor.vcpus, PINNED_CPUS: pinned, MEMORY: spec.flavor.memory_mb})
+
+
+def _claimed(claim: Claim, current: Claim | None) -> tuple[tuple[str, int], ...]:
+    """Return a claim's amounts. Beside its server's current claim, it holds only the surplus."""
+    shared = amounts_of(current.spec) if current is not None and current is not claim else Counter()
+    return tuple((amounts_of(claim.spec) - shared).items())
+
+
+def _capacity(state: HostState, *, has_devices: bool) -> dict[str, int]:
+    # VFIO pins a guest's memory, so a promise cannot count on overcommitting it.
+    ratio = min(state.ram_allocation_ratio, 1) if has_devices else state.ram_allocation_ratio
+    return {
+        CPUS: int(state.vcpus * state.cpu_allocation_ratio),
+        PINNED_CPUS: sum(len(cell.pinnable) for cell in state.numa.cells) if state.numa else 0,
+        MEMORY: int((state.memory_mb - state.reserved_memory_mb) * ratio),
+    }
+
+
+def _emptied(conn: Connection, state: HostState, installed: tuple[PciPool, ...]) -> HostState:
+    return replace(
+        state,
+        vcpus_used=0,
+        memory_mb_used=0,
+        memory_mb_pinned=0,
+        disk_gb_used=0,
+        running_servers=0,
+        enabled=True,
+        alive=True,
+        disabled_reason=None,
+        reported=True,
+        devices_known=True,
+        io_ops=None if state.io_ops is None else 0,
+        numa=compute_nodes.get(conn, state.compute_node_id).numa if state.running_servers else state.numa,
+        pools=None if state.pools is None else installed,
+        inventories=tuple(each._replace(free=each.total, withheld=None) for each in state.inventories),
+    )
+
+
+def _awaits_cleaning(device: PciDevice) -> bool:
+    return device.condition is Condition.CLEANING or device.extra_info.get("one_time_use") in ("used", "reserved")
+
+
+def _card_of(pool: PciPool) -> str:
+    return (pool.wiring.unit if pool.wiring else None) or pool.address
+
+
+def _take_cards(spec: RequestSpec, cards: Mapping[str, DeviceInventory], missing: Counter[str]) -> Iterator[str]:
+    """Yield the pool of each of a claim's vGPUs and accelerators, and subtract it from the devices that are not free."""
+    for group in device_groups(spec):
+        chosen = [card for card in cards.values() if card.provider in group.providers] or candidates(
+            group, cards.values()
+        )
+        for resource_class, amount in group.resources.items():
+            for name, card in cards.items():
+                if card.resource_class == resource_class and card in chosen:
+                    taken = min(amount, missing[name])
+                    missing[name] -= taken
+                    amount -= taken
+                    yield from [name] * taken
+
+
+def _cleaning_by_card(conn: Connection, node: int) -> Counter[tuple[str, str]]:
+    counts = Counter[tuple[str, str]]()
+    for kind in kinds.KINDS:
+        for _, group, count in kind.counts(conn, node):
+            if group.state == kinds.CLEANING:
+                counts[group.kind, group.address] += count
+    return counts
+
+
+def _needs(by_pool: Counter[str]) -> tuple[Need, ...]:
+    return tuple(Need(count, frozenset({name})) for name, count in by_pool.items() if count)

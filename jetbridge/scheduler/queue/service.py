@@ -1,0 +1,198 @@
+"""Serves the queue: runs the policy when something has changed, and applies its plan.
+
+Every scheduler does this. They do not coordinate, apart from the lock under which a plan is made again and applied.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+from collections import defaultdict
+from collections.abc import Callable, Hashable
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from jetbridge.db import queue, reservations
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.db.queue import Entry
+from jetbridge.errors import WaitEnded
+from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import Operation
+from jetbridge.model.time_limit import format_duration
+from jetbridge.queueing import policy
+from jetbridge.queueing.decisions import Plan
+from jetbridge.queueing.state import State
+from jetbridge.rpc.bus import Bus
+from jetbridge.scheduler.allocation import SOURCE
+from jetbridge.scheduler.consume import consumed
+from jetbridge.scheduler.fleet import Fleet
+from jetbridge.scheduler.moves import Move, without_own_claim
+from jetbridge.scheduler.queue.reader import StateReader, View, is_overdue
+from jetbridge.scheduler.select import SelectionOptions, select_destinations
+from jetbridge.steps import waiting, workflows
+
+logger = logging.getLogger(__name__)
+
+POLL_SECONDS = 0.2
+"""While requests wait, the hosts' generations are read this often. Agents need not know about the queue."""
+
+REVIEW = timedelta(seconds=10)
+"""The longest time between two passes, for changes that no generation shows, such as an extended time limit."""
+
+GRANT_RETRIES = timedelta(seconds=15)
+"""How long a granted request is retried on its host. Placement frees a device a moment after the database does."""
+
+REFUSED_FOR = timedelta(minutes=1)
+"""How long a host that refused a kind of request is not offered to it, unless the host changes."""
+
+
+class QueueService:
+    """``on_pass`` are called with each view, outside any transaction. Thread-safe."""
+
+    def __init__(self, database: Database, reader: StateReader, options: SelectionOptions) -> None:
+        self._database = database
+        self._reader = reader
+        self._options = options
+        self.on_pass: list[Callable[[View], None]] = []
+        self._bus: Bus | None = None
+        self._call_in: Callable[[float], None] = lambda seconds: None
+        self._lock = threading.Lock()  # guards the fields below
+        self._cache = options.new_cache()
+        self._seen: tuple[Hashable, Fleet] | None = None
+        self._review_at = datetime.min
+        self._refused: dict[tuple[str, str], tuple[int, datetime]] = {}  # by shape and host: its generation, and until
+
+    def start(self, bus: Bus, call_in: Callable[[float], None]) -> None:
+        """``call_in`` schedules one call of ``poll``. The process must also call that every ``REVIEW``."""
+        self._bus, self._call_in = bus, call_in
+        self.wake()
+
+    def wake(self) -> None:
+        self._call_in(0)
+
+    def poll(self) -> None:
+        """Run a pass if the queue, a reservation or a host has changed, or a time has come."""
+        if not self._lock.acquire(blocking=False):
+            self._call_in(POLL_SECONDS)
+            return
+        try:
+            with self._database.read() as conn:
+                waits, marks = queue.is_in_use(conn), (queue.checksum(conn), reservations.checksum(conn))
+            if waits:
+                self._call_in(POLL_SECONDS)
+            if waits or marks[1]:
+                seen = marks, self._reader.hosts()
+                if seen != self._seen or utcnow() >= self._review_at:
+                    self._seen, self._review_at = seen, utcnow() + REVIEW
+                    self._serve()
+        finally:
+            self._lock.release()
+
+    def _serve(self) -> None:
+        view = self._reader.read()
+        for hook in self.on_pass:
+            hook(view)
+        plan, now = policy.plan(self._with_refusals(view)), view.state.now
+        parked = [each for each in view.entries.values() if each.parked]
+        due = any(each.compute_node_id or is_overdue(each, now) for each in parked)
+        times = [plan.review_at, *(each.expires_at for each in parked), *(until for _, until in self._refused.values())]
+        self._review_at = min([self._review_at, *(time for time in times if time is not None and time > now)])
+        if due or plan.starts or plan.preemptions or plan.protect:
+            self._review_at = min(self._review_at, now + timedelta(seconds=1))  # a victim may be busy
+            for operation in self._reader.locked(self._apply):
+                assert self._bus is not None
+                workflows.announce(
+                    self._bus, RequestContext.from_message(operation.details["context"]), operation, SOURCE
+                )
+
+    def _apply(self, conn: Connection, view: View) -> list[Operation]:
+        """Return the operations to announce."""
+        now = view.state.now
+        changed = [self._review(conn, view, each) for each in view.entries.values() if each.parked]
+        plan = self._checked_plan(conn, view)
+        for start in plan.starts:
+            entry = view.entries[start.server]
+            queue.grant(conn, start.server, view.models[start.host].state.compute_node_id, now)
+            reservations.enter(conn, start.server, start.reservation)
+            logger.info(
+                "Server %s leaves the queue for host %s", start.server, start.host, extra={"server": start.server}
+            )
+            changed.append(waiting.resume(conn, start.server, entry.operation_id))
+        for server in plan.protect:
+            queue.protect(conn, server, now)
+        return [each for each in changed if each is not None]
+
+    def _review(self, conn: Connection, view: View, entry: Entry) -> Operation | None:
+        """Retry a parked request on its promised host, withdraw that promise, or end a wait that has timed out."""
+        uuid, now = entry.instance_uuid, view.state.now
+        if entry.compute_node_id is None:
+            if not is_overdue(entry, now):
+                return None
+            since, until = entry.since or now, entry.expires_at or now
+            waited = format_duration(round((until - since).total_seconds()))
+            error = WaitEnded(reason=f"none became available within {waited}. Try again later.")
+            return waiting.give_up(conn, uuid, entry.operation_id, error)
+        state = view.fleet.get(entry.compute_node_id)
+        if state is not None and now - (entry.granted_at or now) < GRANT_RETRIES:
+            return waiting.resume(conn, uuid, entry.operation_id)
+        queue.grant(conn, uuid, None, None)
+        if state is not None:
+            self._refuse(view, entry.shape, state.host)
+        return None
+
+    def _checked_plan(self, conn: Connection, view: View) -> Plan:
+        """Plan until the filters agree. The policy counts resources, and knows neither NUMA nodes nor disks."""
+        while True:
+            plan = policy.plan(self._with_refusals(view))
+            if not self._refuse_starts(conn, view, plan) and not self._refuse_preemptions(conn, view, plan):
+                return plan
+
+    def _refuse_starts(self, conn: Connection, view: View, plan: Plan) -> bool:
+        fleet, refused = view.fleet, False
+        for server, host, _ in plan.starts:
+            key = view.entries[server].shape
+            spec, node = view.kinds[key].spec, view.models[host].state.compute_node_id
+            if spec.force_host is not None:
+                fleet = without_own_claim(conn, fleet, server, Move("", {}, {}))
+            if self._passes(view, fleet, key, host) and (state := fleet.get(node)) is not None:
+                fleet = fleet.changed([consumed(state, spec, self._options.packing)])
+            else:
+                refused = self._refuse(view, key, host)
+        return refused
+
+    def _refuse_preemptions(self, conn: Connection, view: View, plan: Plan) -> bool:
+        """Spare the victims on a host whose disk has no space for the request: they would keep their disks."""
+        hosts, refused = {each.server: each.host for each in view.state.holders} if plan.preemptions else {}, False
+        for server, victims in plan.preemptions:
+            key = view.entries[server].shape
+            if victims and view.kinds[key].spec.force_host is None:
+                model = view.models[hosts[victims[0]]]
+                vacated = view.fleet.changed([replace(model.empty, disk_gb_used=model.state.disk_gb_used)])
+                if (
+                    not self._passes(view, vacated, key, model.host.name)
+                    and (key, model.host.name) not in self._refused
+                ):
+                    refused = self._refuse(view, key, model.host.name)
+        return refused
+
+    def _passes(self, view: View, fleet: Fleet, key: str, host: str) -> bool:
+        spec = replace(view.kinds[key].spec, force_host=host)
+        return select_destinations(None, fleet, [spec], self._options, cache=self._cache).selections is not None
+
+    def _refuse(self, view: View, key: str, host: str) -> bool:
+        self._refused[key, host] = view.models[host].state.generation, view.state.now + REFUSED_FOR
+        return True
+
+    def _with_refusals(self, view: View) -> State:
+        state, by_shape = view.state, defaultdict(frozenset[str])
+        for (key, host), (generation, until) in list(self._refused.items()):
+            if host in view.models and view.models[host].state.generation == generation and state.now < until:
+                by_shape[key] |= {host}
+            else:
+                del self._refused[key, host]
+        if not by_shape:
+            return state
+        marked = [each._replace(refused_on=by_shape[view.entries[each.server].shape]) for each in state.waiting]
+        return replace(state, waiting=marked)

@@ -1,0 +1,145 @@
+"""Finds the hosts on which a request would fit if they were empty, and what it would take of each."""
+
+from __future__ import annotations
+
+import hashlib
+import time
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
+from typing import NamedTuple
+
+from jetbridge.db import request_specs
+from jetbridge.db.codec import canonical
+from jetbridge.errors import PlacementUnknownName
+from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.waiting import WAIT_HINT
+from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.groups import OWNERS, groups_of
+from jetbridge.queueing.state import Demand, Need, Shape
+from jetbridge.scheduler.devices import DeviceMatcher, device_groups, may_serve
+from jetbridge.scheduler.fleet import Fleet, union
+from jetbridge.scheduler.queue.hosts import HostModel, amounts_of
+from jetbridge.scheduler.select import HostLimits, SelectionOptions, filter_hosts, with_fleet_facts
+
+TRAITS_SECONDS = 30.0
+"""How long the providers of a trait or an aggregate are cached."""
+
+
+def shape_key(spec: RequestSpec, excluded: Collection[str]) -> str:
+    """Return a digest that is equal for requests that differ only in generated IDs. It is the same in every process."""
+    hints = {name: values for name, values in spec.hints.items() if name != WAIT_HINT}
+    groups = tuple(replace(group, providers=()) for group in spec.groups)
+    text = canonical(
+        [request_specs.to_json(replace(spec, instance_uuid="", hints=hints, groups=groups)), sorted(excluded)]
+    )
+    for number, request in enumerate(spec.pci_requests):
+        text = text.replace(request.request_id, str(number))
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+class _Members(NamedTuple):
+    """The providers that have a trait or are in an aggregate, and their hosts."""
+
+    providers: frozenset[str] = frozenset()
+    roots: frozenset[str] = frozenset()
+
+
+class _Known(NamedTuple):
+    model: HostModel
+    demand: Demand | None
+
+
+class ShapeBuilder:
+    """Runs the scheduler's filters on empty hosts, and asks Placement about traits and aggregates. Not thread-safe."""
+
+    def __init__(self, options: SelectionOptions, placement: PlacementClient | None) -> None:
+        self._cache = options.new_cache()
+        self._placement = placement
+        self._members: dict[tuple[str, bool], _Members] = {}
+        self._members_at = time.monotonic()
+        self._demands: dict[str, dict[int, _Known]] = {}
+
+    def build(
+        self, key: str, spec: RequestSpec, excluded: Collection[str], empty: Fleet, models: Mapping[int, HostModel]
+    ) -> Shape:
+        """``spec`` has its constraints. Raises ``PlacementUnavailable``."""
+        spec = with_fleet_facts(spec, empty)
+        results = filter_hosts(empty, self._cache.get(spec), HostLimits(excluded))
+        known, matcher = self._demands.setdefault(key, {}), DeviceMatcher(spec)
+        demands = {}
+        for state in empty.states(union(mask for result, mask in results.items() if result.filter is None)):
+            model, found = models[state.compute_node_id], known.get(state.compute_node_id)
+            if found is None or found.model is not model:
+                found = known[state.compute_node_id] = _Known(model, self._demand(spec, matcher, model))
+            if found.demand is not None:
+                demands[state.host] = found.demand
+        return Shape(demands)
+
+    def forget(self, keep: Collection[str], *, traits: bool = False) -> None:
+        """Drop the cache of all other shapes. With ``traits``, or when they are old, drop Placement's answers too."""
+        if self._members and (traits or time.monotonic() - self._members_at > TRAITS_SECONDS):
+            self._members, keep = {}, ()
+        self._demands = {key: self._demands[key] for key in keep if key in self._demands}
+
+    def _demand(self, spec: RequestSpec, matcher: DeviceMatcher, model: HostModel) -> Demand | None:
+        root = model.state.uuid
+        for group in (each for each in spec.groups if not each.resources):
+            in_tree = group.suffixed and all(root in self._of(name).roots for name in group.required - OWNERS)
+            if not self._allows(replace(group, required=frozenset()) if in_tree else group, root, root):
+                return None
+        needs = tuple(self._needs(spec, matcher, model))
+        sizes = {pool.name: pool.count for pool in model.host.pools}
+        if any(need.count > sum(sizes[name] for name in need.pools) for need in needs):
+            return None
+        return Demand(needs, tuple(amounts_of(spec).items()))
+
+    def _needs(self, spec: RequestSpec, matcher: DeviceMatcher, model: HostModel) -> Iterator[Need]:
+        root = model.state.uuid
+        for index, request in enumerate(spec.pci_requests):
+            groups = groups_of(request, spec.groups)[:1]
+            pools = (
+                name
+                for name, pool in model.pci.items()
+                if index in matcher.users(pool) and all(self._allows(each, pool.rp_uuid, root) for each in groups)
+            )
+            yield Need(request.count, frozenset(pools))
+        known = {each.name for each in spec.constraints.device_classes}  # any other is an operator's own inventory
+        for group in device_groups(spec):
+            for resource_class in sorted(group.resources.keys() & known):
+                cards = (
+                    name
+                    for name, card in model.cards.items()
+                    if card.resource_class == resource_class
+                    and may_serve(card, group)
+                    and self._allows(group, card.provider, root)
+                )
+                yield Need(group.resources[resource_class], frozenset(cards))
+
+    def _allows(self, group: RequestGroup, provider: str | None, root: str) -> bool:
+        """Check the traits and aggregates of a group. A host's count for its providers, except a suffixed group's traits."""
+        if self._placement is None:
+            return True
+        both = {provider, root}
+        with_traits = {provider} if group.suffixed else both
+        return (
+            all(with_traits & self._of(name).providers for name in group.required - OWNERS)
+            and not any(with_traits & self._of(name).providers for name in group.forbidden - OWNERS)
+            and all(both & self._of(name, aggregate=True).providers for name in group.member_of)
+            and not any(both & self._of(name, aggregate=True).providers for name in group.outside_of)
+        )
+
+    def _of(self, name: str, *, aggregate: bool = False) -> _Members:
+        if self._placement is not None and (name, aggregate) not in self._members:
+            names = frozenset({name})
+            group = RequestGroup("", member_of=names) if aggregate else RequestGroup("", required=names)
+            try:
+                found = self._placement.eligible_providers(group, None)
+            except PlacementUnknownName:
+                found = ()
+            if not self._members:
+                self._members_at = time.monotonic()
+            self._members[name, aggregate] = _Members(
+                frozenset(each.uuid for each in found), frozenset(each.root_uuid for each in found)
+            )
+        return self._members.get((name, aggregate), _Members())

@@ -1,0 +1,43 @@
+"""Sums each project's recent device-hours, which order the queue."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from jetbridge.db import holders
+from jetbridge.db.connection import Connection
+from jetbridge.queueing.fair_share import decayed_hours
+
+HALF_LIVES = 8
+"""Older use would count less than half a percent, and is not read."""
+
+REFRESH = timedelta(minutes=10)
+
+
+class RecentUsage:
+    """Reads the history once in ``REFRESH``, and otherwise only what is held or has ended since. Not thread-safe."""
+
+    def __init__(self, half_life: timedelta) -> None:
+        self._half_life = half_life
+        self._until: datetime | None = None
+        self._ended: dict[str, float] = {}  # the hours that ended before ``_until``, as they counted then
+
+    def read(self, conn: Connection, now: datetime) -> dict[str, float]:
+        if self._until is None or not self._until <= now < self._until + 2 * REFRESH:
+            self._until = until = now - REFRESH  # later rows may not be committed yet
+            self._ended = self._sum(holders.used_between(conn, until - HALF_LIVES * self._half_life, until), until)
+        usage, weight = (
+            self._sum(holders.used_since(conn, self._until), now),
+            0.5 ** ((now - self._until) / self._half_life),
+        )
+        for project, hours in self._ended.items():
+            usage[project] += hours * weight
+        return usage
+
+    def _sum(self, rows: Iterable[tuple[str, datetime, datetime | None]], now: datetime) -> defaultdict[str, float]:
+        hours = defaultdict[str, float](float)
+        for project, start, end in rows:
+            hours[project] += decayed_hours(start, end, now, self._half_life)
+        return hours
