@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from jetbridge.config.settings import Settings
@@ -17,6 +18,8 @@ from jetbridge.pci.request import AliasTable
 from jetbridge.placement.client import PlacementClient
 from jetbridge.quota.checks import DeviceLimits, Quotas
 from jetbridge.rpc.bus import Bus
+from jetbridge.volume.service import volumes_for
+from jetbridge.volume.volumes import Volumes
 
 if TYPE_CHECKING:
     from jetbridge.accelerator.client import AcceleratorClient
@@ -56,6 +59,10 @@ class ApiServices:
     @property
     def image_catalog(self) -> ImageCatalog:
         return GlanceCatalog(self.glance) if self.glance else EmbeddedCatalog(self.images)
+
+    @cached_property
+    def volumes(self) -> Volumes:
+        return volumes_for(self.database, self.bus, self.settings)
 
     @property
     def quotas(self) -> Quotas:

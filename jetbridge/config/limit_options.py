@@ -71,6 +71,7 @@ class LimitOptions:
     unbound_arqs_per_project: int = _objects(
         "unbound_arqs_per_project", 10_000, "accelerator requests of a project that no server uses."
     )
+    volumes_per_project: int = _objects("volumes_per_project", 10_000, "local volumes and snapshots of a project.")
     key_pairs_per_user: int = _objects("key_pairs_per_user", 1000, "key pairs of a user.")
     tokens_per_user: int = _objects("tokens_per_user", 20_000, "unexpired tokens of a user.")
     console_tickets_per_user: int = _objects("console_tickets_per_user", 1000, "unexpired console URLs of a user.")

@@ -26,6 +26,7 @@ SECTIONS_OF_FILES_ALONE = (
     "placement",
     "neutron",
     "glance",
+    "cinder",
     process_options.SECTION,
 )
 """Sections that fleet files must not set, and that Jetbridge never suggests copying from another system's file."""

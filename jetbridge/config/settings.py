@@ -16,6 +16,7 @@ from jetbridge.config.queue_options import QueueOptions
 from jetbridge.config.reservation_options import ReservationOptions
 from jetbridge.config.scheduler_options import SchedulerOptions
 from jetbridge.config.storage_options import StorageOptions
+from jetbridge.config.volume_options import VolumeOptions
 from jetbridge.errors import JetbridgeError
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
@@ -25,6 +26,7 @@ from jetbridge.numa.networks import PhysnetOptions
 class Settings(
     ReservationOptions,
     QueueOptions,
+    VolumeOptions,
     LimitOptions,
     AuthOptions,
     StorageOptions,

@@ -27,6 +27,7 @@ _QUERIES = {
     "queued_images_per_project": _count(tables.images, _m.owner == _OWNER, _m.status != ImageStatus.ACTIVE.value),
     "unattached_ports_per_project": _count(tables.ports, _p.project_id == _OWNER, _p.device_id == ""),
     "unbound_arqs_per_project": _count(accelerator_requests, _a.project_id == _OWNER, _a.instance_uuid.is_(None)),
+    "volumes_per_project": _count(tables.volumes, tables.volumes.c.project_id == _OWNER),
     "key_pairs_per_user": _count(tables.key_pairs, tables.key_pairs.c.user_id == _OWNER),
     "tokens_per_user": _count(auth_tokens, auth_tokens.c.user_name == _OWNER),
     "console_tickets_per_user": _count(tables.console_tickets, tables.console_tickets.c.user_id == _OWNER),

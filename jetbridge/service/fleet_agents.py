@@ -33,6 +33,7 @@ from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.simulated import SimulatedConnection, check_fleet_host, open_fleet_host
+from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from jetbridge.virt.vgpus import VgpuFacts
 
 logger = logging.getLogger(__name__)
@@ -181,6 +182,7 @@ class FleetAgents:
 
     def _agent(self, host: FleetHost, settings: Settings) -> ComputeAgent:
         machine, handlers = self._machines[host.name], {"reload_fleet": self.reload}
+        machine.connection.volumes = SimulatedVolumes(machine.connection.folders, settings.volume_dir)
         return self._resources.agent(
             host.name, machine.connection, machine.files, settings, host.disk_gb, machine.locks, handlers
         )

@@ -104,6 +104,14 @@ def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, mo
     return go_to(conn, None, operations.new(node.uuid, "drain"), details, "move-servers")
 
 
+def begin_on_host(conn: Connection, context: RequestContext, uuid: str, kind: str, host: str) -> Operation:
+    """Queue a workflow for an object on a host, such as a volume. It is stored under that object's UUID."""
+    caller = replace(context, token=None).to_message()
+    details = Details(str(uuid4()), caller, kind, False, context.project, 0, source_host=host)
+    details.has_token = bool(context.token)
+    return go_to(conn, None, operations.new(uuid, kind), details, next(iter(WORKFLOWS[kind].steps)))
+
+
 def proceed(conn: Connection, context: RequestContext, server: Server, transition: Transition) -> Operation:
     """Continue the workflow that waits for the user to confirm or revert."""
     transition.check(server)

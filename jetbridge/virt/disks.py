@@ -138,8 +138,8 @@ class Disks(ABC):
             return False
         self.record_base(target)
         with self.folders.errors(f"linking {path}"):
-            _sync(target.parent)
-            _sync(self.root)
+            sync(target.parent)
+            sync(self.root)
         return True
 
     def _export(self, file: Path) -> DiskExport:
@@ -259,13 +259,13 @@ class Disks(ABC):
 def publish(staged: Path, target: Path, *, replace: bool = False) -> None:
     """Give a finished file its name, atomically and durably. Raises ``FileExistsError`` unless ``replace`` is set."""
     staged.chmod(0o600)
-    _sync(staged)
+    sync(staged)
     if replace:
         staged.replace(target)
     else:
         target.hardlink_to(staged)
-    _sync(target.parent)
-    _sync(target.parent.parent)
+    sync(target.parent)
+    sync(target.parent.parent)
 
 
 def _moves(file: Path) -> bool:
@@ -277,7 +277,7 @@ def _allocated(file: Path) -> int:
     return min(status.st_size, status.st_blocks * 512)
 
 
-def _sync(path: Path) -> None:
+def sync(path: Path) -> None:
     descriptor = os.open(path, os.O_RDONLY)
     try:
         os.fsync(descriptor)

@@ -17,3 +17,4 @@ from jetbridge.db.tables.operations import *
 from jetbridge.db.tables.queue import *
 from jetbridge.db.tables.reservations import *
 from jetbridge.db.tables.servers import *
+from jetbridge.db.tables.volumes import *

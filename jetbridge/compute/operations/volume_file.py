@@ -1,0 +1,118 @@
+"""The host's steps that create, extend and delete the file of a local volume or snapshot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+from typing import Any
+
+from jetbridge.compute import volume_files
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import volumes
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.space import GIB
+from jetbridge.model.volume import VolumeStatus
+from jetbridge.steps.runner import Interrupted, Job
+
+
+def create(host: AgentHost, job: Job) -> None:
+    volume = _load(host, job.operation.instance_uuid)
+    folder_id = volume_files.prepare(host, volume)
+    if host.connection.volumes.size_gb(volume.id) is None:  # a file that exists is complete
+        _write(host, job, volume)
+    _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
+
+
+def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
+    if volume.source_id is not None:
+        with _held(host, volume.source_id) as (source, domain):
+            if source.folder_id is not None:
+                volume_files.require_file(host, source)
+                # A running guest's volume is converted from a temporary backup.
+                _require_space(host, host.connection.volumes.allocated(source.id) * (2 if domain else 1))
+                host.connection.volumes.copy(volume.id, volume.size_gb, source.id, domain)
+                return
+    image = host.image_files.fetch(job.context, volume.image_id) if volume.image_id else None
+    if image is not None:
+        _require_space(host, image.size)
+    host.connection.volumes.create(volume.id, volume.size_gb, image)
+
+
+def extend(host: AgentHost, job: Job) -> None:
+    with _held(host, job.operation.instance_uuid) as (volume, domain):
+        size_gb = volume.size_gb + volume.growth_gb
+        volume_files.path_of(host, volume.id)
+        if domain is None:
+            host.connection.volumes.grow(volume.id, size_gb)
+        elif (host.connection.volumes.size_gb(volume.id) or 0) < size_gb:
+            host.connection.resize_volume(domain, volume.id, size_gb * GIB)
+    _finish(host, job, status=VolumeStatus.AVAILABLE, size_gb=size_gb, growth_gb=0)
+
+
+def record_failure(host: AgentHost, job: Job) -> None:
+    """A volume that could not be extended stays usable."""
+    status = VolumeStatus.ERROR if job.operation.kind == "volume-create" else VolumeStatus.AVAILABLE
+    _finish(host, job, status=status, growth_gb=0, fault=job.details.error)
+
+
+def delete(host: AgentHost, job: Job) -> None:
+    """Delete the file, and only then the row. A failure is shown on the volume, and the periodic pass retries."""
+    volume = _load(host, job.operation.instance_uuid)
+    try:
+        if volume.folder_id is not None:
+            volume_files.require_folder(host)
+            if guest := volume_files.running_guest(host, volume.id):
+                raise Conflict(f"{volume} is deleted once the guest of server {guest.uuid} no longer has it open.")
+        host.connection.volumes.delete(volume.id)
+    except JetbridgeError as error:
+        fault = error.message
+        host.database.write(lambda conn: _change(conn, volume.id, fault=fault))
+        raise
+
+    def forget(conn: Connection) -> None:
+        volumes.delete(conn, volume.id)
+        job.complete(conn)
+
+    host.database.write(forget)
+    volume_files.report_capacity(host)
+
+
+def _load(host: AgentHost, volume_id: str) -> LocalVolume:
+    with host.database.read() as conn:
+        if volume := volumes.find(conn, volume_id):
+            return volume
+    raise Interrupted  # a forced delete has ended the operation
+
+
+@contextmanager
+def _held(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolume, str | None]]:
+    """Keep the volume's server from starting or stopping. Yield the volume, and the domain that has it open."""
+    with host.database.read() as conn:
+        servers = {each.server_uuid for each in volumes.attachments(conn, volume_id=volume_id)}
+    with ExitStack() as locks:
+        for server in servers:
+            locks.enter_context(host.locks.hold(server))
+        guest = volume_files.running_guest(host, volume_id)
+        yield _load(host, volume_id), guest.name if guest else None
+
+
+def _require_space(host: AgentHost, needed: int) -> None:
+    if refusal := host.connection.volumes.space(host.settings.min_free_disk_mb).refusal(needed):
+        raise Conflict(f"The copy does not fit: {refusal}")
+
+
+def _change(conn: Connection, volume_id: str, **changes: Any) -> None:
+    if volume := volumes.find(conn, volume_id):
+        volumes.save(conn, replace(volume, **changes))
+
+
+def _finish(host: AgentHost, job: Job, **changes: Any) -> None:
+    def write(conn: Connection) -> None:
+        _change(conn, job.operation.instance_uuid, **changes)
+        job.complete(conn)
+
+    host.database.write(write)
+    volume_files.report_capacity(host)

@@ -1,0 +1,103 @@
+"""Finds the files of the host's local volumes, and never mistakes an unmounted disk for an empty folder."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from pydantic import TypeAdapter
+
+from jetbridge.compute.devices.base import FollowUp
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import volumes
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, DomainNotFound
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.volume import VolumeStatus
+from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.storage import HostPath
+from jetbridge.virt.xml import parse_xml
+from jetbridge.volume.embedded import visible
+
+NOTE = TypeAdapter(LocalVolume)
+
+
+def path_of(host: AgentHost, volume_id: str) -> HostPath:
+    """Return the file of a connected volume. A blank volume that has just got its host gets its file now.
+
+    Raises ``Conflict`` if the folder or the file is missing, and ``HypervisorError``.
+    """
+    with host.database.read() as conn:
+        volume = visible(conn, None, volume_id)
+    if volume.host != host.name:
+        raise Conflict(f"{volume} is stored on another host.")
+    if volume.folder_id is None:
+        folder_id = prepare(host, volume)
+        if host.connection.volumes.size_gb(volume_id) is None:
+            host.connection.volumes.create(volume_id, volume.size_gb, None)
+
+        def record(conn: Connection) -> None:
+            volumes.save(conn, replace(visible(conn, None, volume_id), folder_id=folder_id))
+
+        host.database.write(record)
+        report_capacity(host)
+    return require_file(host, volume)
+
+
+def require_file(host: AgentHost, volume: LocalVolume) -> HostPath:
+    require_folder(host)
+    path = host.connection.volumes.path(volume.id)
+    if host.connection.volumes.size_gb(volume.id) is None:
+        raise Conflict(f"{volume} has no file. Ask an administrator to put {path} back, or delete it.")
+    return path
+
+
+def folder_problem(host: AgentHost) -> str | None:
+    """Say why the volume folder cannot be used, or return None."""
+    with host.database.read() as conn:
+        expected = volumes.folder_ids(conn, host.name)
+    facts = host.connection.volumes.facts()
+    if facts.problem is None and expected - {facts.folder_id}:
+        return (
+            f"the volume folder {facts.path} ([jetbridge]volume_dir) is not the one that holds the host's volumes. Mount"
+            " its disk, or move the earlier folder's files here, including the hidden ones"
+        )
+    return facts.problem
+
+
+def require_folder(host: AgentHost) -> None:
+    """Raises ``Conflict``."""
+    if problem := folder_problem(host):
+        raise Conflict(f"The host cannot use its volumes: {problem}.")
+
+
+def prepare(host: AgentHost, volume: LocalVolume) -> str:
+    """Describe a volume before its file is created, so that no file is without an owner. Return the folder's ID."""
+    require_folder(host)
+    folder_id = host.connection.volumes.initialise()
+    host.connection.volumes.store_note(volume.id, note_of(volume))
+    return folder_id
+
+
+def note_of(volume: LocalVolume) -> str:
+    """Return the row that a recovery would create from the volume's file."""
+    at_rest = replace(volume, status=VolumeStatus.AVAILABLE, growth_gb=0, folder_id=None, fault=None, updated_at=None)
+    return NOTE.dump_json(at_rest).decode()
+
+
+def running_guest(host: AgentHost, volume_id: str) -> DomainInfo | None:
+    """Return the guest that has the volume open. After a restore, the database may not know of it."""
+    path = str(host.connection.volumes.path(volume_id))
+    for info in host.connection.domains():
+        with suppress(DomainNotFound):
+            if info.state in RUNNING:
+                sources = parse_xml(host.connection.domain_xml(info.name)).iterfind("devices/disk/source")
+                if any(source.get("file") == path for source in sources):
+                    return info
+    return None
+
+
+def report_capacity(host: AgentHost) -> None:
+    """Have the agent report the host's disk capacity when the current step ends."""
+    host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))

@@ -1,0 +1,109 @@
+"""Keeps the database's volumes in step with the host's volume folder. Nothing here deletes or changes a volume's data."""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from pydantic import ValidationError
+
+from jetbridge.compute import volume_files
+from jetbridge.compute.devices.base import AuditFinding
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import volume_space, volumes
+from jetbridge.db.connection import Connection
+from jetbridge.db.volume_space import VolumeFolder
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.space import GIB
+from jetbridge.model.volume import VolumeStatus
+
+logger = logging.getLogger(__name__)
+
+
+def reconcile(host: AgentHost) -> None:
+    """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
+    try:
+        if _report(host) is None and (notes := host.connection.volumes.notes()):
+            with host.database.read() as conn:
+                known = {each.id: each for each in volumes.listing(conn, host=host.name)}
+            for volume_id, note in notes.items():
+                volume, size_gb = known.get(volume_id), host.connection.volumes.size_gb(volume_id)
+                if not (
+                    volume and volume.folder_id and (volume.size_gb, volume_files.note_of(volume)) == (size_gb, note)
+                ):
+                    with host.locks.try_hold(volume_id) as idle:
+                        if idle:
+                            _record(host, volume_id, note)
+    except JetbridgeError as error:
+        logger.warning("Could not check the volume folder of host %s; will retry: %s", host.name, error)
+
+
+def _report(host: AgentHost) -> str | None:
+    """Store the folder's size and problem if they changed, and return the problem."""
+    problem = volume_files.folder_problem(host)
+    with host.database.read() as conn:
+        stored = volume_space.folder(conn, host.name)
+    if problem is not None:
+        current = replace(stored, problem=problem)
+    elif host.connection.folders.shares_file_system(host.connection.volumes.facts().path):
+        current = VolumeFolder()
+    else:
+        space = host.connection.volumes.space(host.settings.min_free_disk_mb)
+        current = VolumeFolder(max(space.total - space.reserve, 0) // GIB)
+    if current != stored:
+        if problem is not None:
+            logger.error("Host %s cannot use its volumes: %s", host.name, problem)
+        host.database.write(lambda conn: volume_space.save_folder(conn, host.name, current))
+    return problem
+
+
+def _record(host: AgentHost, volume_id: str, note: str) -> None:
+    """The caller holds the volume's lock, so no delete can remove the file and the row between these steps."""
+    if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
+        return
+    found = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
+    if volume := host.database.write(partial(_store, volume_id, _described(host, volume_id, note), found)):
+        host.connection.volumes.store_note(volume_id, volume_files.note_of(volume))
+
+
+def _store(volume_id: str, noted: LocalVolume | None, found: dict[str, Any], conn: Connection) -> LocalVolume | None:
+    volume = volumes.find(conn, volume_id)
+    if volume is None and noted is not None:
+        logger.warning("%s of project %s was missing from the database, and is back", noted, noted.project_id)
+        return volumes.create(conn, replace(noted, **found))
+    if volume is None or volume.status != VolumeStatus.AVAILABLE or volume.host not in (None, found["host"]):
+        return None
+    current = replace(volume, **found)
+    return volume if current == volume else volumes.save(conn, current)
+
+
+def _described(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
+    """Return the volume that a note describes, if this host wrote the note for this file."""
+    try:
+        volume = volume_files.NOTE.validate_json(note)
+    except ValidationError:
+        return None
+    return volume if (volume.id, volume.host) == (volume_id, host.name) else None
+
+
+def findings(host: AgentHost) -> list[AuditFinding]:
+    if problem := volume_files.folder_problem(host):
+        return [AuditFinding("volumes", host.name, f"cannot use its volumes: {problem}")]
+    files = host.connection.volumes
+    present = files.notes()
+    with host.database.read() as conn:
+        known = {each.id: each for each in volumes.listing(conn, host=host.name)}
+        unknown = [key for key in present.keys() - known.keys() if volumes.find(conn, key) is None]
+        orphans = volumes.orphaned_attachments(conn, host=host.name)
+    texts = {key: f"is not in the database, and is left alone. Its file is {files.path(key)}" for key in unknown}
+    for key, volume in known.items():
+        if volume.status == VolumeStatus.DELETING and volume.fault:
+            texts[key] = f"cannot be deleted yet: {volume.fault}"
+        elif volume.status == VolumeStatus.AVAILABLE and volume.folder_id and key not in present:
+            command = f"openstack volume {'snapshot ' if volume.snapshot_of else ''}delete {key}"
+            texts[key] = f"has no file. Put {files.path(key)} back from a backup, or run `{command}`"
+    texts |= {each.volume_id: f"is still attached to the deleted server {each.server_uuid}" for each in orphans}
+    return [AuditFinding("volumes", key, text) for key, text in sorted(texts.items())]

@@ -1,0 +1,62 @@
+"""Options for volumes: the folder of local ones, and the connection to Cinder."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from jetbridge.config.service_options import AUTH_TYPE, service_options
+from jetbridge.config.setting import UserPath, integer, settings_of, text
+
+GROUP = "cinder"
+
+_CINDER = service_options(
+    GROUP,
+    endpoint="",
+    example="",
+    project_name="For auth_type password: the project of the services, where the user has the roles admin and "
+    "service: it changes the attachments of other projects' volumes.",
+)
+
+
+@dataclass(frozen=True)
+class VolumeOptions:
+    volume_dir: Path | None = text(  # noqa: RUF009
+        "[jetbridge]volume_dir",
+        None,
+        "Folder of this host's volumes. It must exist, and may be on another disk. Without it: `volumes` in the state "
+        "folder.",
+        "the path of a folder",
+        type=UserPath(),
+        of_agents=True,
+    )
+    # These three are checked at the first volume request, so that no [cinder] section keeps a service from starting.
+    cinder_endpoint_override: str | None = text(
+        "[cinder]endpoint_override",
+        None,
+        "URL of Cinder's API. With auth_url it can be left to Keystone's catalog. Without a [cinder] section, volumes "
+        "are Jetbridge's own, served under /volume.",
+        "a URL such as http://controller:8776/v3",
+    )
+    cinder_auth_type: str = text("[cinder]auth_type", "none", AUTH_TYPE, "none, http_basic or password")
+    cinder_auth_url: str | None = text(
+        "[cinder]auth_url", None, "Keystone, for auth_type password.", "a URL such as http://controller:5000/v3"
+    )
+    cinder_username: str | None = _CINDER["username"]
+    cinder_password: str | None = _CINDER["password"]
+    cinder_project_name: str | None = _CINDER["project_name"]
+    cinder_user_domain_name: str = _CINDER["user_domain_name"]
+    cinder_project_domain_name: str = _CINDER["project_domain_name"]
+    cinder_region_name: str | None = _CINDER["region_name"]
+    cinder_valid_interfaces: tuple[str, ...] = _CINDER["valid_interfaces"]
+    cinder_cafile: str | None = _CINDER["cafile"]
+    cinder_insecure: bool = _CINDER["insecure"]
+    cinder_timeout: int = integer("[cinder]timeout", 90, "Seconds after which a request to Cinder fails.")
+
+
+SETTINGS = settings_of(VolumeOptions)
+
+
+def uses_cinder(options: VolumeOptions) -> bool:
+    """Return whether any option of [cinder] is set. An incomplete section must not fall back to local volumes."""
+    return any(getattr(options, each.field) != each.default for each in SETTINGS if each.group == GROUP)

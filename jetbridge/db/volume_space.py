@@ -1,0 +1,83 @@
+"""Counts the hosts' capacity for volumes. Volumes and snapshots count with their full size, although they are sparse.
+
+A volume folder on the guests' file system shares their capacity: its volumes add to the host's reserved disk, which the
+scheduler, Placement and each claim already subtract.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+
+import sqlalchemy as sa
+
+from jetbridge.db import compute_nodes, tables
+from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.connection import Connection
+from jetbridge.db.tables import volume_folders, volumes
+
+_v, _f, _n = volumes.c, volume_folders.c, tables.compute_nodes.c
+_SIZE = sa.func.sum(_v.size_gb + _v.growth_gb)
+_SHARED = sa.select(_SIZE).where(
+    _v.host == sa.bindparam("host"), ~sa.exists().where(_f.host == _v.host, _f.separate_gb.is_not(None))
+)
+_FOLDER = sa.select(volume_folders).where(_f.host == sa.bindparam("host"))
+
+
+@dataclass(frozen=True)
+class VolumeFolder:
+    """``separate_gb`` is the size of its file system, unless the guests' disks share that."""
+
+    separate_gb: int | None = None
+    problem: str | None = None
+
+
+@dataclass(frozen=True)
+class Capacity:
+    """The GiB that a host's volumes take, and that it has left for more."""
+
+    used_gb: int
+    free_gb: int
+    folder: VolumeFolder
+
+
+def folder(conn: Connection, host: str) -> VolumeFolder:
+    row = conn.execute(_FOLDER, {"host": host}).first()
+    return VolumeFolder() if row is None else VolumeFolder(row.separate_gb, row.problem)
+
+
+def save_folder(conn: Connection, host: str, reported: VolumeFolder) -> None:
+    conn.execute(volume_folders.delete().where(_f.host == host))
+    if reported != VolumeFolder():
+        conn.execute(volume_folders.insert().values(host=host, **vars(reported)))
+
+
+def reserved_gb(conn: Connection, node: ComputeNode) -> int:
+    """Return what the host's volumes add to its reserved disk, which is not multiplied by the allocation ratio."""
+    shared = int(conn.scalar(_SHARED, {"host": node.host}) or 0)
+    return math.ceil(shared / node.disk_allocation_ratio) if shared else 0
+
+
+def add_reserved(conn: Connection, node: ComputeNode, added_gb: int) -> None:
+    """Change the reserved disk of a locked host at once, so that no claim takes the space before its next inventory."""
+    change = tables.compute_nodes.update().where(_n.id == node.id)
+    conn.execute(change.values(reserved_disk_gb=_n.reserved_disk_gb + added_gb))
+
+
+def capacities(conn: Connection, nodes: list[ComputeNode]) -> dict[str, Capacity]:
+    """Return the capacity of one host, or of many."""
+    only = nodes[0] if len(nodes) == 1 else None
+    sizes = sa.select(_v.host, _SIZE).group_by(_v.host)
+    used = {host: int(size) for host, size in conn.execute(sizes.where(_v.host == only.host) if only else sizes)}
+    folders = {row.host: VolumeFolder(row.separate_gb, row.problem) for row in conn.execute(sa.select(volume_folders))}
+    claimed = compute_nodes.usage(conn, [only.id] if only else None)
+    found = {}
+    for node in nodes:
+        own, ratio = folders.get(node.host, VolumeFolder()), node.disk_allocation_ratio
+        if own.separate_gb is None:
+            guests = claimed[node.id].disk_gb if node.id in claimed else 0
+            free = (node.local_gb - node.reserved_disk_gb) * ratio - guests
+        else:
+            free = own.separate_gb * ratio - used.get(node.host, 0)
+        found[node.host] = Capacity(used.get(node.host, 0), max(int(free), 0), own)
+    return found

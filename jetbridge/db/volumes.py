@@ -1,0 +1,108 @@
+"""Stores the volumes, snapshots and attachments of the embedded Block Storage service."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import replace
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Row
+
+from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import canonical, decoded, from_row, to_row
+from jetbridge.db.connection import Connection, is_writer
+from jetbridge.db.tables import instances, volume_attachments, volumes
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.volume import Attachment
+
+_t, _a = volumes.c, volume_attachments.c
+
+
+def find(conn: Connection, volume_id: str) -> LocalVolume | None:
+    """Return a volume or snapshot. A writer holds its row lock, which also guards its attachments."""
+    query = sa.select(volumes).where(_t.id == volume_id)
+    row = conn.execute(query.with_for_update() if is_writer(conn) else query).first()
+    return None if row is None else _volume(row)
+
+
+def listing(conn: Connection, **equal: str) -> list[LocalVolume]:
+    """Return the volumes and snapshots that have these column values, newest first."""
+    query = sa.select(volumes).filter_by(**equal).order_by(_t.created_at.desc(), _t.id)
+    return [_volume(row) for row in conn.execute(query)]
+
+
+def create(conn: Connection, volume: LocalVolume) -> LocalVolume:
+    volume = replace(volume, created_at=volume.created_at or utcnow())
+    conn.execute(volumes.insert().values(_columns(volume)))
+    return volume
+
+
+def save(conn: Connection, volume: LocalVolume) -> LocalVolume:
+    """Store a volume that this transaction has read with ``find``."""
+    volume = replace(volume, updated_at=utcnow())
+    conn.execute(volumes.update().where(_t.id == volume.id).values(_columns(volume)))
+    return volume
+
+
+def delete(conn: Connection, volume_id: str) -> None:
+    conn.execute(volume_attachments.delete().where(_a.volume_id == volume_id))
+    conn.execute(volumes.delete().where(_t.id == volume_id))
+
+
+def folder_ids(conn: Connection, host: str) -> set[str]:
+    """Return the volume folders in which the host has files."""
+    return set(conn.scalars(sa.select(_t.folder_id).where(_t.host == host, _t.folder_id.is_not(None)).distinct()))
+
+
+def usage(conn: Connection, project_id: str) -> tuple[int, int, int]:
+    """Return a project's volumes, its snapshots, and the GiB of both."""
+    size = sa.func.sum(_t.size_gb + _t.growth_gb)
+    query = sa.select(sa.func.count(), sa.func.count(_t.snapshot_of), size).where(_t.project_id == project_id)
+    both, snapshots, gigabytes = conn.execute(query).one()
+    return both - snapshots, snapshots, int(gigabytes or 0)
+
+
+def attachments(conn: Connection, **equal: str) -> list[Attachment]:
+    """Return the attachments that have these column values."""
+    return [_attachment(row) for row in conn.execute(sa.select(volume_attachments).filter_by(**equal).order_by(_a.id))]
+
+
+def attachments_by_volume(conn: Connection, **equal: str) -> dict[str, list[Attachment]]:
+    """Return the attachments of the volumes that have these column values."""
+    found = defaultdict(list)
+    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal))).order_by(_a.id)
+    for row in conn.execute(query):
+        found[row.volume_id].append(_attachment(row))
+    return found
+
+
+def orphaned_attachments(conn: Connection, **equal: str) -> list[Attachment]:
+    """Return the attachments whose server is deleted, of the volumes that have these column values."""
+    living = sa.exists().where(instances.c.uuid == _a.instance_uuid, instances.c.deleted == 0)
+    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal)), ~living)
+    return [_attachment(row) for row in conn.execute(query)]
+
+
+def save_attachment(conn: Connection, attachment: Attachment) -> None:
+    """Lock its volume first."""
+    delete_attachment(conn, attachment.id)
+    row = to_row(volume_attachments, attachment, instance_uuid=attachment.server_uuid, status=str(attachment.status))
+    conn.execute(volume_attachments.insert().values(row))
+
+
+def delete_attachment(conn: Connection, attachment_id: str) -> None:
+    conn.execute(volume_attachments.delete().where(_a.id == attachment_id))
+
+
+def _columns(volume: LocalVolume) -> dict[str, Any]:
+    metadata, image = canonical(dict(volume.metadata)), canonical(dict(volume.image_metadata))
+    return to_row(volumes, volume, status=str(volume.status), metadata=metadata, image_metadata=image)
+
+
+def _volume(row: Row[Any]) -> LocalVolume:
+    return from_row(LocalVolume, row, metadata=decoded(row.metadata), image_metadata=decoded(row.image_metadata))
+
+
+def _attachment(row: Row[Any]) -> Attachment:
+    return from_row(Attachment, row, server_uuid=row.instance_uuid)

@@ -1,0 +1,21 @@
+"""The quotas on a project's local volumes and snapshots. Cinder has its own."""
+
+from __future__ import annotations
+
+from jetbridge.db import quotas, volumes
+from jetbridge.db.connection import Connection, is_writer
+from jetbridge.quota.checks import Quotas
+from jetbridge.quota.resources import UNLIMITED, VOLUME_RESOURCES, Allowance, Amounts, require
+
+
+def allowances(conn: Connection, project_id: str) -> list[Allowance]:
+    """Return every limit with its use. A writer takes the project's lock."""
+    if is_writer(conn):
+        quotas.lock(conn, project_id)
+    limits, used = Quotas().limits_for(conn, project_id), volumes.usage(conn, project_id)
+    return [Allowance(name, limits.get(name, UNLIMITED), n) for name, n in zip(VOLUME_RESOURCES, used, strict=True)]
+
+
+def admit(conn: Connection, project_id: str, added: Amounts) -> None:
+    """Raises ``OverQuota``."""
+    require((each for each in allowances(conn, project_id) if each.limit != UNLIMITED), added)

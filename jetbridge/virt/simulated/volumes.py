@@ -1,0 +1,30 @@
+"""Simulated volumes, in the format of simulated disks."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+from jetbridge.model.space import GIB
+from jetbridge.virt.disks import publish
+from jetbridge.virt.simulated.disks import read_data
+from jetbridge.virt.storage import ImageFile
+from jetbridge.virt.volume_folder import VolumeFolder
+
+
+class SimulatedVolumes(VolumeFolder):
+    def _size(self, file: Path) -> int:
+        return int(json.loads(file.read_text())["size_gb"] * GIB)
+
+    def _create(self, file: Path, size_gb: int, image: ImageFile | None) -> None:
+        file.write_text(json.dumps({"base": image and str(image.path), "size_gb": size_gb}))
+        file.write_text(json.dumps({"base": None, "size_gb": size_gb, "data": read_data(file)}))
+
+    def _copy(self, source: Path, file: Path, domain: str | None) -> None:
+        shutil.copyfile(source, file)
+
+    def _grow(self, file: Path, size_gb: int) -> None:
+        new = file.with_suffix(".new")
+        new.write_text(json.dumps({**json.loads(file.read_text()), "size_gb": size_gb}))
+        publish(new, file, replace=True)

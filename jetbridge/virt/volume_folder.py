@@ -1,0 +1,174 @@
+"""The parts of a volume folder that both hypervisors share."""
+
+from __future__ import annotations
+
+import os
+import pwd
+import re
+import shlex
+import shutil
+import tempfile
+import uuid
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path, PosixPath
+
+from jetbridge.errors import HypervisorError
+from jetbridge.model.space import GIB, Space
+from jetbridge.space import measure
+from jetbridge.virt.disks import publish, sync
+from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.storage import ImageFile
+from jetbridge.virt.volumes import VolumeFolderFacts
+
+DEFAULT_FOLDER = "volumes"
+_FOLDER_ID = ".folder-id"
+_UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+
+
+class VolumeFolder(ABC):
+    """Holds ``ID.raw`` and its description ``ID.json`` for each volume. Every method raises ``HypervisorError``.
+
+    A file gets its name only when it is complete, and is never replaced. A ``configured`` folder is never created:
+    it is missing while its disk is not mounted.
+    """
+
+    def __init__(self, folders: GuestFolders, configured: Path | None) -> None:
+        self._configured = configured is not None
+        self._host, self._errors = folders.host, folders.errors
+        self.root = PosixPath(configured or folders.root.with_name(DEFAULT_FOLDER)).absolute()
+
+    def facts(self) -> VolumeFolderFacts:
+        folder_id = None
+        with suppress(OSError):
+            folder_id = (self.root / _FOLDER_ID).read_text(errors="replace").strip() or None
+        return VolumeFolderFacts(self.root, folder_id, self._problem())
+
+    def _problem(self) -> str | None:
+        if os.access(self.root, os.W_OK | os.X_OK) or not (self._configured or os.path.exists(self.root)):
+            return None
+        user = str(os.geteuid())
+        with suppress(KeyError):
+            user = pwd.getpwuid(os.geteuid()).pw_name
+        fix = (
+            f"Mount its disk. For a new folder, run `install -d -o {user} -m 711 {shlex.quote(str(self.root))}` as root"
+        )
+        if "INVOCATION_ID" in os.environ and self.root.is_relative_to("/home"):
+            fix = "The service's unit hides /home. Mount the disk elsewhere, such as under /srv"
+        state = "is not writable" if os.path.exists(self.root) else "does not exist"
+        return f"the volume folder {self.root} ([jetbridge]volume_dir) {state}. {fix}"
+
+    def initialise(self) -> str:
+        """Give the folder an ID, unless it has one, and return the ID."""
+        with self._errors(f"preparing {self.root}"):
+            if not self._configured and not self.root.exists():
+                self.root.mkdir(parents=True, exist_ok=True)
+                self.root.chmod(0o711)  # QEMU's user must enter it
+            if not (self.root / _FOLDER_ID).exists():
+                with tempfile.NamedTemporaryFile("w", dir=self.root, prefix=_FOLDER_ID) as new:
+                    print(uuid.uuid4(), file=new, flush=True)
+                    with suppress(FileExistsError):  # another thread was first
+                        publish(Path(new.name), self.root / _FOLDER_ID)
+            return (self.root / _FOLDER_ID).read_text().strip()
+
+    def space(self, min_free_mb: int | None) -> Space:
+        with self._errors(f"measuring {self.root}"):
+            return measure(self.root, min_free_mb)
+
+    def path(self, volume_id: str) -> PosixPath:
+        if not _UUID.fullmatch(volume_id):
+            raise self._error(f"finding the volume {volume_id!r}", "not a volume's ID")
+        return self.root / f"{volume_id}.raw"
+
+    def size_gb(self, volume_id: str) -> int | None:
+        """Return the size that a guest sees, or None if there is no file."""
+        with self._errors(f"reading volume {volume_id}"), suppress(FileNotFoundError):
+            return -(-self._size(self.path(volume_id)) // GIB)
+        return None
+
+    def allocated(self, volume_id: str) -> int:
+        """Return the bytes that a copy takes."""
+        with self._errors(f"reading volume {volume_id}"):
+            return self.path(volume_id).stat().st_blocks * 512
+
+    def notes(self) -> dict[str, str]:
+        """Return the description of every volume that has a file, or an empty text if it has none."""
+        found = {}
+        with self._errors(f"listing {self.root}"):
+            for file in sorted(self.root.glob("*.raw")):
+                if _UUID.fullmatch(file.stem):
+                    found[file.stem] = ""
+                    with suppress(OSError):
+                        found[file.stem] = file.with_suffix(".json").read_text(encoding="utf-8", errors="replace")
+        return found
+
+    def store_note(self, volume_id: str, text: str) -> None:
+        """Store the description of a volume, for a recovery without the database."""
+        with self._errors(f"describing volume {volume_id}"):
+            new = self.path(volume_id).with_suffix(".new")
+            new.touch(0o600)
+            new.write_text(text, encoding="utf-8")
+            publish(new, new.with_suffix(".json"), replace=True)
+
+    def create(self, volume_id: str, size_gb: int, image: ImageFile | None) -> None:
+        """Create a volume that reads as zeros, or as the image."""
+        with self._staged(volume_id) as file:
+            self._create(file, size_gb, image)
+
+    def copy(self, volume_id: str, size_gb: int, source_id: str, domain: str | None) -> None:
+        """Create a copy of a volume as of one instant. ``domain`` is the running guest that has the source open."""
+        with self._staged(volume_id) as file:
+            self._copy(self.path(source_id), file, domain)
+            if self._size(file) < size_gb * GIB:
+                self._grow(file, size_gb)
+
+    def grow(self, volume_id: str, size_gb: int) -> None:
+        """Enlarge a volume that no guest has open, unless it has this size."""
+        with self._errors(f"extending volume {volume_id}"):
+            if self._size(self.path(volume_id)) < size_gb * GIB:
+                self._grow(self.path(volume_id), size_gb)
+
+    def delete(self, volume_id: str) -> None:
+        """Delete whatever exists of a volume. The file system hands out its blocks again only as zeros."""
+        file = self.path(volume_id)
+        with self._errors(f"deleting volume {volume_id}"):
+            shutil.rmtree(self._staging(volume_id), ignore_errors=True)
+            for suffix in (".raw", ".new", ".json"):
+                file.with_suffix(suffix).unlink(missing_ok=True)
+            if self.root.exists():
+                sync(self.root)
+
+    def _staging(self, volume_id: str) -> Path:
+        return self.root / f".staging-{volume_id}"
+
+    @contextmanager
+    def _staged(self, volume_id: str) -> Iterator[Path]:
+        """Yield the path of a new file, which becomes the volume. A repeated call removes what a crash left."""
+        target, folder = self.path(volume_id), self._staging(volume_id)
+        with self._errors(f"creating volume {volume_id}"):
+            if target.exists():
+                raise self._error(f"creating volume {volume_id}", f"{target} already exists and is never overwritten")
+            shutil.rmtree(folder, ignore_errors=True)
+            folder.mkdir(0o700)
+            try:
+                yield folder / "volume"
+                publish(folder / "volume", target, replace=True)
+            finally:
+                shutil.rmtree(folder, ignore_errors=True)
+
+    @abstractmethod
+    def _size(self, file: Path) -> int:
+        """Return the size that a guest sees, in bytes."""
+
+    @abstractmethod
+    def _create(self, file: Path, size_gb: int, image: ImageFile | None) -> None: ...
+
+    @abstractmethod
+    def _copy(self, source: Path, file: Path, domain: str | None) -> None: ...
+
+    @abstractmethod
+    def _grow(self, file: Path, size_gb: int) -> None: ...
+
+    def _error(self, operation: str, reason: str) -> HypervisorError:
+        return HypervisorError(operation=operation, host=self._host, reason=reason)

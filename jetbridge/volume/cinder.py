@@ -1,0 +1,195 @@
+"""Volumes in Cinder, through its attachment API."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+from urllib.parse import quote
+
+from jetbridge.config.settings import Settings
+from jetbridge.errors import Conflict, NotFound, NotSupported
+from jetbridge.model.context import RequestContext
+from jetbridge.model.volume import (
+    RBD,
+    Attachment,
+    AttachmentStatus,
+    Connector,
+    NewVolume,
+    Volume,
+    VolumeConnection,
+    VolumeSnapshot,
+    VolumeStatus,
+)
+from jetbridge.volume.cinder_client import CinderClient
+
+KEY = "jetbridge:key"
+"""The metadata item by which a volume is found when the response to its creation was lost."""
+
+
+class CinderVolumes:
+    """Implements ``Volumes``.
+
+    Cinder authorises the requests that name a volume, with the caller's token. The later steps of an attachment run as
+    the service user, because they may outlast that token.
+    """
+
+    def __init__(self, settings: Settings) -> None:
+        self._client = CinderClient(settings)
+        self._has_keystone = settings.auth_strategy == "keystone"
+
+    def get(self, context: RequestContext | None, volume_id: str) -> Volume:
+        found = self._client.request(context, "GET", _path("volumes", volume_id)).get("volume", {})
+        if found.get("id") != volume_id or not _may_see(context, found.get("os-vol-tenant-attr:tenant_id")):
+            raise NotFound(noun="Volume", key=volume_id)
+        return _volume(found)
+
+    def snapshot(self, context: RequestContext | None, snapshot_id: str) -> VolumeSnapshot:
+        found = self._client.request(context, "GET", _path("snapshots", snapshot_id)).get("snapshot", {})
+        project = found.get("os-extended-snapshot-attributes:project_id")
+        if found.get("id") != snapshot_id or not _may_see(context, project):
+            raise NotFound(noun="Snapshot", key=snapshot_id)
+        source = self.get(None, found["volume_id"])
+        return VolumeSnapshot(
+            id=snapshot_id,
+            volume_id=source.id,
+            project_id=project or source.project_id,
+            user_id=found.get("user_id") or "",
+            size_gb=found["size"],
+            status=found["status"],
+            name=found.get("name"),
+            description=found.get("description"),
+            metadata=found.get("metadata") or {},
+            image_metadata=source.image_metadata,
+            bootable=source.bootable,
+        )
+
+    def create(self, context: RequestContext, new: NewVolume) -> Volume:
+        if volume := self.find(new.key):
+            return volume
+        if self._has_keystone and context.token is None:  # the volume would belong to the service user's project
+            raise Conflict("The request was interrupted before its volume was created in Cinder. Retry it.")
+        fields = {
+            "size": new.size_gb,
+            "name": new.name,
+            "description": new.description,
+            "imageRef": new.image_id,
+            "snapshot_id": new.snapshot_id,
+            "source_volid": new.source_volume_id,
+            "volume_type": new.volume_type,
+            "metadata": {**new.metadata, KEY: new.key},
+        }
+        body = {"volume": {name: value for name, value in fields.items() if value is not None}}
+        return _volume(self._client.request(context, "POST", "/volumes", json=body)["volume"], context.project)
+
+    def find(self, key: str) -> Volume | None:
+        """Return the oldest match, because a user who knows the key can put it on later volumes."""
+        found = self._client.list("volumes", metadata=repr({KEY: key}), sort="created_at:asc")
+        return next((_volume(each) for each in found if each["metadata"].get(KEY) == key), None)
+
+    def delete(self, context: RequestContext | None, volume_id: str) -> None:
+        with suppress(NotFound):
+            if self.get(context, volume_id).status != VolumeStatus.DELETING:
+                self._client.request(context, "DELETE", _path("volumes", volume_id))
+
+    def reserve(self, context: RequestContext | None, volume_id: str, server_uuid: str) -> Attachment:
+        volume = self.get(context, volume_id)
+        for feature, used in (("encrypted", volume.encrypted), ("multi-attach", volume.multiattach)):
+            if used:
+                raise NotSupported(reason=f"volume {volume_id} is {feature}. Use a volume of another type.")
+        body = {"attachment": {"volume_uuid": volume_id, "instance_uuid": server_uuid}}
+        return _attachment(self._client.request(context, "POST", "/attachments", json=body)["attachment"])
+
+    def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
+        path = _path("attachments", attachment_id)
+        found = self._client.request(None, "GET", path)["attachment"]
+        # A second update would take a finished attachment back to "attaching".
+        if not found.get("connection_info") or found["status"] == AttachmentStatus.RESERVED:
+            sent = {"host": connector.host, "platform": "x86_64", "os_type": "linux", "multipath": False}
+            body = {"attachment": {"connector": sent | ({"mountpoint": connector.device} if connector.device else {})}}
+            found = self._client.request(None, "PUT", path, json=body)["attachment"]
+        return connection_of(found["volume_id"], found["connection_info"])
+
+    def complete(self, context: RequestContext | None, attachment_id: str) -> None:
+        self._client.request(None, "POST", f"{_path('attachments', attachment_id)}/action", json={"os-complete": None})
+
+    def release(self, context: RequestContext | None, attachment_id: str) -> None:
+        with suppress(NotFound):
+            self._client.request(None, "DELETE", _path("attachments", attachment_id))
+
+    def attachments(self, server_uuid: str) -> Sequence[Attachment]:
+        found = map(_attachment, self._client.list("attachments", instance_id=server_uuid))
+        return [each for each in found if each.server_uuid == server_uuid]
+
+
+def connection_of(volume_id: str, info: Mapping[str, Any]) -> VolumeConnection:
+    """Read Cinder's ``connection_info``. Raises ``NotSupported`` for any other type than RBD."""
+    if (kind := info.get("driver_volume_type")) != RBD:
+        raise NotSupported(
+            reason=f"volume {volume_id} has the connection type {kind}, but only {RBD} is supported. Use a volume type"
+            " that is stored in Ceph."
+        )
+    data = info.get("data", info)
+    return VolumeConnection(
+        kind=RBD,
+        volume_id=volume_id,
+        name=data["name"],
+        monitors=tuple((host, str(port)) for host, port in zip(data["hosts"], data["ports"], strict=True)),
+        auth_username=data.get("auth_username") if data.get("auth_enabled") else None,
+        secret_uuid=data.get("secret_uuid") if data.get("auth_enabled") else None,
+        read_only=data.get("access_mode") == "ro",
+        discard=bool(data.get("discard")),
+    )
+
+
+def _may_see(context: RequestContext | None, project: str | None) -> bool:
+    """Cinder has checked a caller that has a Keystone token. For any other it saw only the service user."""
+    return context is None or context.token is not None or context.sees(project or "")
+
+
+def _path(collection: str, key: str) -> str:
+    return f"/{collection}/{quote(key, safe='')}"
+
+
+def _time(text: str | None) -> datetime | None:
+    return datetime.fromisoformat(text).replace(tzinfo=None) if text else None
+
+
+def _attachment(found: Mapping[str, Any]) -> Attachment:
+    since = _time(found.get("attached_at"))
+    return Attachment(found["id"], found["volume_id"], found["instance"], found["status"], attached_at=since)
+
+
+def _volume(found: Mapping[str, Any], project: str = "") -> Volume:
+    attachments = (
+        Attachment(
+            id=each["attachment_id"],
+            volume_id=found["id"],
+            server_uuid=each["server_id"],
+            status=AttachmentStatus.ATTACHED,
+            host=each.get("host_name"),
+            device=each.get("device"),
+            attached_at=_time(each.get("attached_at")),
+        )
+        for each in found.get("attachments", ())
+    )
+    return Volume(
+        id=found["id"],
+        project_id=found.get("os-vol-tenant-attr:tenant_id") or project,
+        user_id=found.get("user_id") or "",
+        size_gb=found["size"],
+        status=found["status"],
+        name=found.get("name"),
+        description=found.get("description"),
+        bootable=found.get("bootable") == "true",
+        attachments=tuple(attachments),
+        metadata=found.get("metadata") or {},
+        image_metadata=found.get("volume_image_metadata") or {},
+        snapshot_id=found.get("snapshot_id"),
+        source_volume_id=found.get("source_volid"),
+        multiattach=bool(found.get("multiattach")),
+        encrypted=bool(found.get("encrypted")),
+        created_at=_time(found.get("created_at")),
+        updated_at=_time(found.get("updated_at")),
+    )

@@ -1,0 +1,55 @@
+"""Chooses the host of a local volume, and admits the volume's size there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from jetbridge.db import compute_nodes, services, volume_space
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.volume_space import Capacity
+from jetbridge.errors import Conflict
+
+
+def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: bool) -> str | None:
+    """Return the usable host with the most free capacity. Raises ``Conflict`` if the volume fits nowhere.
+
+    Among several hosts a blank volume gets none, so that it can follow its first server.
+    """
+    nodes = compute_nodes.listing(conn)
+    if len(nodes) == 1:
+        return nodes[0].host
+    agents, now = services.computes(conn), utcnow()
+    usable = {host for host, agent in agents.items() if agent.is_alive(now, service_down_time) and not agent.disabled}
+    found = volume_space.capacities(conn, [node for node in nodes if node.host in usable])
+    free = {host: each.free_gb for host, each in found.items() if each.folder.problem is None}
+    if not free:
+        raise Conflict("No host can store a volume now. An administrator can find the cause with `jetbridge audit`.")
+    best = max(free, key=lambda host: free[host])
+    _require(found[best], size_gb)
+    return None if blank else best
+
+
+@contextmanager
+def admitting(conn: Connection, host: str | None, size_gb: int) -> Iterator[None]:
+    """Wrap the change that stores this much more on a host. Raises ``Conflict`` and ``HostNotFound``."""
+    if host is None:
+        yield
+        return
+    compute_nodes.lock(conn, compute_nodes.of_host(conn, host).id)
+    node = compute_nodes.of_host(conn, host)
+    _require(volume_space.capacities(conn, [node])[host], size_gb)
+    before = volume_space.reserved_gb(conn, node)
+    yield
+    volume_space.add_reserved(conn, node, volume_space.reserved_gb(conn, node) - before)
+
+
+def _require(capacity: Capacity, size_gb: int) -> None:
+    if capacity.folder.problem is not None:
+        raise Conflict(f"The host cannot store volumes now: {capacity.folder.problem}.")
+    if size_gb > capacity.free_gb:
+        raise Conflict(
+            f"Not enough space for {size_gb} GiB: the host has {capacity.free_gb} GiB left for volumes. Choose a smaller"
+            " size, or delete unused volumes, snapshots or servers."
+        )
