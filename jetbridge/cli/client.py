@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -109,15 +109,18 @@ class Client:
         self,
         method: str,
         path: str,
-        parameters: Mapping[str, str],
+        parameters: Mapping[str, str | list[str]],
         body: Mapping[str, Any] | Sequence[Any] | None = None,
         headers: Mapping[str, str] | None = None,
+        content: bytes | Iterable[bytes] | None = None,
     ) -> Any:
-        """Raises ``CliError``."""
+        """``content`` replaces a JSON body. An iterator is sent only once, so log in first. Raises ``CliError``."""
         import httpx
 
         try:
-            response = self._http.request(method, path, params=dict(parameters), json=body, headers=headers)
+            response = self._http.request(
+                method, path, params=dict(parameters), json=body, headers=headers, content=content, timeout=self.seconds
+            )
         except httpx.ConnectError as error:
             if "certificate has expired" in str(error):
                 raise CliError(
@@ -152,8 +155,21 @@ class Client:
         challenge = re.fullmatch(r'Keystone uri="(.+)"', response.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in response.headers)):
             self.log_in(challenge[1] if challenge else None)
-            return self.send(method, path, parameters, body, headers)
+            return self.send(method, path, parameters, body, headers, content)
         return self._parse_response(response)
+
+    def download(self, path: str) -> Iterator[bytes]:
+        """Yield the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
+        import httpx
+
+        try:
+            with self._http.stream("GET", path) as response:
+                if response.status_code != 200:
+                    response.read()
+                    self._parse_response(response)
+                yield from response.iter_bytes()
+        except httpx.TransportError as error:
+            raise CliError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
 
     def _parse_response(self, response: Any) -> Any:
         if not response.content and response.status_code < 300:
