@@ -90,4 +90,4 @@ def page(browser):
     yield page
     page.close()
     assert problems == []
-    assert [url for url in requested if not url.startswith("http://127.0.0.1:")] == []
+    assert [url for url in requested if not url.removeprefix("blob:").startswith("http://127.0.0.1:")] == []

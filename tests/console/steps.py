@@ -1,5 +1,6 @@
 """User actions in the web console, shared by the tests."""
 
+import os
 from pathlib import Path
 
 from playwright.sync_api import expect
@@ -7,6 +8,19 @@ from playwright.sync_api import expect
 from tests.console.conftest import PASSWORD
 
 AXE = Path(__file__).with_name("node_modules") / "axe-core" / "axe.min.js"
+BROKEN_WORDS = """() => {
+    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = new Range(), broken = [];
+    while (texts.nextNode()) {
+        const node = texts.currentNode;
+        if (node.parentElement.closest("pre, code, textarea, .unseen, .skip")) continue;
+        for (const word of node.data.matchAll(/(?<![\\w:./-])[A-Za-z]{2,14}(?![\\w:/-])/g)) {
+            range.setStart(node, word.index);
+            range.setEnd(node, word.index + word[0].length);
+            if (new Set([...range.getClientRects()].map((box) => box.top)).size > 1) broken.push(word[0]);
+        }
+    }
+    return broken;
+}"""
 
 
 def loaded(page):
@@ -48,11 +62,17 @@ def boot_as(cloud, user, name, flavor="t4.x1", status="ACTIVE", **more):
     return server
 
 
-def confirm(page, label, **fields):
-    button(page, label).click()
-    for name, value in fields.items():
-        page.get_by_label(name).fill(value)
-    button(page.get_by_role("dialog"), label).click()
+def submit(page, label, fields=None):
+    """Fill in the open dialog and press its button."""
+    dialog = page.get_by_role("dialog")
+    for name, value in (fields or {}).items():
+        dialog.get_by_label(name, exact=True).fill(value)
+    button(dialog, label).click()
+
+
+def confirm(page, label, opener=None, **fields):
+    button(page, opener or label).click()
+    submit(page, label, fields)
     expect(page.locator("dialog")).to_have_text([])
 
 
@@ -64,6 +84,27 @@ def act(page, label, status=None):
     confirm(page, label)
     if status:
         expect(page.locator(".heading .badge")).to_have_text(status)
+
+
+def layout_problems(page, name):
+    """Return the accessibility and layout faults of what is on screen. $JETBRIDGE_SCREENSHOTS names a folder for pictures."""
+    width = page.viewport_size["width"]
+    if folder := os.environ.get("JETBRIDGE_SCREENSHOTS"):
+        page.screenshot(path=Path(folder, f"{name}-{width}.png"), full_page=not page.locator("dialog").count())
+    problems = serious_violations(page) + [(name, width, "breaks", word) for word in page.evaluate(BROKEN_WORDS)]
+    if page.evaluate(
+        "[document.documentElement, ...document.querySelectorAll('dialog')].some(e => e.scrollWidth > e.clientWidth)"
+    ):
+        problems.append((name, width, "scrolls sideways"))
+    return problems
+
+
+def check_layout(page, name):
+    """Check the present page or dialog on a phone and on a desktop."""
+    expect(page.locator("[aria-busy=true]")).to_have_count(0)
+    for width, height in ((360, 800), (1440, 1000)):
+        page.set_viewport_size({"width": width, "height": height})
+        assert layout_problems(page, name) == []
 
 
 def serious_violations(page):

@@ -1,10 +1,12 @@
 """The fleet and Learn pages, error states, and the accessibility of every page."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
 from jetbridge.config.settings import Settings
-from tests.console.steps import button, link, loaded, serious_violations, visit
+from tests.console.steps import button, layout_problems, link, loaded, serious_violations, visit
 from tests.system.cloud import fleet, gpu, host, running
 
 
@@ -14,6 +16,8 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     expect(page.locator(".models li", has_text="A40-12Q")).to_contain_text("7 of 8 free")
     expect(page.locator(".models li", has_text="V100")).to_contain_text("1 of 2 free")
     expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("7 more")
+    expect(page.locator(".list li", has_text="v100.x1")).to_contain_text("1 × Tesla V100")
+    expect(page.locator(".list li", has_text="A40-12Q")).to_contain_text("7 more")
     expect(page.locator(".list li", has_text="t4.x6")).to_contain_text("None fit")
     names = page.locator("td[data-label=Host]")
     page.get_by_label("Device model").select_option("Tesla T4")
@@ -85,6 +89,7 @@ def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
     problems = []
     for path in (
         *("fleet", "servers", "launch", "journeys", "usage", "learn", "learn?chapter=failures", "learn?chapter=quiz"),
+        *("images", "flavors", "quotas", "start", "account"),
         f"hosts/{good['host']}",
         f"hosts/{good['host']}/devices/{good['devices'][0]['address']}",
         f"journeys/{bad['id']}",
@@ -92,9 +97,7 @@ def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
     ):
         visit(page, demo, path)
         expect(page.locator("[role=alert] .notice")).to_have_text([])
-        problems += serious_violations(page)
-        if page.evaluate("document.documentElement.scrollWidth") > width:
-            problems.append((path, "scrolls sideways"))
+        problems += layout_problems(page, re.sub(r"[\w-]{36}|\W", "-", path))
     button(page, "Stop").click()
     loaded(page)
     assert problems + serious_violations(page) == []

@@ -33,11 +33,17 @@ def router(services: ApiServices) -> APIRouter:
     def session(names: NamesOf, context: ContextOf) -> Any:
         return {
             "user": names.users[context.user],
+            "user_id": context.user,
+            "project_id": context.project,
             "project": names.projects[context.project],
             "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
             "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
             "version": __version__,
-            "embedded": {"images": services.glance is None},
+            "embedded": {
+                "images": services.glance is None,
+                "networks": services.neutron is None,
+                "users": services.settings.auth_strategy == "http_basic",
+            },
         }
 
     # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.

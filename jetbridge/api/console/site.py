@@ -13,13 +13,21 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none';"
-        " form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+        " form-action 'none'; frame-src 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'"
     ),
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
     "Referrer-Policy": "same-origin",
     "X-Content-Type-Options": "nosniff",
     "Cache-Control": "no-cache",  # browsers revalidate, so an upgrade never mixes two versions
+}
+GUEST_PAGE = "guest.html"
+GUEST_POLICY = {
+    # xterm.js writes style elements, and noVNC draws images from data URLs. The console shows this page in a frame.
+    "Content-Security-Policy": (
+        "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; connect-src 'self';"
+        " base-uri 'none'; form-action 'none'; frame-ancestors 'self'; require-trusted-types-for 'script'"
+    )
 }
 
 
@@ -37,7 +45,7 @@ class ConsoleSite:
             await RedirectResponse("/ui/", 302)(scope, receive, send)
         elif path == "/ui" or path.startswith("/ui/"):
             response = await self._file(path.removeprefix("/ui").lstrip("/") or "index.html", scope)
-            response.headers.update(HEADERS)
+            response.headers.update(HEADERS | GUEST_POLICY if path == f"/ui/{GUEST_PAGE}" else HEADERS)
             await response(scope, receive, send)
         else:
             await self.app(scope, receive, send)

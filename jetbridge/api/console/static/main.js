@@ -2,8 +2,9 @@
 
 import { icon } from "./components/icons.js";
 import { failure } from "./components/live.js";
+import { sections } from "./components/sections.js";
 import { button, empty, heading, link, toasts } from "./components/ui.js";
-import { CONSOLE, can, get, session, signOut } from "./lib/api.js";
+import { CONSOLE, get, session, signOut } from "./lib/api.js";
 import { fill, h } from "./lib/dom.js";
 import { current, href } from "./lib/route.js";
 
@@ -18,10 +19,17 @@ const PAGES = [
   ["hosts/*/devices/*", "fleet", () => import("./pages/device.js")],
   ["servers", "servers", () => import("./pages/servers.js")],
   ["servers/*", "servers", () => import("./pages/server.js")],
+  ["servers/*/console", "servers", () => import("./pages/server-console.js")],
   ["launch", "servers", () => import("./pages/launch.js")],
   ["journeys", "journeys", () => import("./pages/journeys.js")],
   ["journeys/*", "journeys", () => import("./pages/journey.js")],
   ["usage", "usage", () => import("./pages/usage.js")],
+  ["images", "images", () => import("./pages/images.js")],
+  ["flavors", "admin", () => import("./pages/flavors.js")],
+  ["users", "admin", () => import("./pages/users.js")],
+  ["quotas", "admin", () => import("./pages/quotas.js")],
+  ["start", "admin", () => import("./pages/start.js")],
+  ["account", "", () => import("./pages/account.js")],
   ["learn", "learn", () => import("./pages/learn.js")],
 ];
 const THEME = "jetbridge.theme";
@@ -35,24 +43,15 @@ let signingIn = false;
 
 /** @param {string | undefined} selected */
 function drawNavigation(selected) {
-  const sections = {
-    fleet: can("jetbridge:hosts:list") ? "Fleet" : "Capacity",
-    servers: "Servers",
-    journeys: can("jetbridge:servers:journey") && "Journeys",
-    usage: can("jetbridge:usage") && "Usage",
-    learn: "Learn",
-  };
   fill(
     navigation,
-    Object.entries(sections).map(
-      ([id, label]) =>
-        label && h("a", { href: href([id]), "aria-current": id === selected && "page" }, icon(id), label),
+    sections().map(({ id, label, path }) =>
+      h("a", { href: href([path]), "aria-current": id === selected && "page" }, icon(id), label),
     ),
   );
 }
 
 async function showPage() {
-  if (signingIn) return;
   visit.abort();
   visit = new AbortController();
   const { signal } = visit;
@@ -110,6 +109,11 @@ function header(authenticated) {
       "div",
       "account",
       h("span", "", session.user, h("small", "", `Project: ${session.project}`)),
+      h(
+        "a",
+        { href: href(["account"]), "aria-label": "SSH keys and password", title: "SSH keys and password" },
+        icon("key"),
+      ),
       tool("theme", "Switch between light and dark", switchTheme),
       authenticated && tool("exit", "Sign out", signOut),
     ),
@@ -123,20 +127,23 @@ async function start() {
   showPage();
 }
 
+const invitation = () => current().segments[0] === "invitation" && current().segments[1];
+
+/** Shows the sign-in form, or the invitation that the URL holds. */
 async function showSignIn() {
-  if (signingIn) return;
   signingIn = true;
   visit.abort();
   fill(main);
-  const { signInPage } = await import("./pages/sign-in.js");
-  fill(document.body, signInPage((await config).auth_strategy, start));
+  const { invitationPage, signInPage } = await import("./pages/sign-in.js");
+  const secret = invitation();
+  fill(document.body, secret ? invitationPage(secret, start) : signInPage((await config).auth_strategy, start));
   document.querySelector("input")?.focus();
 }
 
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? "";
-addEventListener("hashchange", showPage);
-addEventListener("signed-out", showSignIn);
-start().catch((error) => {
+addEventListener("hashchange", () => (signingIn || invitation() ? showSignIn() : showPage()));
+addEventListener("signed-out", () => signingIn || showSignIn());
+(invitation() ? showSignIn() : start()).catch((error) => {
   if (!signingIn)
     fill(
       document.body,

@@ -4,7 +4,18 @@ type Child = Node | string | number | false | null | undefined | Child[];
 type Tone = "good" | "info" | "warn" | "bad" | "quiet";
 /** `signal` aborts when the user leaves the page. */
 type Visit = { params: string[]; query: URLSearchParams; signal: AbortSignal };
-type Session = { projects: Record<string, string>; user: string; project: string; rules: string[]; version: string };
+type Session = {
+  projects: Record<string, string>;
+  user: string;
+  user_id: string;
+  project: string;
+  project_id: string;
+  rules: string[];
+  version: string;
+  /** Whether Jetbridge itself provides the service. The browser cannot reach an external one. */
+  embedded: Record<string, boolean>;
+};
+type Quota = { resource: string; limit: number; used: number | null; unit: string | null; aliases: string[] };
 type Named = { id: string; name: string };
 type Finding = { code: string; severity: string; location: string; cause: string; fix: string };
 
@@ -76,7 +87,7 @@ type Fleet = {
 type Capacity = Named & {
   vcpus: number;
   memory_mb: number;
-  devices: Record<string, number>;
+  models: Record<string, number>;
   fits: number;
   limited_by: string;
   reason: string | null;

@@ -6,7 +6,7 @@ import { counted, size } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { icon } from "./icons.js";
 import { live } from "./live.js";
-import { badge, card, code, empty, hint, link } from "./ui.js";
+import { badge, card, empty, hint, link, linkButton } from "./ui.js";
 
 const CREATE = "os_compute_api:servers:create";
 
@@ -24,7 +24,7 @@ export const deviceList = (devices) =>
 
 /** @param {Capacity} flavor */
 export const flavorSummary = (flavor) =>
-  [deviceList(flavor.devices), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
+  [deviceList(flavor.models), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
 
 /** @param {Capacity} flavor */
 export const fitBadge = ({ fits, limited_by }) =>
@@ -35,8 +35,8 @@ export const fitBadge = ({ fits, limited_by }) =>
 export function noFlavors() {
   return empty(
     "No flavors yet",
-    "An administrator creates one for each server size:",
-    code("openstack flavor create gpu.small --vcpus 4 --ram 8192 --disk 20 --property pci_passthrough:alias=GPU:1"),
+    "An administrator creates one for each server size.",
+    can("os_compute_api:os-flavor-manage:create") && linkButton("Open flavors", ["flavors"]),
   );
 }
 

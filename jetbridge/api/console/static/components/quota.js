@@ -6,22 +6,25 @@ import { meter } from "./devices.js";
 import { live } from "./live.js";
 import { card, hint, table } from "./ui.js";
 
-/** @typedef {{resource: string, limit: number, used: number | null, unit: string | null, aliases: string[]}} Quota */
+/** @type {Record<string, string>} */
+const NAMES = { instances: "Servers", cores: "vCPUs", ram: "Memory", image_size_total: "Image storage" };
+
+/** @param {Quota} quota */
+export const resourceName = ({ resource, aliases }) =>
+  aliases.length ? [aliases.join(", "), hint(resource)] : (NAMES[resource] ?? resource);
+
+/** @param {Quota} quota @param {number} value */
+export const amount = ({ unit }, value) => (unit ? size(unit === "GiB" ? value * 1024 : value) : decimal(value));
 
 /** Shows nothing for a project without limits. @param {AbortSignal} signal */
 export function quotaCard(signal) {
   /** @param {{quotas: Quota[]}} data */
   function render({ quotas }) {
-    const rows = quotas.flatMap(({ resource, limit, used, unit, aliases }) => {
-      const shown = unit ? size : decimal;
+    const rows = quotas.flatMap((quota) => {
+      const { limit, used } = quota;
       return limit < 0 || used === null
         ? []
-        : [
-            [
-              [resource, hint(aliases.join(", "))],
-              [`${shown(used)} of ${shown(limit)}`, meter(used, limit)],
-            ],
-          ];
+        : [[resourceName(quota), [`${amount(quota, used)} of ${amount(quota, limit)}`, meter(used, limit)]]];
     });
     return rows.length > 0 && card(`Quotas of project ${session.project}`, table(["Resource", "In use"], rows));
   }

@@ -21,6 +21,12 @@ export const link = (label, segments, query) => h("a", { href: href(segments, qu
 export const button = (label, click, kind = "") =>
   h("button", { type: "button", class: `button ${kind}`, on: { click } }, label);
 
+/** @param {Child} label @param {string[]} segments @param {Record<string, unknown>} [query] */
+export const linkButton = (label, segments, query) => h("a", { class: "button", href: href(segments, query) }, label);
+
+/** The buttons of a table row, in a last column without a name. @param {Child[]} buttons */
+export const actions = (...buttons) => h("div", "row end actions", buttons);
+
 /** Shows a state by text, icon and colour. @param {string} text @param {Tone} tone */
 export const badge = (text, tone) => h("span", `badge ${tone}`, icon(tone, { width: 12, height: 12 }), text);
 
@@ -91,7 +97,7 @@ export function table(columns, rows) {
       h(
         "tr",
         "",
-        columns.map((name) => h("th", { scope: "col" }, name)),
+        columns.map((name) => h("th", { scope: "col" }, name || h("span", "unseen", "Actions"))),
       ),
     ),
     h(
@@ -102,7 +108,11 @@ export function table(columns, rows) {
           "tr",
           "",
           cells.map((cell, at) =>
-            h("td", { "data-label": columns[at] }, h("div", "", cell || cell === 0 ? cell : "–")),
+            h(
+              "td",
+              { "data-label": columns[at] },
+              h("div", "", [cell].flat(2).some((each) => each || each === 0) ? cell : "–"),
+            ),
           ),
         ),
       ),
@@ -158,4 +168,11 @@ export function pager(offset, more, summary = "") {
     (offset > 0 || more) &&
     h("div", "pager", hint(summary), offset > 0 && turn("Previous", offset - PAGE), more && turn("Next", offset + PAGE))
   );
+}
+
+/** Pages a list that was requested with one item more than a page. @param {{id: string}[]} items @param {string | null} [marker] */
+export function markerPager(items, marker) {
+  /** @param {string} label @param {string} to */
+  const turn = (label, to) => h("a", { class: "button", href: withQuery({ marker: to }) }, label);
+  return h("div", "pager", marker && turn("Newest", ""), items.length > PAGE && turn("Older", items[PAGE - 1].id));
 }

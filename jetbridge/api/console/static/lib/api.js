@@ -3,7 +3,8 @@
 export const COMPUTE = "/compute/v2.1";
 export const OURS = "/jetbridge/v1";
 export const CONSOLE = `${OURS}/console`;
-const TOKENS = "/identity/v3/auth/tokens";
+const IDENTITY = "/identity/v3";
+const TOKENS = `${IDENTITY}/auth/tokens`;
 const TOKEN = "jetbridge.token";
 
 export class ApiError extends Error {
@@ -15,14 +16,38 @@ export class ApiError extends Error {
 }
 
 /** @type {Session} */
-export const session = { user: "", project: "", projects: {}, rules: [], version: "" };
+export const session = {
+  user: "",
+  user_id: "",
+  project: "",
+  project_id: "",
+  projects: {},
+  rules: [],
+  version: "",
+  embedded: {},
+};
 
 /** Whether the policy grants a rule. This only hides controls: the API checks every request. @param {string} rule */
 export const can = (rule) => session.rules.includes(rule);
 
+/** @returns {Record<string, string>} */
+export function authorization() {
+  const token = sessionStorage.getItem(TOKEN);
+  return token ? { "X-Auth-Token": token } : {};
+}
+
+/** Returns the error of a response, in any of the APIs' formats. @param {number} status @param {string} text */
+export function refusal(status, text) {
+  try {
+    const fault = JSON.parse(text);
+    return new ApiError(status, [fault, ...Object.values(fault)].find((each) => each?.message).message);
+  } catch {
+    return new ApiError(status, `The API responded with status ${status}.`);
+  }
+}
+
 /** @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [more] */
 async function request(method, path, body, more) {
-  const token = sessionStorage.getItem(TOKEN);
   const response = await fetch(path, {
     method,
     credentials: "omit", // also suppresses the browser's own password dialog
@@ -30,7 +55,7 @@ async function request(method, path, body, more) {
     headers: {
       "Content-Type": "application/json",
       "OpenStack-API-Version": "compute 2.96",
-      ...(token && { "X-Auth-Token": token }),
+      ...authorization(),
       ...more,
     },
     body: JSON.stringify(body),
@@ -38,15 +63,13 @@ async function request(method, path, body, more) {
     throw new ApiError(0, "The Jetbridge API did not respond.");
   });
   if (response.ok) return response;
-  if (response.status === 401 && path !== TOKENS) dispatchEvent(new Event("signed-out"));
-  const fault = await response.json().catch(() => ({}));
-  const message = [fault, ...Object.values(fault)].find((each) => each?.message)?.message;
-  throw new ApiError(response.status, message ?? `The API responded with status ${response.status}.`);
+  if (response.status === 401 && !path.startsWith(IDENTITY)) dispatchEvent(new Event("signed-out"));
+  throw refusal(response.status, await response.text());
 }
 
-/** @param {string} method @param {string} path @param {unknown} [body] */
-export async function send(method, path, body) {
-  return JSON.parse((await (await request(method, path, body)).text()) || "{}");
+/** @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [headers] */
+export async function send(method, path, body, headers) {
+  return JSON.parse((await (await request(method, path, body, headers)).text()) || "{}");
 }
 
 /** Formats a query string without its empty values. @param {Record<string, unknown>} values */
@@ -72,6 +95,12 @@ export async function signIn({ user, password, project, domain, project_domain }
   const scope = project ? { project: { name: project, domain: { name: project_domain || domain } } } : undefined;
   const response = await request("POST", TOKENS, { auth: { identity, scope } });
   sessionStorage.setItem(TOKEN, response.headers.get("X-Subject-Token") ?? "");
+}
+
+/** The change revokes the user's tokens, so this signs in again. @param {string} original_password @param {string} password */
+export async function changePassword(original_password, password) {
+  await request("POST", url(IDENTITY, "users", session.user_id, "password"), { user: { original_password, password } });
+  await signIn({ user: session.user, password });
 }
 
 export async function signOut() {

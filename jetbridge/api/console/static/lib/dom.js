@@ -46,7 +46,7 @@ function nodes(child) {
  */
 export function fill(element, ...children) {
   const controls = () => /** @type {HTMLElement[]} */ ([...element.querySelectorAll("a, button, summary, [tabindex]")]);
-  const key = (/** @type {Element} */ each) => each.getAttribute("href") ?? each.textContent;
+  const key = (/** @type {Element} */ each) => each.getAttribute("href") ?? each.ariaLabel ?? each.textContent;
   const focused = controls().find((each) => each === document.activeElement);
   const open = [...element.querySelectorAll("details")].map((each) => each.open);
   element.replaceChildren(...nodes(children));

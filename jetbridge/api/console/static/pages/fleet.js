@@ -1,6 +1,7 @@
 // The fleet at a glance. Members see only the capacity.
 
 import { gauge, hostBadge, kindName, legend, meter, total } from "../components/devices.js";
+import { firstStepsCard } from "../components/first-steps.js";
 import { capacityCard, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
@@ -25,6 +26,7 @@ export default function fleetPage({ query, signal }) {
   if (!can("jetbridge:hosts:list")) {
     return [
       heading("Capacity", { text: "How many more servers your project can start.", actions: launchButton() }),
+      firstStepsCard(signal),
       capacityCard(signal),
       quotaCard(signal),
     ];
@@ -63,6 +65,7 @@ export default function fleetPage({ query, signal }) {
   return [
     heading("Fleet", { text: "Devices, capacity and hosts.", actions: launchButton() }),
     warnings,
+    firstStepsCard(signal),
     stats,
     h("div", "columns", card("Devices by model", models, key), capacityCard(signal)),
     card("Hosts", hosts, filters(controls, hosts.refresh)),

@@ -1,20 +1,18 @@
 // The launch form.
 
 import { fitBadge, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
-import { byId, field, form, options } from "../components/forms.js";
+import { byId, field, form, options, select } from "../components/forms.js";
+import { addImageButton, loadImages } from "../components/images.js";
+import { addKey, loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
-import { card, code, empty, heading, hint, link } from "../components/ui.js";
+import { button, card, empty, heading, hint, link } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
 
-/** @returns {Promise<Named[]>} */
-export const loadImages = async () => (await get(`${CONSOLE}/images`)).images;
-
-/** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {keypairs: {keypair: Named}[]}]>} */
-const load = () =>
-  Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), get(`${COMPUTE}/os-keypairs`)]);
+/** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {name: string}[]]>} */
+const load = () => Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), loadKeys()]);
 
 /** @param {Visit} visit */
 export default function launchPage(visit) {
@@ -30,16 +28,12 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query, signal }, [flavors, images, { networks }, { keypairs }]) {
+function launchForm({ query, signal }, [flavors, images, { networks }, keys]) {
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
       "Image",
-      empty(
-        "No images yet",
-        "Upload one first:",
-        code("openstack image create debian --disk-format qcow2 --file debian.qcow2"),
-      ),
+      empty("No images yet", "A server starts from a cloud image, such as Debian's.", addImageButton("primary")),
     );
   const chosen =
     flavors.find((each) => each.id === query.get("flavor")) ?? flavors.find((each) => each.fits) ?? flavors[0];
@@ -59,6 +53,12 @@ function launchForm({ query, signal }, [flavors, images, { networks }, { keypair
       fitBadge(flavor),
     );
   const verdict = h("div", { role: "status" });
+  const key = select("key", [...keys.map(({ name }) => [name, name]), ["", "No SSH key"]]);
+  const newKey = () =>
+    addKey((name) => {
+      key.prepend(...options([[name, name]]));
+      key.value = name;
+    });
   const settings = [
     h(
       "div",
@@ -69,19 +69,17 @@ function launchForm({ query, signal }, [flavors, images, { networks }, { keypair
         h("input", { name: "count", type: "number", min: 1, max: 1000, value: 1, required: true }),
       ),
     ),
-    field("Image", h("select", { name: "image" }, options(byId(images)))),
+    field("Image", select("image", byId(images), query.get("image"))),
     h(
       "div",
       "columns",
       field("Network", h("select", { name: "network" }, options([...byId(networks), ["", "No network"]]))),
-      field(
-        "Key pair",
-        h(
-          "select",
-          { name: "key" },
-          options([...keypairs.map(({ keypair }) => [keypair.name, keypair.name]), ["", "No key pair"]]),
-        ),
-      ),
+      field("SSH key", key, button("Add SSH key", newKey, "plain")),
+    ),
+    field(
+      "Console password (optional)",
+      h("input", { name: "password", type: "password", autocomplete: "new-password" }),
+      "For the image's default account, on the console only. It is stored as user data, which admins can read.",
     ),
     field(
       "User data (optional)",
@@ -102,9 +100,17 @@ function launchForm({ query, signal }, [flavors, images, { networks }, { keypair
   return element;
 }
 
+/** @param {string} text @param {string} password */
+function userData(text, password) {
+  if (text && password)
+    throw new Error("Give a console password or user data, not both. Cloud-config has the key password for this.");
+  const config = password && `#cloud-config\n${JSON.stringify({ password, chpasswd: { expire: false } })}\n`;
+  const bytes = Array.from(new TextEncoder().encode(config || text), (byte) => String.fromCharCode(byte));
+  return btoa(bytes.join("")) || undefined;
+}
+
 /** @param {Record<string, string>} values */
-async function launch({ name, flavor, image, network, key, count, user_data }) {
-  const bytes = Array.from(new TextEncoder().encode(user_data), (byte) => String.fromCharCode(byte));
+async function launch({ name, flavor, image, network, key, count, password, user_data }) {
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
       name: name.trim(),
@@ -113,7 +119,7 @@ async function launch({ name, flavor, image, network, key, count, user_data }) {
       networks: network ? [{ uuid: network }] : "none",
       min_count: Number(count),
       key_name: key || undefined,
-      user_data: btoa(bytes.join("")) || undefined,
+      user_data: userData(user_data, password),
     },
   });
   if (Number(count) > 1) location.assign(href(["servers"]));

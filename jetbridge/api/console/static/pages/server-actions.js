@@ -2,12 +2,12 @@
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { byId, dialog, field, options } from "../components/forms.js";
+import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { button, toast } from "../components/ui.js";
 import { COMPUTE, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
-import { loadImages } from "./launch.js";
 
 /**
  * @typedef {object} Action

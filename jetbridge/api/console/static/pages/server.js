@@ -1,6 +1,7 @@
 // One server: details, devices, scheduling decisions, events, console log and XML.
 
 import { kindName } from "../components/devices.js";
+import { loadImages } from "../components/images.js";
 import { live, refreshAll } from "../components/live.js";
 import {
   badge,
@@ -21,8 +22,8 @@ import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
-import { loadImages } from "./launch.js";
 import { actionBar } from "./server-actions.js";
+import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice } from "./server-deadline.js";
 import { hostLink, isBusy, loadHoldings, statusBadge } from "./servers.js";
 
@@ -62,7 +63,7 @@ export default function serverPage({ params: [id], query, signal }) {
         trail: [link("Servers", ["servers"])],
         badges: [statusBadge(server), server.locked && badge("Locked", "quiet")],
         text: server.description,
-        actions: [journey, actionBar(server, actions)],
+        actions: [consoleButton(server), journey, actionBar(server, actions)],
       }),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
@@ -146,7 +147,7 @@ function overview(server, signal) {
   return h(
     "div",
     "columns wide-left",
-    h("div", "stack", card("Devices", devices), card("Addresses", addresses)),
+    h("div", "stack", connectCard(server), card("Devices", devices), card("Addresses", addresses)),
     card("Details", details),
   );
 }

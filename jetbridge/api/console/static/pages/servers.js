@@ -3,11 +3,11 @@
 import { deviceList, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
-import { badge, card, empty, heading, hint, link, PAGE, table } from "../components/ui.js";
+import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time, words } from "../lib/format.js";
-import { current, withQuery } from "../lib/route.js";
+import { current } from "../lib/route.js";
 
 /** @type {Record<string, [string, Tone]>} */
 const STATUSES = {
@@ -110,8 +110,6 @@ function serverTable({ servers, holdings, marker, filtered }) {
       time(server.created),
     ];
   });
-  /** @param {string} label @param {string} to */
-  const turn = (label, to) => h("a", { class: "button", href: withQuery({ marker: to }) }, label);
   return [
     table(
       [
@@ -125,6 +123,6 @@ function serverTable({ servers, holdings, marker, filtered }) {
       ],
       rows,
     ),
-    h("div", "pager", marker && turn("Newest", ""), servers.length > PAGE && turn("Older", servers[PAGE - 1].id)),
+    markerPager(servers, marker),
   ];
 }

@@ -1,8 +1,11 @@
-// The sign-in form, for a password file or Keystone.
+// The sign-in form, for a password file or Keystone, and the form that accepts an invitation.
 
 import { field, form } from "../components/forms.js";
-import { session, signIn } from "../lib/api.js";
+import { newPassword } from "../components/passwords.js";
+import { link, toast } from "../components/ui.js";
+import { OURS, send, session, signIn } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { href } from "../lib/route.js";
 
 /** @param {string} strategy @param {() => Promise<void>} signedIn */
 export function signInPage(strategy, signedIn) {
@@ -32,26 +35,38 @@ export function signInPage(strategy, signedIn) {
       ),
     ],
   ];
-  return h(
+  return frame(
+    "Sign in to Jetbridge",
+    session.user
+      ? "Your session has ended. Sign in to continue."
+      : "Use the same account as for the openstack command.",
+    form(fields, "Sign in", (values) => signIn(values).then(signedIn)),
+  );
+}
+
+/** @param {string} invitation its secret, and after a dot what only `jetbridge login` needs @param {() => Promise<void>} signedIn */
+export function invitationPage(invitation, signedIn) {
+  document.title = "Invitation · Jetbridge";
+  const accept = form(newPassword(), "Accept invitation", async ({ password }) => {
+    const { user } = await send("POST", `${OURS}/invitations/redeem`, { secret: invitation.split(".")[0], password });
+    history.replaceState(null, "", href([]));
+    await signIn({ user: user.name, password });
+    await signedIn();
+    toast(`Welcome. Your user name is ${user.name}.`);
+  });
+  return frame(
+    "Welcome to Jetbridge",
+    ["Choose a password for your account. Have you already? ", link("Sign in", [])],
+    accept,
+  );
+}
+
+/** @param {string} title @param {Child} text @param {Child} body */
+const frame = (title, text, body) =>
+  h(
     "main",
     "sign-in",
     h("img", { src: "/ui/icon.svg", alt: "", width: 48, height: 48 }),
-    h(
-      "div",
-      "",
-      h("h1", "", "Sign in to Jetbridge"),
-      h(
-        "p",
-        "lead",
-        session.user
-          ? "Your session has ended. Sign in to continue."
-          : "Use the same account as for the openstack command.",
-      ),
-    ),
-    h(
-      "div",
-      "card",
-      form(fields, "Sign in", (values) => signIn(values).then(signedIn)),
-    ),
+    h("div", "", h("h1", "", title), h("p", "lead", text)),
+    h("div", "card", body),
   );
-}

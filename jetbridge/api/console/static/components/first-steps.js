@@ -1,0 +1,83 @@
+// What remains to be done before the first server runs.
+
+import { COMPUTE, CONSOLE, can, get, OURS, session } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { launchButton } from "./flavors.js";
+import { addImageButton, loadImages } from "./images.js";
+import { addKey, loadKeys } from "./keys.js";
+import { live, refreshAll } from "./live.js";
+import { badge, button, card, hint, linkButton, mono } from "./ui.js";
+
+const hasServer = async () => (await get(`${COMPUTE}/servers`, { limit: 1 })).servers.length > 0;
+
+async function progress() {
+  const admin = can("jetbridge:hosts:list");
+  const [devices, flavors, images, keys, server, users] = await Promise.all([
+    admin && get(`${CONSOLE}/fleet`).then(({ models }) => models.length > 0),
+    get(`${COMPUTE}/flavors`, { limit: 1 }).then(({ flavors }) => flavors.length > 0),
+    loadImages().then((all) => all.length > 0),
+    loadKeys().then((all) => all.length > 0),
+    hasServer(),
+    managesUsers() && get(`${OURS}/users`).then(({ users }) => users.length > 1),
+  ]);
+  return { admin, devices, flavors, images, keys, server, users };
+}
+
+const managesUsers = () => session.embedded.users && can("identity:list_users");
+
+/** @param {boolean} done @param {string} title @param {Child} help @param {Child} [action] */
+const step = (done, title, help, action) =>
+  h("li", "spread", h("div", "", h("strong", "", title), hint(help)), done ? badge("Done", "good") : action);
+
+/** @param {Awaited<ReturnType<typeof progress>>} done */
+function checklist({ admin, devices, flavors, images, keys, server, users }) {
+  const steps = [
+    admin &&
+      step(devices, "Offer a GPU", [mono("jetbridge scan"), " on the host lists its devices and what each one needs."]),
+    admin &&
+      step(
+        flavors,
+        "Create a flavor",
+        "A flavor is a server size with its GPUs.",
+        linkButton("Open flavors", ["flavors"]),
+      ),
+    (admin || !images) &&
+      step(images, "Add an image", "Servers start from a cloud image, such as Debian's.", addImageButton()),
+    step(
+      keys,
+      "Add your SSH key",
+      "A server receives the key when it is launched.",
+      button("Add SSH key", () => addKey(refreshAll)),
+    ),
+    step(server, "Launch a server", "Its page then shows how to connect.", images && flavors && launchButton()),
+    managesUsers() &&
+      step(
+        users,
+        "Invite a colleague",
+        ["For access from other machines, first run ", mono("jetbridge init --listen ADDRESS"), " on the host."],
+        linkButton("Open users", ["users"]),
+      ),
+  ];
+  return h("ol", "list steps", steps);
+}
+
+/** @param {AbortSignal} signal */
+export const firstSteps = (signal) => live(signal, progress, checklist);
+
+/** The list for the start page, until the project has a server or the user hides it. @param {AbortSignal} signal */
+export function firstStepsCard(signal) {
+  const hidden = `jetbridge.first-steps.${session.user_id}`;
+  function hide() {
+    localStorage.setItem(hidden, "hidden");
+    refreshAll();
+  }
+  return (
+    can("os_compute_api:servers:create") &&
+    live(
+      signal,
+      async () => !localStorage.getItem(hidden) && !(await hasServer()) && progress(),
+      (done) => done && card("First steps", checklist(done), button("Hide", hide, "small")),
+      (done) => (done ? 10 : 0),
+    )
+  );
+}

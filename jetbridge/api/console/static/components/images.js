@@ -1,0 +1,67 @@
+// Lists images, and uploads one.
+
+import { CONSOLE, can, get, OURS, send, session, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { upload } from "../lib/transfer.js";
+import { checkbox, dialog, field, select } from "./forms.js";
+import { refreshAll } from "./live.js";
+import { button, toast } from "./ui.js";
+
+export const IMAGES = "/image/v2/images";
+
+/** The images that can boot, also those of an external Glance. @returns {Promise<Named[]>} */
+export const loadImages = async () => (await get(`${CONSOLE}/images`)).images;
+
+/** The API checks the content against this format. @param {File} file */
+async function formatOf(file) {
+  const has = async (/** @type {string} */ magic, at = 0) => (await file.slice(at, at + magic.length).text()) === magic;
+  if (await has("QFI")) return "qcow2";
+  if ((await has("\u{fffd}7zXZ")) || (await has("\x1f\u{fffd}")) || (await has("(\u{fffd}/\u{fffd}")))
+    throw new Error(`${file.name} is compressed. Unpack it first.`);
+  return (await has("CD001", 32769)) ? "iso" : "raw";
+}
+
+export const addImageButton = (kind = "") =>
+  session.embedded.images && can("add_image") && button("Add image", addImage, kind);
+
+function addImage() {
+  const file = h("input", { type: "file", required: true });
+  const name = h("input", { name: "name", required: true, maxlength: 255 });
+  file.addEventListener("change", () => {
+    name.value ||= file.files?.[0]?.name.replace(/\.\w+$/, "") ?? "";
+  });
+  const progress = h("progress", { hidden: true, "aria-label": "Upload" });
+  const fields = [
+    field("File", file, "A cloud image in qcow2 or raw format, such as debian-13-generic-amd64.qcow2, or an ISO file."),
+    field("Image name", name),
+    field(
+      "Firmware",
+      select("firmware", [
+        ["", "Detect"],
+        ["uefi", "UEFI"],
+        ["bios", "BIOS"],
+      ]),
+    ),
+    can("publicize_image") && checkbox("public", "Every project may use it", true),
+    progress,
+  ];
+  dialog("Add an image", fields, "Upload", async (values, signal) => {
+    const [content] = file.files ?? [];
+    const { id } = await send("POST", IMAGES, {
+      name: values.name.trim(),
+      disk_format: await formatOf(content),
+      container_format: "bare",
+      visibility: values.public ? "public" : "private",
+      hw_firmware_type: values.firmware || undefined,
+    });
+    try {
+      await upload("PUT", url(IMAGES, id, "file"), content, { progress, signal });
+      if (!values.firmware) await send("POST", url(OURS, "images", id, "detect-firmware"));
+    } catch (error) {
+      await send("DELETE", url(IMAGES, id)).catch(console.warn);
+      throw error;
+    }
+    toast(`Added image ${values.name}`);
+    refreshAll();
+  });
+}

@@ -1,0 +1,46 @@
+// Lists and adds the user's SSH keys.
+
+import { COMPUTE, get, send, session } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { download } from "../lib/transfer.js";
+import { dialog, field, select, shownFor } from "./forms.js";
+import { toast } from "./ui.js";
+
+export const KEYS = `${COMPUTE}/os-keypairs`;
+/** The last microversion in which the API generates a key pair. */
+const GENERATES = { "OpenStack-API-Version": "compute 2.91" };
+
+/** @returns {Promise<{name: string, fingerprint: string, public_key: string}[]>} */
+export const loadKeys = async () => (await get(KEYS)).keypairs.map((/** @type {any} */ each) => each.keypair);
+
+/** @param {(name: string) => unknown} added */
+export function addKey(added) {
+  const source = select("source", [
+    ["paste", "Use my public key"],
+    ["new", "Create a key pair"],
+  ]);
+  const text = h("textarea", { name: "public_key", rows: 4, required: true, placeholder: "ssh-ed25519 AAAA…" });
+  const file = h("input", { type: "file", accept: ".pub" });
+  file.addEventListener("change", async () => {
+    text.value = (await file.files?.[0]?.slice(0, 16384).text()) ?? "";
+  });
+  const fields = [
+    field("Key name", h("input", { name: "name", required: true, value: session.user.replace(/[^\w-]/g, "-") })),
+    field("Source", source),
+    shownFor(source, "paste", [
+      field("Public key", text, "The line in a file such as ~/.ssh/id_ed25519.pub."),
+      field("Or choose that file", file),
+    ]),
+    shownFor(source, "new", h("p", "hint", "Your browser downloads the private key once. Jetbridge keeps no copy.")),
+  ];
+  dialog("Add an SSH key", fields, "Add key", async ({ name, public_key }) => {
+    if (public_key?.includes("PRIVATE KEY"))
+      throw new Error("This is a private key, so it was not sent. Use the file that ends in .pub.");
+    const { keypair } = await send("POST", KEYS, { keypair: { name, public_key } }, public_key ? {} : GENERATES);
+    if (keypair.private_key) {
+      download(`${name}.key`, new Blob([keypair.private_key]));
+      toast(`Downloaded ${name}.key. Protect it with chmod 600, and give it to ssh with -i.`);
+    }
+    added(name);
+  });
+}

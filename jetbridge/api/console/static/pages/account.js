@@ -1,0 +1,54 @@
+// The user's SSH keys and password.
+
+import { deleteButton, field, form } from "../components/forms.js";
+import { addKey, KEYS, loadKeys } from "../components/keys.js";
+import { live, refreshAll } from "../components/live.js";
+import { newPassword } from "../components/passwords.js";
+import { actions, button, card, empty, heading, hint, mono, table, toast } from "../components/ui.js";
+import { can, changePassword, session, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+
+/** @param {Visit} visit */
+export default function accountPage({ signal }) {
+  const add = can("os_compute_api:os-keypairs:create") && button("Add SSH key", () => addKey(refreshAll), "primary");
+  return [
+    heading("Account", { text: `${session.user} in project ${session.project}.` }),
+    h(
+      "div",
+      "columns wide-left",
+      card("SSH keys", live(signal, loadKeys, keyTable), add),
+      session.embedded.users && card("Password", passwordForm()),
+    ),
+  ];
+}
+
+/** @param {Awaited<ReturnType<typeof loadKeys>>} keys */
+function keyTable(keys) {
+  if (!keys.length) return empty("No SSH keys yet", "A server receives one of your keys when it is launched.");
+  const rows = keys.map(({ name, fingerprint, public_key }) => [
+    [h("strong", "", name), hint(public_key.split(/\s+/).toSpliced(1, 1).join(" "))],
+    mono(fingerprint),
+    actions(
+      can("os_compute_api:os-keypairs:delete") &&
+        deleteButton(name, "Servers that already have this key keep accepting it.", url(KEYS, name)),
+    ),
+  ]);
+  return table(["Name", "Fingerprint (MD5)", ""], rows);
+}
+
+function passwordForm() {
+  const fields = [
+    field(
+      "Current password",
+      h("input", { name: "old", type: "password", required: true, autocomplete: "current-password" }),
+    ),
+    newPassword(),
+    hint("Your other sessions end. If clouds.yaml holds the old password, change it there too."),
+  ];
+  const element = form(fields, "Change password", async ({ old, password }) => {
+    await changePassword(old, password);
+    element.reset();
+    toast("Your password is changed");
+  });
+  return element;
+}

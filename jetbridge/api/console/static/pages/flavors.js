@@ -1,0 +1,94 @@
+// The list of flavors, for admins.
+
+import { deviceList, fitBadge, loadCapacity } from "../components/flavors.js";
+import { changeButton, deleteButton, field } from "../components/forms.js";
+import { live } from "../components/live.js";
+import { adminHeading } from "../components/sections.js";
+import { actions, button, card, empty, hint, mono, notice, table } from "../components/ui.js";
+import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { size } from "../lib/format.js";
+import { createFlavor, FLAVORS, parseSpecs, specLines } from "./flavor-form.js";
+
+/** @typedef {Named & {vcpus: number, ram: number, disk: number, extra_specs: Record<string, string>}} Flavor */
+
+const PROPOSALS = `${OURS}/flavor-proposals`;
+
+/** @returns {Promise<[{flavors: Flavor[]}, Capacity[], {flavors: Flavor[]}]>} */
+const load = () =>
+  Promise.all([
+    get(`${COMPUTE}/flavors/detail`, { is_public: "None", sort_key: "name" }),
+    loadCapacity(),
+    get(PROPOSALS),
+  ]);
+
+/** @param {Visit} visit */
+export default function flavorsPage({ signal }) {
+  return [
+    adminHeading("Flavors", {
+      text: "The server sizes that users choose from.",
+      actions: button("Create flavor", createFlavor, "primary"),
+    }),
+    live(signal, load, render, () => 30),
+  ];
+}
+
+/** @param {Awaited<ReturnType<typeof load>>} data */
+function render([{ flavors }, capacity, proposed]) {
+  const rows = flavors.map((flavor) => {
+    const counted = capacity.find((each) => each.id === flavor.id);
+    return [
+      h("strong", "", flavor.name),
+      [counted && deviceList(counted.models), specLines(flavor.extra_specs).map((line) => hint(mono(line)))],
+      flavor.vcpus,
+      size(flavor.ram),
+      flavor.disk ? `${flavor.disk} GiB` : "Image size",
+      counted && [fitBadge(counted), counted.limited_by === "flavor" && hint(counted.reason)],
+      actions(
+        editButton(flavor),
+        deleteButton(flavor.name, "Servers of this flavor keep running.", url(FLAVORS, flavor.id)),
+      ),
+    ];
+  });
+  return [
+    proposals(proposed.flavors),
+    card(
+      "All flavors",
+      rows.length
+        ? table(["Name", "Devices and extra specs", "vCPUs", "Memory", "Disk", "Capacity", ""], rows)
+        : empty("No flavors yet", "Create one for each server size."),
+    ),
+  ];
+}
+
+/** @param {Flavor[]} flavors */
+function proposals(flavors) {
+  const fields = () =>
+    flavors.map(({ name, vcpus, ram, disk }) =>
+      h("p", "", h("strong", "", name), hint(`${vcpus} vCPUs · ${size(ram)} memory · ${disk} GiB disk`)),
+    );
+  return (
+    flavors.length > 0 &&
+    notice(
+      "info",
+      "Some GPUs have no flavor",
+      changeButton("Create suggested flavors", "", fields, () => send("POST", PROPOSALS), "Create"),
+    )
+  );
+}
+
+/** @param {Flavor} flavor */
+function editButton({ id, name, extra_specs }) {
+  const path = url(FLAVORS, id, "os-extra_specs");
+  const fields = () =>
+    field(
+      "Extra specs",
+      h("textarea", { name: "specs", rows: 6, spellcheck: "false" }, specLines(extra_specs).join("\n")),
+      "One KEY=VALUE on each line. Existing servers are not changed. For another size, create a new flavor.",
+    );
+  return changeButton("Edit", name, fields, async ({ specs }) => {
+    const wanted = parseSpecs(specs);
+    await send("POST", path, { extra_specs: wanted });
+    for (const key of Object.keys(extra_specs)) if (!(key in wanted)) await send("DELETE", url(path, key));
+  });
+}

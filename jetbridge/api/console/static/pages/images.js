@@ -1,0 +1,74 @@
+// The images of the embedded image service.
+
+import { changeButton, checkbox, deleteButton, field } from "../components/forms.js";
+import { addImageButton, IMAGES } from "../components/images.js";
+import { live } from "../components/live.js";
+import { actions, badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
+import { can, get, send, session, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { size, time, words } from "../lib/format.js";
+
+/** @typedef {Named & {status: string, visibility: string, owner: string, disk_format: string | null, size: number | null, created_at: string, hw_firmware_type?: string}} Image */
+
+const PATCH = { "Content-Type": "application/openstack-images-v2.1-json-patch" };
+
+/** @param {Visit} visit */
+export default function imagesPage({ query, signal }) {
+  const marker = query.get("marker");
+  /** @param {{images: Image[]}} data */
+  const render = ({ images }) =>
+    images.length
+      ? [
+          table(["Name", "Status", "Available to", "Format", "Size", "Added", ""], images.slice(0, PAGE).map(row)),
+          markerPager(images, marker),
+        ]
+      : empty("No images yet", "Download your distribution's cloud image, and add it here.");
+  return [
+    heading("Images", { text: "The disks that servers start from.", actions: addImageButton("primary") }),
+    card(
+      "Images and snapshots",
+      live(signal, () => get(IMAGES, { marker, limit: PAGE + 1 }), render),
+    ),
+  ];
+}
+
+/** @param {Image} image */
+function row(image) {
+  const name = image.name || image.id;
+  const own = image.owner in session.projects || can("publicize_image");
+  const bootable = image.status === "active" && can("os_compute_api:servers:create");
+  return [
+    h("strong", "", bootable ? link(name, ["launch"], { image: image.id }) : name),
+    badge(words(image.status), image.status === "active" ? "good" : "info"),
+    ["public", "community"].includes(image.visibility)
+      ? "Every project"
+      : (session.projects[image.owner] ?? image.owner),
+    [image.disk_format, image.hw_firmware_type === "uefi" && hint("UEFI")],
+    image.size !== null && size(Math.ceil(image.size / 2 ** 20)),
+    time(image.created_at),
+    actions(
+      own && can("modify_image") && editButton(image),
+      own && can("delete_image") && deleteButton(name, "The image is deleted permanently.", url(IMAGES, image.id)),
+    ),
+  ];
+}
+
+/** @param {Image} image */
+function editButton(image) {
+  const before = { public: image.visibility === "public", uefi: image.hw_firmware_type === "uefi" };
+  const fields = () => [
+    field("Image name", h("input", { name: "name", required: true, maxlength: 255, value: image.name })),
+    checkbox("uefi", "Boot with UEFI", before.uefi),
+    can("publicize_image") && checkbox("public", "Every project may use it", before.public),
+  ];
+  return changeButton("Edit", image.name, fields, (values) => {
+    const [uefi, shared] = [Boolean(values.uefi), Boolean(values.public)];
+    const changes = {
+      name: values.name,
+      ...(uefi !== before.uefi && { hw_firmware_type: uefi ? "uefi" : "bios" }),
+      ...(can("publicize_image") && shared !== before.public && { visibility: shared ? "public" : "private" }),
+    };
+    const patch = Object.entries(changes).map(([name, value]) => ({ op: "add", path: `/${name}`, value }));
+    return send("PATCH", url(IMAGES, image.id), patch, PATCH);
+  });
+}
