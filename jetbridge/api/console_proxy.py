@@ -1,8 +1,13 @@
-"""Serves noVNC's files, and authorises, counts and relays console sessions. The ticket in the URL is the credential."""
+"""Serves noVNC's files, and authorises, counts and relays consoles and tunnels.
+
+The ticket in the URL is the credential. In a tunnel, an empty message ends one direction, like TCP's FIN.
+"""
 
 from __future__ import annotations
 
 import logging
+import socket
+import struct
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import AsyncExitStack, contextmanager, suppress
@@ -11,7 +16,8 @@ from functools import partial
 from pathlib import Path
 
 import anyio
-from anyio.abc import SocketStream
+from anyio.abc import SocketAttribute, SocketStream
+from anyio.streams.buffered import BufferedByteReceiveStream
 from starlette.exceptions import HTTPException
 from starlette.responses import PlainTextResponse
 from starlette.routing import Mount, Router, WebSocketRoute
@@ -27,12 +33,14 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.console_tickets import Ticket
 from jetbridge.errors import Conflict, Forbidden, JetbridgeError, LimitReached, ServiceUnavailable, Unauthorized
 from jetbridge.identity.authenticator import Authenticator
+from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
+from jetbridge.model.server import PowerState, Server
 from jetbridge.policy.engine import require
 from jetbridge.rpc.bus import Payload
 
 RULE = "os_compute_api:os-remote-consoles"
+TUNNEL_RULE = "jetbridge:servers:tunnel"
 
 logger = logging.getLogger(__name__)
 
@@ -41,39 +49,51 @@ SOCKET = f"{PREFIX}socket"
 NOVNC = f"{PREFIX}novnc"
 NOVNC_PAGE = "vnc_lite.html"
 CONNECT_SECONDS = 10
+CHUNK = 256 * 1024
+OPENING_TUNNELS = 4
+"""How many tunnels wait for their agents at once. A burst must not take the threads of other requests."""
 RECHECK_SECONDS = 2.0
 """How often an open session checks that its user still has access."""
 
 
 def authorize(authenticator: Authenticator, ticket: Ticket, server: Server) -> None:
     """Raise ``Forbidden`` unless the ticket's login could request it now. Raises ``ServiceUnavailable`` for Keystone."""
-    route = f"/compute/v2.1/servers/{server.uuid}/remote-consoles"
+    rule, route = RULE, f"/compute/v2.1/servers/{server.uuid}/remote-consoles"
+    if ticket.kind is ConsoleKind.TUNNEL:
+        rule, route = TUNNEL_RULE, f"/jetbridge/v1/servers/{server.uuid}/tunnels"
     try:
         user = authenticator.holder(ticket.user_id, ticket.credential, route)
     except Unauthorized:
         raise Forbidden("The login that requested this console has ended. Request a new console URL.") from None
-    require(replace(user.context(""), policy=authenticator.policy()), RULE, server.project_id, server.user_id)
+    require(replace(user.context(""), policy=authenticator.policy()), rule, server.project_id, server.user_id)
+
+
+def require_running(server: Server) -> None:
+    if server.host is None or server.power_state is not PowerState.RUNNING:
+        raise Conflict(f"Server {server.display_name} is {server.vm_state}. A tunnel needs a running server.")
 
 
 class OpenSessions:
     """Use it only on the event loop."""
 
     def __init__(self, settings: Settings) -> None:
-        self._maximum = {"server": settings.max_sessions_per_server, "user": settings.max_sessions_per_user}
+        self._settings = settings
         self._open: Counter[tuple[str, str]] = Counter()
 
     @contextmanager
     def counted(self, ticket: Ticket) -> Iterator[None]:
         """Raises ``LimitReached``."""
-        session = Counter([("server", ticket.instance_uuid), ("user", ticket.user_id)])
-        for kind, key in session:
-            if self._open[kind, key] >= self._maximum[kind]:
+        prefix, noun = (
+            ("tunnels", "tunnel connections") if ticket.kind is ConsoleKind.TUNNEL else ("sessions", "console sessions")
+        )
+        session: Counter[tuple[str, str]] = Counter()
+        for kind, key in (("server", ticket.instance_uuid), ("user", ticket.user_id)):
+            option = f"max_{prefix}_per_{kind}"
+            if self._open[option, key] >= (limit := getattr(self._settings, option)):
                 raise LimitReached(
-                    objects=f"console sessions of the {kind}",
-                    limit=self._maximum[kind],
-                    fix="Close one",
-                    option=f"[consoleauth]max_sessions_per_{kind}",
+                    objects=f"{noun} of the {kind}", limit=limit, fix="Close one", option=f"[consoleauth]{option}"
                 )
+            session[option, key] = 1
         self._open += session
         try:
             yield
@@ -92,6 +112,7 @@ class ConsoleProxy:
         self.app = app
         self._services = services
         self._sessions = OpenSessions(services.settings)
+        self._opening = anyio.CapacityLimiter(OPENING_TUNNELS)
         # Distributions replace noVNC's bundled libraries with links to their own packages.
         self._files = StaticFiles(directory=services.settings.novnc_dir, check_dir=False, follow_symlink=True)
         self._routes = Router([WebSocketRoute(SOCKET, self._session), Mount(NOVNC, self._file)], redirect_slashes=False)
@@ -117,13 +138,17 @@ class ConsoleProxy:
                 check = partial(authorize, client.state.authenticator, ticket, server)
                 await anyio.to_thread.run_sync(check)
                 stack.enter_context(self._sessions.counted(ticket))
-                relay = await anyio.to_thread.run_sync(self._open, ticket, server)
+                tunnel = ticket.kind is ConsoleKind.TUNNEL
+                limiter = self._opening if tunnel else None
+                relay = await anyio.to_thread.run_sync(self._open, ticket, server, limiter=limiter)
                 guest = await stack.enter_async_context(await connect_relay(relay))
+                if tunnel:
+                    await _wait_for_guest(guest)
             except JetbridgeError as error:
-                logger.warning("Refused a console session: %s", error)
+                logger.warning("Refused a console or tunnel: %s", error)
                 raise HTTPException(error.http_status, error.message) from None
             await client.accept("binary" if "binary" in client.scope["subprotocols"] else None)
-            await _relay(client, guest, check)
+            await _relay(client, guest, check, tunnel=tunnel)
 
     def _find(self, token: str) -> tuple[console_tickets.Ticket, Server]:
         with self._services.database.read() as conn:
@@ -136,12 +161,15 @@ class ConsoleProxy:
         if server.host is None:
             raise Conflict(f"Server {server.uuid} is no longer running.")
         context = RequestContext(ticket.user_id, server.project_id, frozenset(), f"req-{self._services.new_id()}")
-        logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
-        request = {"server_uuid": server.uuid, "kind": ticket.kind.value}
+        if ticket.kind is ConsoleKind.TUNNEL:
+            require_running(server)
+            logger.info("User %s opens a tunnel to port %s of server %s", ticket.user_id, ticket.port, server.uuid)
+            method, request = "open_tunnel", {"server_uuid": server.uuid, "port": ticket.port}
+        else:
+            logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
+            method, request = "open_console", {"server_uuid": server.uuid, "kind": ticket.kind.value}
         with hiding(context, server.host):
-            return self._services.bus.call(
-                context, "compute", "open_console", request, source="api", server=server.host
-            )
+            return self._services.bus.call(context, "compute", method, request, source="api", server=server.host)
 
 
 async def connect_relay(relay: Payload) -> SocketStream:
@@ -155,17 +183,45 @@ async def connect_relay(relay: Payload) -> SocketStream:
     return guest
 
 
-async def _relay(client: WebSocket, guest: SocketStream, check_access: Callable[[], None]) -> None:
+async def _wait_for_guest(guest: SocketStream) -> None:
+    """Read the line with which the host starts a tunnel. Raises ``Conflict`` if it is a refusal."""
+    try:
+        if (first := await guest.receive(1)) != b"\n":
+            raise Conflict((first + await BufferedByteReceiveStream(guest).receive_until(b"\n", 4096)).decode())
+    except (anyio.EndOfStream, anyio.IncompleteRead, anyio.BrokenResourceError):
+        raise ServiceUnavailable(reason="The server's host closed the tunnel. Try again.") from None
+
+
+def _reset_on_close(guest: SocketStream) -> None:
+    """A normal close would look like the end of one direction, and a guest could keep the host's relay waiting."""
+    with suppress(OSError, anyio.TypedAttributeLookupError):
+        raw = guest.extra(SocketAttribute.raw_socket)
+        raw.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+
+
+async def _relay(client: WebSocket, guest: SocketStream, check_access: Callable[[], None], *, tunnel: bool) -> None:
     """Copy in both directions until either side closes, or ``check_access`` raises ``Forbidden``."""
     close_code, reason = 1000, ""
+    upload_ended, download_ended = anyio.Event(), anyio.Event()
 
     async def to_guest() -> None:
         while (message := await client.receive())["type"] == "websocket.receive":
-            await guest.send(message.get("bytes") or (message.get("text") or "").encode())
+            if upload_ended.is_set():
+                return
+            if data := message.get("bytes") or (message.get("text") or "").encode():
+                await guest.send(data)
+            elif tunnel:
+                await guest.send_eof()
+                upload_ended.set()
 
     async def to_client() -> None:
-        async for data in guest:
-            await client.send_bytes(data)
+        with suppress(anyio.EndOfStream):
+            while True:
+                await client.send_bytes(await guest.receive(CHUNK))
+        if tunnel:
+            download_ended.set()
+            await client.send_bytes(b"")
+            await upload_ended.wait()
 
     async def watch_access() -> None:
         nonlocal close_code, reason
@@ -175,8 +231,8 @@ async def _relay(client: WebSocket, guest: SocketStream, check_access: Callable[
                 with suppress(ServiceUnavailable):  # an outage of Keystone does not end a session
                     await anyio.to_thread.run_sync(check_access, abandon_on_cancel=True)
         except Forbidden as error:
-            logger.info("Ended a console session: %s", error)
-            close_code, reason = 1008, "The user no longer has access to this console."
+            logger.info("Ended a console or tunnel: %s", error)
+            close_code, reason = 1008, f"The user no longer has access to this {'server' if tunnel else 'console'}."
 
     async def until_closed(task: Callable[[], Awaitable[None]]) -> None:
         with suppress(WebSocketDisconnect, anyio.BrokenResourceError):
@@ -186,6 +242,8 @@ async def _relay(client: WebSocket, guest: SocketStream, check_access: Callable[
     async with anyio.create_task_group() as tasks:
         for task in (to_guest, to_client, watch_access):
             tasks.start_soon(until_closed, task)
+    if tunnel and not (upload_ended.is_set() and download_ended.is_set()):
+        _reset_on_close(guest)
     if client.client_state is client.application_state is WebSocketState.CONNECTED:
         with suppress(WebSocketDisconnect):
             await client.close(close_code, reason)

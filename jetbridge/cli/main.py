@@ -28,7 +28,9 @@ from jetbridge.cli import (
     serial_console,
     servers,
     services,
+    shares,
     status,
+    tunnels,
     up,
     usage,
     users,
@@ -87,6 +89,8 @@ app.command(rich_help_panel=_LOOK)(servers.explain)
 app.command(rich_help_panel=_LOOK)(journey.journey)
 app.command(rich_help_panel=_LOOK)(servers.xml)
 app.command(rich_help_panel=_LOOK)(serial_console.console)
+app.command(rich_help_panel=_LOOK, context_settings=tunnels.SSH_CONTEXT)(tunnels.ssh)
+app.command(rich_help_panel=_LOOK)(tunnels.forward)
 app.add_typer(devices.devices, name="devices", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_LOOK)(inventory.pools)
 app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_LOOK)
@@ -100,6 +104,7 @@ app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
 app.command(rich_help_panel=_SHARE)(quota.capacity)
 app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
+app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)

@@ -12,7 +12,6 @@ from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
-from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
@@ -99,13 +98,9 @@ def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending
         return
     text = f"Added by hand and not kept: {_names(lost)}. No file outside the guest folder was deleted."
     logger.warning("Server %s: %s", uuid, text, extra=log_fields(context, uuid))
-
-    def write(conn: Connection) -> None:
-        actions.start_event(conn, uuid, context.request_id, EVENT, host=host.name, now=host.now())
-        actions.finish_events(conn, uuid, context.request_id, only=EVENT, details=text)
-        actions.set_message(conn, uuid, context.request_id, text)
-
-    host.database.write(write)
+    host.database.write(
+        lambda conn: actions.note(conn, uuid, context.request_id, EVENT, text, host=host.name, now=host.now())
+    )
 
 
 def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:

@@ -11,6 +11,7 @@ from jetbridge.config.dropped import affects_placement
 from jetbridge.config.named_sections import Family, family_of, match_section_case, section_name
 from jetbridge.config.setting import Setting, converted, json_text
 from jetbridge.config.settings import Settings
+from jetbridge.config.share_options import share_errors
 from jetbridge.errors import InvalidConfiguration
 
 
@@ -56,6 +57,8 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             setting = _setting(section, name, origin)
             changes[setting.field] = converted(setting, _texts(setting, value, origin), origin)
             origins[setting.group, setting.name] = origin
+    for _, cause, fix in share_errors(changes.get("shares", {})):
+        raise InvalidConfiguration(reason=f"{origin}: config: {cause}; {fix}")
     return match_section_case(replace(settings, **changes, origins=origins))
 
 

@@ -193,3 +193,10 @@ def _action(row: Row[Any]) -> Action:
     return from_row(
         Action, row, updated_at=max((at for at in (row.updated_at, row.news) if at is not None), default=None)
     )
+
+
+def note(conn: Connection, uuid: str, request_id: str, event: str, text: str, *, host: str, now: datetime) -> None:
+    """Tell the owner about a side effect of an action, as a finished event and as the action's message."""
+    start_event(conn, uuid, request_id, event, host=host, now=now)
+    finish_events(conn, uuid, request_id, only=event, details=text)
+    set_message(conn, uuid, request_id, text)

@@ -11,6 +11,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import shares
 from jetbridge.db.batches import FilterableQuery, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, guest_topology_from_text, host_topology_from_text, topology_to_text
@@ -18,6 +19,7 @@ from jetbridge.db.kinds import KINDS
 from jetbridge.db.tables import claims, compute_nodes
 from jetbridge.errors import HostNotFound
 from jetbridge.model.claim import LIVE_ROLES
+from jetbridge.model.share import Share
 from jetbridge.numa.topology import GuestTopology, HostTopology
 
 _t = compute_nodes.c
@@ -87,6 +89,7 @@ class ComputeNode:
     generation: int = 0
     created_at: datetime | None = None
     updated_at: datetime | None = None
+    shares: tuple[Share, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -258,8 +261,9 @@ def _columns(node: ComputeNode) -> dict[str, Any]:
         "cpu_info": node.cpu_info,
         "probe_error": node.probe_error,
         "host_ip": node.host_ip,
+        "shares": shares.to_text(node.shares),
     }
 
 
 def _node(row: Row[Any], numa: HostTopology | None) -> ComputeNode:
-    return from_row(ComputeNode, row, numa=numa)
+    return from_row(ComputeNode, row, numa=numa, shares=shares.from_text(row.shares))

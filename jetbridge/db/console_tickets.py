@@ -25,6 +25,7 @@ class Ticket:
     user_id: str
     credential: str = field(default="", repr=False)
     """Identifies the login that requested the ticket. It may be a Keystone token."""
+    port: int | None = None  # of a tunnel
 
 
 def delete_expired(conn: Connection, now: datetime) -> None:
@@ -40,6 +41,7 @@ def issue(conn: Connection, ticket: Ticket, now: datetime, seconds: int) -> str:
             instance_uuid=ticket.instance_uuid,
             kind=ticket.kind.value,
             user_id=ticket.user_id,
+            port=ticket.port,
             credential=_cipher(token).encrypt(ticket.credential.encode()).decode(),
             expires_at=now + timedelta(seconds=seconds),
         )
@@ -52,7 +54,7 @@ def find(conn: Connection, token: str, now: datetime) -> Ticket | None:
     if row is None:
         return None
     credential = _cipher(token).decrypt(row.credential).decode() if row.credential else ""
-    return Ticket(row.instance_uuid, ConsoleKind(row.kind), row.user_id, credential)
+    return Ticket(row.instance_uuid, ConsoleKind(row.kind), row.user_id, credential, row.port)
 
 
 def _cipher(token: str) -> Fernet:

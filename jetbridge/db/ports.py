@@ -115,4 +115,5 @@ def _port(row: Row[Any]) -> Port:
         device_profile=row.device_profile,
         description=row.description,
         admin_state_up=row.admin_state_up,
+        port_security=row.port_security,
     )

@@ -6,7 +6,8 @@ import enum
 
 
 class ConsoleKind(enum.StrEnum):
-    """The values are the Compute API's protocol names."""
+    """What a ticket opens. The consoles have the Compute API's protocol names."""
 
     SERIAL = "serial"
     VNC = "vnc"
+    TUNNEL = "tunnel"  # a TCP port of the guest

@@ -23,6 +23,7 @@ class Constraints:
     hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
     project_has_aggregate: bool = False
     device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
+    withdrawn_shares: frozenset[str] = frozenset()  # requested, but no longer offered to the project by any host
 
     @cached_property
     def members_by_host(self) -> Mapping[str, int]:

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from jetbridge.model.aggregate import NO_AGGREGATES, Membership
+from jetbridge.model.share import Share
 from jetbridge.numa.topology import HostTopology
 from jetbridge.pci.pool import Pool
 
@@ -120,6 +121,7 @@ class HostState:
     memory_mb_pinned: int = 0  # of guests with devices; counted only if the host overcommits memory
     installed: tuple[Pool, ...] = ()
     inventories: tuple[DeviceInventory, ...] = ()
+    shares: tuple[Share, ...] = ()
 
     @property
     def profile(self) -> Hashable:
@@ -158,6 +160,7 @@ class HostState:
                 self.disabled_reason,
                 self.availability_zone,
                 self.networks,
+                self.shares,
                 self.reported,
                 self.aggregates.overrides,
                 self.io_ops,

@@ -62,6 +62,11 @@ class Network:
     def is_tunnelled(self) -> bool:
         return self.network_type in ("vxlan", "geneve", "gre")
 
+    @property
+    def is_filtered(self) -> bool:
+        """Whether hosts apply the anti-spoofing filter to its normal ports, if it has libvirt's DHCP server."""
+        return "network" in self.kinds
+
 
 @dataclass(frozen=True)
 class Port:
@@ -91,6 +96,7 @@ class Port:
     qos: bool = False
     reported_status: str | None = None  # Neutron's
     subnet_ids: Mapping[str, str | None] = field(default_factory=dict)  # by fixed IP
+    port_security: bool | None = True  # embedded ports only; None: its server is older than the anti-spoofing filter
 
     @property
     def status(self) -> str:

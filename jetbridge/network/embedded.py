@@ -222,6 +222,7 @@ class EmbeddedPorts:
                     device_owner=port.device_owner if keep else "",
                     vif_type="unbound",
                     vif_details={},
+                    port_security=True if port.port_security is None and not keep else port.port_security,
                 ),
             )
 

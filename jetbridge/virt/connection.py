@@ -17,7 +17,9 @@ from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.open_devices import DeviceUsers
+from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, HostPath
+from jetbridge.virt.tunnels import Tunnels
 
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
 
@@ -84,6 +86,12 @@ class HypervisorConnection(Protocol):
 
     @property
     def consoles(self) -> Consoles: ...
+
+    @property
+    def shares(self) -> SharedFolders: ...
+
+    @property
+    def tunnels(self) -> Tunnels: ...
 
     def close(self) -> None: ...
 

@@ -10,7 +10,7 @@ from contextlib import suppress
 from functools import partial
 
 from jetbridge.model.console import ConsoleKind
-from jetbridge.virt.relay import serve_once
+from jetbridge.virt.relay import copy_both_ways, serve_once
 
 CHUNK = 65536
 
@@ -24,7 +24,7 @@ class Consoles(ABC):
     def relay(self, domain: str, kind: ConsoleKind, address: str) -> tuple[int, str]:
         """Serve the console on a new TCP port, to the first connection that sends the secret. Return port and secret."""
         console = self._open(domain, kind)
-        return serve_once(address, partial(_relay, console), console.close)
+        return serve_once(address, partial(copy_both_ways, console), console.close)
 
     @abstractmethod
     def _open(self, domain: str, kind: ConsoleKind) -> socket.socket:
@@ -41,19 +41,3 @@ def served_by(serve: Callable[[socket.socket], None]) -> socket.socket:
 
     threading.Thread(target=run, name="serial-console", daemon=True).start()
     return client
-
-
-def _relay(console: socket.socket, api: socket.socket) -> None:
-    keyboard = threading.Thread(target=_copy, args=(api, console), name="console-input", daemon=True)
-    keyboard.start()
-    _copy(console, api)
-    keyboard.join()
-
-
-def _copy(source: socket.socket, target: socket.socket) -> None:
-    with suppress(OSError):
-        while data := source.recv(CHUNK):
-            target.sendall(data)
-    for end in (source, target):
-        with suppress(OSError):
-            end.shutdown(socket.SHUT_RDWR)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hmac
 import secrets
+import select
 import socket
 import threading
 import time
@@ -14,6 +15,9 @@ from jetbridge.errors import InvalidConfiguration
 
 CONNECT_SECONDS = 30.0
 SECRET_SECONDS = 5.0
+DRAIN_SECONDS = 60.0
+"""How long data from a closed socket waits for its receiver."""
+_CHUNK = 256 * 1024
 
 
 def serve_once(address: str, serve: Callable[[socket.socket], None], close: Callable[[], None]) -> tuple[int, str]:
@@ -52,7 +56,45 @@ def _accept(listener: socket.socket, secret: bytes) -> socket.socket:
                 if hmac.compare_digest(client.recv(len(secret)), secret):
                     client.settimeout(None)
                     client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                    client.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+                    keep_alive(client)
                     return client
             client.close()
     raise TimeoutError
+
+
+def keep_alive(connection: socket.socket) -> None:
+    """Make a connection fail within about two minutes if its peer vanishes."""
+    connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    if connection.family != socket.AF_UNIX:
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, 30)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, 10)
+
+
+def copy_both_ways(one: socket.socket, other: socket.socket) -> None:
+    """Copy until both directions have ended, or a socket fails. The end of one direction is passed on."""
+    peer = {one: other, other: one}
+    reading, closed = set(peer), set[socket.socket]()
+    unsent = dict.fromkeys(peer, memoryview(b""))
+    for end in peer:
+        end.setblocking(False)
+    while reading:
+        poll = select.poll()
+        for end in peer:
+            wanted = select.POLLIN * (end in reading and not unsent[peer[end]]) | select.POLLOUT * bool(unsent[end])
+            if wanted or end not in closed:  # an idle socket is watched for a reset
+                poll.register(end, wanted)
+        events = dict(poll.poll(DRAIN_SECONDS * 1000 if closed else None))
+        if not events or any(event & select.POLLERR for event in events.values()):
+            return
+        for source, target in peer.items():
+            event = events.get(source.fileno(), 0)
+            if event & select.POLLHUP:
+                closed.add(source)
+            with suppress(BlockingIOError):
+                if event & (select.POLLIN | select.POLLHUP) and source in reading and not unsent[target]:
+                    unsent[target] = memoryview(source.recv(_CHUNK))
+                    if not unsent[target]:
+                        reading.remove(source)
+                        target.shutdown(socket.SHUT_WR)
+                if unsent[target]:
+                    unsent[target] = unsent[target][target.send(unsent[target]) :]

@@ -119,10 +119,11 @@ class Machine:
         self.compute(f"/flavors/{name}/os-extra_specs", {"extra_specs": specs})
         return name
 
-    def boot(self, name, flavor, image, user_data="", **fields):
+    def boot(self, name, flavor, image, user_data="", hints=None, **fields):
         body = {"name": name, "flavorRef": flavor, "imageRef": image, "networks": "auto", **fields}
         body["user_data"] = base64.b64encode(user_data.encode()).decode()
-        return Guest(self, self.compute("/servers", {"server": body})["server"]["id"]).wait("ACTIVE")
+        created = self.compute("/servers", {"server": body, "os:scheduler_hints": hints or {}})
+        return Guest(self, created["server"]["id"]).wait("ACTIVE")
 
 
 class Guest:

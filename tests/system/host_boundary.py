@@ -29,18 +29,24 @@ from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.simulated.connection import SimulatedConnection
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
+from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
+from jetbridge.virt.simulated.tunnels import SimulatedTunnels
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFiles, Progress
 from jetbridge.virt.switch import Switch
+from jetbridge.virt.tunnels import Tunnels
 
 IMPLEMENTATIONS: dict[type, tuple[type, ...]] = {
     HypervisorConnection: (SimulatedConnection,),
     HostFiles: (SimulatedHostFiles,),
     Dhcp: (SimulatedDhcp,),
+    SharedFolders: (SimulatedShares,),
+    Tunnels: (SimulatedTunnels,),
     Consoles: (SimulatedConsoles,),
     Folders: (GuestFolders,),
     GuestDisks: (SimulatedDisks,),

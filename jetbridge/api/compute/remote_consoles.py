@@ -58,7 +58,16 @@ def _issue_url(call: Call, server_id: str, protocol: str, console_type: object) 
         )
     kind = ConsoleKind(protocol)
     _require_console(call, server, kind)
-    ticket = console_tickets.Ticket(server.uuid, kind, call.context.user, call.authenticator.credential(call.context))
+    base, socket = call.url.rpartition("/compute/")[0], issue_ticket(call, server, kind)
+    if kind is ConsoleKind.SERIAL:
+        return f"ws{base.removeprefix('http')}{socket}"
+    return f"{base}{NOVNC}/{NOVNC_PAGE}?{urlencode({'path': (urlsplit(base).path + socket).lstrip('/')})}"
+
+
+def issue_ticket(call: Call, server: Server, kind: ConsoleKind, port: int | None = None) -> str:
+    """Return the path of the WebSocket, with a new ticket."""
+    credential = call.authenticator.credential(call.context)
+    ticket = console_tickets.Ticket(server.uuid, kind, call.context.user, credential, port)
     settings = call.services.settings
 
     def write(conn: Connection) -> str:
@@ -66,11 +75,7 @@ def _issue_url(call: Call, server_id: str, protocol: str, console_type: object) 
         objects.TICKETS.admit(conn, settings, ticket.user_id)
         return console_tickets.issue(conn, ticket, utcnow(), settings.console_ticket_seconds)
 
-    token = call.services.database.write(write)
-    base, socket = call.url.rpartition("/compute/")[0], f"{SOCKET}?token={token}"
-    if kind is ConsoleKind.SERIAL:
-        return f"ws{base.removeprefix('http')}{socket}"
-    return f"{base}{NOVNC}/{NOVNC_PAGE}?{urlencode({'path': (urlsplit(base).path + socket).lstrip('/')})}"
+    return f"{SOCKET}?token={call.services.database.write(write)}"
 
 
 def _require_console(call: Call, server: Server, kind: ConsoleKind) -> None:

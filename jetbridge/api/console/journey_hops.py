@@ -39,6 +39,7 @@ HOPS = {
     "libvirt create_root_disk": ("Create the root disk", "The guest's disk is created from its image."),
     "libvirt fetch_disk": ("Copy a disk", "The disk is copied from the source host and verified. The original stays in place."),
     "libvirt define_domain": ("Define the guest", "libvirt receives the guest's XML, with an element for each device."),
+    "libvirt prepare_shares": ("Prepare the shares", "The agent checks each share's folder. libvirt then starts a virtiofsd for it, with the share's restrictions."),
     "libvirt start_domain": ("Start the guest", "QEMU opens the devices through VFIO. Once the guest runs, claimed devices become allocated."),
     "libvirt shutdown_domain": ("Shut the guest down", "The guest is asked to power off."),
     "libvirt destroy_domain": ("Power the guest off", "QEMU exits and closes the devices."),

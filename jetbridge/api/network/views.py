@@ -10,6 +10,7 @@ from fastapi import Request
 from jetbridge.api import policy
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
+from jetbridge.pci.port import VnicType
 
 _PAGING = frozenset({"limit", "marker", "page_reverse", "sort_key", "sort_dir", "fields"})
 _OF_HOSTS = {"network": "libvirt network", "bridge": "host bridge"}
@@ -36,7 +37,7 @@ def network_view(network: Network, context: RequestContext) -> dict[str, Any]:
         "tags": [],
         "availability_zones": ["nova"],
         "availability_zone_hints": [],
-        "port_security_enabled": False,
+        "port_security_enabled": network.is_filtered,
         "project_id": network.project_id,
         "tenant_id": network.project_id,
         "revision_number": 1,
@@ -44,7 +45,11 @@ def network_view(network: Network, context: RequestContext) -> dict[str, Any]:
     }
 
 
-def port_view(port: Port, context: RequestContext) -> dict[str, Any]:
+def can_be_filtered(port: Port, network: Network | None) -> bool:
+    return port.vnic_type is VnicType.NORMAL and network is not None and network.is_filtered
+
+
+def port_view(port: Port, context: RequestContext, network: Network | None = None) -> dict[str, Any]:
     binding = {
         "binding:host_id": port.host or "",
         "binding:profile": dict(port.profile),
@@ -63,7 +68,7 @@ def port_view(port: Port, context: RequestContext) -> dict[str, Any]:
         "status": port.status,
         "admin_state_up": port.admin_state_up,
         "security_groups": [],
-        "port_security_enabled": False,
+        "port_security_enabled": bool(port.port_security) and can_be_filtered(port, network),
         "allowed_address_pairs": [],
         "extra_dhcp_opts": [],
         "binding:vnic_type": port.vnic_type.value,

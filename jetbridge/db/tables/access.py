@@ -38,6 +38,7 @@ console_tickets = Table(
     Column("user_id", short_text(255), nullable=False),
     Column("expires_at", moment(), nullable=False),
     Column("credential", long_text()),  # the login that asked for it, encrypted with the ticket
+    Column("port", Integer),  # the guest's TCP port, for a tunnel
 )
 
 key_pairs = Table(

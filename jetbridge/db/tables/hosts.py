@@ -27,6 +27,7 @@ compute_nodes = Table(
     Column("cpu_info", long_text()),
     Column("probe_error", long_text()),  # why the last discovery failed: devices are unknown
     Column("host_ip", short_text(64)),
+    Column("shares", long_text()),  # JSON: the dataset shares that it offers
     Column("reported", Boolean, nullable=False, default=False),  # its resource providers are in Placement
     Column("deleted", Integer, nullable=False, default=0),
     *timestamps(),

@@ -39,6 +39,7 @@ ports = Table(
     Column("vif_details", long_text(), nullable=False, default="{}"),
     Column("numa_affinity_policy", short_text(64)),
     Column("device_profile", short_text(255)),
+    Column("port_security", Boolean),  # None: its server is older than the anti-spoofing filter
     *timestamps(),
     UniqueConstraint("network_id", "mac_address"),
 )

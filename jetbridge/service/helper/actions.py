@@ -20,12 +20,15 @@ from jetbridge.image.permissions import grant
 from jetbridge.model.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.sessions import is_configured
+from jetbridge.virt import arp_probe
 from jetbridge.virt.apparmor import read_denials
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.firmware import MAX_FILE_BYTES, TPM_COPY, LibvirtFirmware
 from jetbridge.virt.folders import OWNER_FILE
+from jetbridge.virt.guest_link import GuestLink
 from jetbridge.virt.hostfacts import SysfsFacts
+from jetbridge.virt.libvirt.shares import install_launchers
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.open_devices import DEVICE_FILE
 from jetbridge.virt.storage import BLANK, TPM_SAVED
@@ -149,10 +152,25 @@ def device_users(machine: Machine, caller: Caller, *, paths: str) -> object:
     return machine.files.device_users(paths.split())
 
 
+def install_share_launchers(machine: Machine, caller: Caller) -> None:
+    """Write the two fixed programs through which libvirt starts virtiofsd."""
+    try:
+        install_launchers()
+    except OSError as error:
+        raise Forbidden(f"{error}. The unit jetbridge-helper needs ReadWritePaths=-/etc/libvirt/hooks") from error
+
+
+def find_guest_address(machine: Machine, caller: Caller, *, bridge: str, tap: str, mac: str, last: str) -> str | None:
+    """Send ARP requests to one guest's tap device, and return the address that it answers for."""
+    return arp_probe.find_address(GuestLink(bridge, tap, mac), last)
+
+
 ACTIONS: Mapping[str, Callable[..., object]] = {
     "apparmor_denials": apparmor_denials,
     "change_port": change_port,
     "device_users": device_users,
+    "install_share_launchers": install_share_launchers,
+    "find_guest_address": find_guest_address,
     "write_sysfs": write_sysfs,
     "clean_device": clean_device,
     "share_guest_file": share_guest_file,

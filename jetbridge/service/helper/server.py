@@ -19,7 +19,9 @@ logger = logging.getLogger(__name__)
 
 MAX_REQUEST_BYTES = 8192
 # These change nothing, and come with every periodic pass.
-_PERIODIC = tuple(b'{"action": "%s",' % action for action in (b"device_users", b"read_tpm", b"read_nvram"))
+_PERIODIC = tuple(
+    b'{"action": "%s",' % action for action in (b"device_users", b"read_tpm", b"read_nvram", b"find_guest_address")
+)
 _CREDENTIALS = struct.Struct("3I")
 
 

@@ -12,12 +12,13 @@ from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.volumes import volume_of
+from jetbridge.virt.shares import LAUNCHERS
 from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import Element
 
 _ROOT_DISKS = ("root.qcow2", "disk")
 _OUR_DISKS = (*_ROOT_DISKS, "config-drive.iso", "disk.config", "ephemeral.qcow2", "swap.qcow2", "cdrom.iso")
-_NEVER_GENERATED = ("filesystem", "sound", "redirdev", "smartcard", "shmem", "vsock", "parallel", "hub")
+_NEVER_GENERATED = ("sound", "redirdev", "smartcard", "shmem", "vsock", "parallel", "hub")
 _AGENT_CHANNEL = "target[@name='org.qemu.guest_agent.0']"
 # libvirt fills these in by itself, some only at the first start or after an upgrade.
 _AUTOMATIC = ("address", "alias", "backingStore", "loader", "nvram", "firmware", "profile", "active_pcr_banks")
@@ -118,6 +119,8 @@ def _is_portable(element: Element, folder: HostPath | None) -> bool:
     match element.tag:
         case "disk":
             return _source(element) not in {f"{folder}/{name}" for name in _OUR_DISKS}
+        case "filesystem":
+            return not any(each.get("path") in LAUNCHERS.values() for each in element.findall("binary"))
         case "hostdev":
             return element.get("type") not in ("pci", "mdev")
         case "input":

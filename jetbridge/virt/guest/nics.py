@@ -16,6 +16,9 @@ from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.address import read_address
 from jetbridge.virt.guest.spec import PCI_HOSTDEV, Bandwidth, Interface, PciHostdev
 
+ANTI_SPOOFING = "jetbridge-anti-spoofing"
+"""The name of libvirt's network filter."""
+
 
 @dataclass(frozen=True)
 class GuestNic:
@@ -37,6 +40,7 @@ class GuestNic:
     ovs_port: str | None = None
     tap: str | None = None
     mtu: int | None = None
+    only_address: str | None = None  # the anti-spoofing filter drops packets from other addresses
 
     @property
     def shares_memory(self) -> bool:
@@ -79,6 +83,8 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
                 port_id=nic.ovs_port,
                 tap=nic.tap,
                 mtu=nic.mtu,
+                filter=ANTI_SPOOFING if nic.only_address else None,
+                filter_address=nic.only_address,
                 model=model,
             )
         case VnicType.MACVTAP:
@@ -147,3 +153,10 @@ def host_backed_paths(xml: str) -> tuple[str, ...]:
         if source is not None and element.get("type") in ("direct", "vdpa") and source.get("dev"):
             found.append(str(source.get("dev")))
     return tuple(found)
+
+
+def macs_of(xml: str, network: str) -> set[str]:
+    """Return the MAC addresses that any domain has on a libvirt network or bridge."""
+    nics = mapping.read(xml).findall("devices/interface")
+    on_network = (nic for nic in nics if any(network in source.values() for source in nic.findall("source")))
+    return {mac.get("address", "").lower() for nic in on_network for mac in nic.findall("mac")}

@@ -165,6 +165,18 @@ class Disk:
     address: DriveAddress | None = child("address[@type='drive']", DriveAddress)
 
 
+@dataclass(frozen=True, kw_only=True)
+class Filesystem:
+    """A host folder that the guest mounts by ``tag``. libvirt runs ``launcher`` as its virtiofsd."""
+
+    kind: str = value("@type", default="mount")
+    access: str = value("@accessmode", default="passthrough")
+    driver: str | None = value("driver/@type", default="virtiofs")
+    launcher: str | None = value("binary/@path", default=None)
+    folder: str | None = value("source/@dir", default=None)
+    tag: str = value("target/@dir", default="")
+
+
 @dataclass(frozen=True)
 class GuestAddress:
     """A PCI address in the guest. ``bus`` is the index of a controller."""
@@ -240,6 +252,8 @@ class Interface:
     inbound: Bandwidth | None = child("bandwidth/inbound", Bandwidth)
     outbound: Bandwidth | None = child("bandwidth/outbound", Bandwidth)
     guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
+    filter: str | None = value("filterref/@filter", default=None)
+    filter_address: str | None = value("filterref/parameter[@name='IP']/@value", default=None)
 
 
 @dataclass(frozen=True)
@@ -401,6 +415,7 @@ class GuestSpec:
     balloon: Balloon | None = child("devices/memballoon", Balloon)
     rngs: tuple[Rng, ...] = children("devices/rng", Rng)
     qemu_arguments: tuple[QemuArgument, ...] = children("qemu:commandline/qemu:arg", QemuArgument)
+    filesystems: tuple[Filesystem, ...] = children("devices/filesystem", Filesystem)
 
     @property
     def pcie(self) -> bool:

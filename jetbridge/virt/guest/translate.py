@@ -25,6 +25,7 @@ from jetbridge.virt.guest.spec import (
     Cpu,
     CpuTopology,
     Disk,
+    Filesystem,
     GuestSpec,
     Identity,
     Interface,
@@ -50,6 +51,7 @@ class GuestDevices:
     nics: tuple[GuestNic, ...] = ()
     facts: Facts = field(default_factory=dict)
     warnings: tuple[str, ...] = ()
+    filesystems: tuple[Filesystem, ...] = ()
 
     def __add__(self, other: GuestDevices) -> GuestDevices:
         return GuestDevices(
@@ -58,6 +60,7 @@ class GuestDevices:
             self.nics + other.nics,
             {**other.facts, **self.facts},
             self.warnings + other.warnings,
+            filesystems=self.filesystems + other.filesystems,
         )
 
 
@@ -91,7 +94,7 @@ def guest_spec(
     flavor = server.flavor
     settings = settings or guest_settings(flavor, image_properties)
     elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
-    shared = any(nic.shares_memory for nic in devices.nics)
+    shared = bool(devices.filesystems) or any(nic.shares_memory for nic in devices.nics)
     placed = _placement(topology, host, options)
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells)))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
@@ -130,6 +133,7 @@ def guest_spec(
         interfaces=tuple(element for element in elements if isinstance(element, Interface)),
         hostdevs=(*devices.hostdevs, *(element for element in elements if isinstance(element, PciHostdev))),
         mdevs=_with_one_ramfb(devices.mdevs),
+        filesystems=devices.filesystems,
     )
     guest = with_firmware(guest, settings, options, _text(files.nvram))
     guest = with_features(guest, settings, options)

@@ -27,6 +27,7 @@ from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, closed_folder
 from jetbridge.virt.guest.volumes import target_of
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
+from jetbridge.virt.libvirt.anti_spoofing import provide_filter
 from jetbridge.virt.libvirt.backing import with_backing
 from jetbridge.virt.libvirt.consoles import LibvirtConsoles
 from jetbridge.virt.libvirt.dhcp import LibvirtDhcp
@@ -34,6 +35,8 @@ from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.session import DEADLINES, Session
+from jetbridge.virt.libvirt.shares import LibvirtShares
+from jetbridge.virt.libvirt.tunnels import LibvirtTunnels
 
 logger = logging.getLogger(__name__)
 _NET = "/sys/class/net"
@@ -71,6 +74,8 @@ class LibvirtConnection:
         self.firmware = Firmware(self.folders, stored, helper)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
+        self.shares = LibvirtShares(self._state_dir, helper)
+        self.tunnels = LibvirtTunnels(self._session, helper)
         self.consoles = LibvirtConsoles(self._session)
 
     @property
@@ -166,6 +171,7 @@ class LibvirtConnection:
             defined = domain.XMLDesc(self._libvirt.VIR_DOMAIN_XML_INACTIVE | self._libvirt.VIR_DOMAIN_XML_SECURE)
             live = with_backing(defined, self.disks.backing_of)
             try:
+                provide_filter(virt, defined)
                 if live is None or domain.isActive() or domain.hasManagedSaveImage():
                     domain.create()
                 else:  # the domain stays persistent, and keeps its definition
@@ -256,6 +262,7 @@ class LibvirtConnection:
         def attach(virt: Any) -> None:
             found = virt.lookupByName(domain)
             flags: int = self._libvirt.VIR_DOMAIN_AFFECT_CONFIG if found.isPersistent() else 0
+            provide_filter(virt, xml)
             found.attachDeviceFlags(xml, flags | (self._libvirt.VIR_DOMAIN_AFFECT_LIVE if found.isActive() else 0))
 
         self._session.call("attach_device", attach, subject=domain)

@@ -50,8 +50,10 @@ from jetbridge.virt.simulated.rules import (
     device_use,
     read_domain,
 )
+from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.state import Domain, Memory, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
+from jetbridge.virt.simulated.tunnels import SimulatedTunnels
 from jetbridge.virt.xml import parse_xml
 
 
@@ -84,6 +86,8 @@ class SimulatedConnection:
         self._machine = machine
         self._dead = DeadFunctions(SimulatedHostFiles(machine))
         self.dhcp = SimulatedDhcp(machine)
+        self.shares = SimulatedShares()
+        self.tunnels = SimulatedTunnels()
         self.consoles = SimulatedConsoles(machine)
         self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))

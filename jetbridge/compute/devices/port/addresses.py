@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 
+from jetbridge.compute import store
+from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, ports
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, PortBindingFailed
+from jetbridge.errors import DomainNotFound, HypervisorError, PortBindingFailed
+from jetbridge.model.network import Port
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.dhcp import Subnet
+from jetbridge.virt.guest.nics import macs_of
+from jetbridge.virt.neighbours import neighbours
 
 logger = logging.getLogger(__name__)
 
@@ -56,7 +61,7 @@ def refresh(host: AgentHost) -> None:
         with host.locks.try_hold(uuid) as free:
             try:
                 if free and _is_unchanged(host, uuid, nic):
-                    _adopt(host, nic, subnet)
+                    _adopt(host, uuid, nic, subnet)
             except (PortBindingFailed, HypervisorError) as error:
                 logger.warning(
                     "Could not reserve the address of server %s: %s", uuid, error, extra=log_fields(None, uuid)
@@ -68,20 +73,46 @@ def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> boo
         return nic in interfaces.of_server(conn, server_uuid)
 
 
-def _adopt(host: AgentHost, nic: NetworkRequest, subnet: Subnet | None) -> None:
+def _adopt(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subnet | None) -> None:
     if subnet is None:
-        neighbour = _neighbours(host, nic.network).get(nic.mac)
-        if neighbour and not nic.requested_ips:
-            _record(host, nic, (neighbour,))
+        if server := store.server(host, server_uuid):
+            on_bridge(host, server.domain_name, nic)
     else:
         # A running guest keeps the address that it has leased.
         assign(host, replace(nic, automatic_ips=True) if subnet.address_of(nic.mac) else nic)
 
 
-def _neighbours(host: AgentHost, bridge: str) -> Mapping[str, str]:
-    """Map MAC addresses to IP addresses from the complete entries of the kernel's ARP table."""
-    rows = (line.split() for line in (host.files.read_text("/proc/net/arp") or "").splitlines()[1:])
-    return {mac: address for address, _, flags, mac, _, device in rows if device == bridge and flags != "0x0"}
+def on_bridge(host: AgentHost, domain: str, nic: NetworkRequest) -> str | None:
+    """Find and record the address of a NIC on a network without libvirt's DHCP server."""
+    address = host.connection.tunnels.find_address(domain, nic.mac, next(iter(nic.fixed_ips), None))
+    if address is None:
+        table = neighbours(host.files.read_text("/proc/net/arp") or "", nic.network)
+        address = {mac: each for each, mac in table.items()}.get(nic.mac)
+    if address and not nic.requested_ips:
+        _record(host, nic, (address,))
+    return address
+
+
+def only_address(host: AgentHost, nic: NetworkRequest, port: Port) -> str | None:
+    """Return the address to which the anti-spoofing filter holds the NIC, or None if it gets no filter."""
+    if not (port.port_security and host.settings.anti_spoofing):
+        return None
+    subnet = host.connection.dhcp.subnet(nic.network)
+    return subnet and (subnet.address_of(nic.mac) or next(iter(nic.fixed_ips), None))
+
+
+def require_own_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> None:
+    """Refuse a MAC that a user copied from another system's guest. DHCP would give the NIC that guest's address."""
+    if nic.made or not _is_managed(host, nic):
+        return
+    domains = host.connection.domains()
+    ours = known_guests(host, (info.uuid for info in domains))
+    for info in (info for info in domains if info.uuid != server_uuid and info.uuid not in ours):
+        with suppress(DomainNotFound):
+            if nic.mac in macs_of(host.connection.domain_xml(info.name), nic.network):
+                raise _failure(
+                    host, nic, f"another guest on network {nic.network} has the MAC address {nic.mac}. Choose another"
+                )
 
 
 def _requested(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:

@@ -1,0 +1,37 @@
+"""/jetbridge/v1/servers/KEY/tunnels: issues the URL of a WebSocket that leads to one TCP port of the guest."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import APIRouter
+from pydantic import Field
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.remote_consoles import issue_ticket
+from jetbridge.api.console_proxy import TUNNEL_RULE, require_running
+from jetbridge.api.fields import Body
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.model.console import ConsoleKind
+from jetbridge.network.tunnels import tunnel_nics
+
+
+class NewTunnel(Body):
+    port: Annotated[int, Field(strict=True, ge=1, le=65535)]
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+    @routes.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)])
+    def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
+        """``path`` is relative to the API's address. It opens any number of connections until it expires."""
+        server = find_server(services, call.context, key)
+        call.require_owner(server.project_id, server.user_id)
+        tunnel_nics(server, neutron=services.neutron is not None)
+        require_running(server)
+        return {"tunnel": {"server": server.uuid, "path": issue_ticket(call, server, ConsoleKind.TUNNEL, body.port)}}
+
+    return routes

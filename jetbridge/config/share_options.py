@@ -1,0 +1,57 @@
+"""The options of the sections [share_NAME]."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import PurePosixPath
+
+from oslo_config import types
+
+from jetbridge.config.setting import flag, listed, text
+
+NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,35}")
+"""The name is also the virtiofs tag, which has at most 36 bytes."""
+
+
+@dataclass(frozen=True)
+class ShareOptions:
+    path: str | None = text(
+        "[share_NAME]path",
+        None,
+        "The host folder that guests get as the share NAME. Required.",
+        "an absolute path without .., commas or backslashes, such as /data/imagenet",
+        type=types.String(regex=r"^(?!.*/\.\.(/|\Z))/[^/,\\\x00-\x1f][^,\\\x00-\x1f]*\Z", max_length=1024),
+    )
+    projects: tuple[str, ...] = listed(
+        "[share_NAME]projects",
+        (),
+        "The projects whose servers may use the share, or * for all. With Keystone, give ids. Required.",
+        "project names or ids separated by commas, or *",
+    )
+    writable: bool = flag("[share_NAME]writable", False, "Let guests change the folder's content.")
+    description: str | None = text(
+        "[share_NAME]description",
+        None,
+        "Shown to members in `jetbridge shares`.",
+        "at most 255 characters",
+        type=types.String(max_length=255),
+    )
+
+
+def share_errors(shares: Mapping[str, ShareOptions]) -> Iterator[tuple[str, str, str]]:
+    """Yield the share's name, the cause and the fix of each error in the sections."""
+    for name, share in shares.items():
+        if not NAME.fullmatch(name):
+            fix = "use at most 36 letters, digits, dots, hyphens and underscores, and start with a letter or digit"
+            yield name, f"[share_{name}] has an invalid share name", fix
+        if not share.projects:
+            yield name, f"[share_{name}] has no projects", "list the projects that may use it, or write projects = *"
+        if share.path is None:
+            yield name, f"[share_{name}] has no path", "write path = FOLDER"
+            continue
+        for other, outer in shares.items():
+            if outer.writable and outer.path and PurePosixPath(outer.path) in PurePosixPath(share.path).parents:
+                cause = f"[share_{name}]path = {share.path} is inside the writable share {other}"
+                yield name, f"{cause}, whose guests could replace it with a link", "move the folder out of that share"

@@ -1,0 +1,64 @@
+"""Checks the folders of shares, and installs the programs through which libvirt starts virtiofsd."""
+
+from __future__ import annotations
+
+import inspect
+import os
+import sys
+import tempfile
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from jetbridge.errors import HypervisorError
+from jetbridge.virt import virtiofsd
+from jetbridge.virt.helper import Helper
+from jetbridge.virt.shares import LAUNCHERS
+
+_SYSTEM_PYTHON = "/usr/bin/python3"
+
+
+class LibvirtShares:
+    def __init__(self, state_dir: Path, helper: Helper | None) -> None:
+        self._state_dir = state_dir
+        self._helper = helper
+
+    def problems(self, paths: Mapping[str, str]) -> Mapping[str, str]:
+        return {name: problem for name, path in paths.items() if (problem := self._problem(name, Path(path)))}
+
+    def _problem(self, name: str, folder: Path) -> str | None:
+        if virtiofsd.find_daemon() is None:
+            return "virtiofsd is not installed. Install the package virtiofsd"
+        with suppress(PermissionError):  # virtiofsd runs as root, and libvirt checks the folder again
+            if not folder.is_dir():
+                return f"its folder does not exist. Create or mount it, or correct [share_{name}]path"
+            real, state = folder.resolve(), self._state_dir.resolve()
+            if real.is_relative_to(state) or state.is_relative_to(real):
+                return f"its folder overlaps the state folder, which has the disks of all guests. Change [share_{name}]path"
+        return None
+
+    def prepare(self) -> None:
+        if self._helper is not None:
+            self._helper.call("install_share_launchers")
+            return
+        try:
+            install_launchers()
+        except OSError as error:
+            fix = "Run the agent as root, or run the unit jetbridge-helper"
+            raise HypervisorError(f"Cannot install the launchers of virtiofsd: {error}. {fix}") from error
+
+
+def install_launchers() -> None:
+    """Needs root. Raises ``OSError``."""
+    python = _SYSTEM_PYTHON if Path(_SYSTEM_PYTHON).exists() else os.path.realpath(sys.executable)
+    # Through env, the interpreter leaves libvirtd's AppArmor profile, as virtiofsd itself would.
+    text = f"#!/usr/bin/env -S {python} -IS\n{inspect.getsource(virtiofsd)}"
+    for path in map(Path, LAUNCHERS.values()):
+        if not path.exists() or path.read_text() != text:
+            path.parent.mkdir(exist_ok=True)
+            with tempfile.NamedTemporaryFile("w", dir=path.parent, prefix=f".{path.name}", delete=False) as new:
+                new.write(text)
+                new.flush()
+                os.fchmod(new.fileno(), 0o755)
+                os.fsync(new.fileno())
+            os.replace(new.name, path)
