@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from jetbridge.db import claims, compute_nodes, kinds, pci_devices
 from jetbridge.db.connection import Connection
+from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.pool import Pool as PciPool
 from jetbridge.pci.pool import pool_key, pools_of
@@ -82,6 +84,28 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
         cards,
         [(claim, Demand(_needs(held[claim.uuid]), _claimed(claim, current.get(claim.server.uuid)))) for claim in live],
         Demand(_needs(cleaning)),
+    )
+
+
+def vacated(model: HostModel, gone: Collection[str], starting: str) -> HostState:
+    """Return what the policy cannot count of a host without these servers: its disk, NUMA nodes and PCI devices.
+
+    Stopped servers keep their disks. That of ``starting`` counts as free, because its request includes it.
+    """
+    staying = [(claim, demand) for claim, demand in model.held if claim.server.uuid not in (*gone, starting)]
+    taken = Counter({pool.name: pool.withheld for pool in model.host.pools})
+    for need in (need for _, demand in staying for need in demand.needs):
+        taken.update(dict.fromkeys(need.pools, need.count))
+    pools = tuple(
+        replace(pool, count=pool.count - taken[name]) for name, pool in model.pci.items() if pool.count > taken[name]
+    )
+    own_disk = sum(disk_gb(claim.spec.flavor) for claim, _ in model.held if claim.server.uuid == starting)
+    guests, empty = [claim.topology for claim, _ in staying if claim.topology], model.empty
+    return replace(
+        empty,
+        disk_gb_used=model.state.disk_gb_used - own_disk,
+        numa=None if empty.numa is None else with_usage(empty.numa, guests),
+        pools=None if empty.pools is None else pools,
     )
 
 

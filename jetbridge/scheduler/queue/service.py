@@ -8,7 +8,7 @@ from __future__ import annotations
 import logging
 import threading
 from collections import defaultdict
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -23,12 +23,13 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Plan
-from jetbridge.queueing.state import State
+from jetbridge.queueing.state import Request, Shape, State
 from jetbridge.rpc.bus import Bus
 from jetbridge.scheduler.allocation import SOURCE
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.moves import Move, without_own_claim
+from jetbridge.scheduler.queue.hosts import vacated
 from jetbridge.scheduler.queue.reader import StateReader, View, is_overdue
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.steps import waiting, workflows
@@ -145,8 +146,12 @@ class QueueService:
     def _checked_plan(self, conn: Connection, view: View) -> Plan:
         """Plan until the filters agree. The policy counts resources, and knows neither NUMA nodes nor disks."""
         while True:
-            plan = policy.plan(self._with_refusals(view))
-            if not self._refuse_starts(conn, view, plan) and not self._refuse_preemptions(conn, view, plan):
+            state = self._with_refusals(view)
+            plan = policy.plan(state)
+            while futile := self._futile(view, plan):
+                state = _without_hosts(state, futile)
+                plan = policy.plan(state)
+            if not self._refuse_starts(conn, view, plan):
                 return plan
 
     def _refuse_starts(self, conn: Connection, view: View, plan: Plan) -> bool:
@@ -162,20 +167,16 @@ class QueueService:
                 refused = self._refuse(view, key, host)
         return refused
 
-    def _refuse_preemptions(self, conn: Connection, view: View, plan: Plan) -> bool:
-        """Spare the victims on a host whose disk has no space for the request: they would keep their disks."""
-        hosts, refused = {each.server: each.host for each in view.state.holders} if plan.preemptions else {}, False
+    def _futile(self, view: View, plan: Plan) -> dict[str, str]:
+        """Return the requests that would not pass the filters even without their victims, and those victims' host."""
+        hosts = {each.server: each.host for each in view.state.holders} if plan.preemptions else {}
+        gone, futile = {each.server for each in view.state.holders if each.leaving}, {}
         for server, victims in plan.preemptions:
-            key = view.entries[server].shape
-            if victims and view.kinds[key].spec.force_host is None:
-                model = view.models[hosts[victims[0]]]
-                vacated = view.fleet.changed([replace(model.empty, disk_gb_used=model.state.disk_gb_used)])
-                if (
-                    not self._passes(view, vacated, key, model.host.name)
-                    and (key, model.host.name) not in self._refused
-                ):
-                    refused = self._refuse(view, key, model.host.name)
-        return refused
+            model, kind = view.models[hosts[victims[0]]], view.entries[server].shape
+            gone.update(victims)
+            if not self._passes(view, view.fleet.changed([vacated(model, gone, server)]), kind, model.host.name):
+                futile[server] = model.host.name
+        return futile
 
     def _passes(self, view: View, fleet: Fleet, key: str, host: str) -> bool:
         spec = replace(view.kinds[key].spec, force_host=host)
@@ -196,3 +197,13 @@ class QueueService:
             return state
         marked = [each._replace(refused_on=by_shape[view.entries[each.server].shape]) for each in state.waiting]
         return replace(state, waiting=marked)
+
+
+def _without_hosts(state: State, hosts: Mapping[str, str]) -> State:
+    """Remove a host from the shape of each of these requests, and so from all requests that share it."""
+    shapes: dict[Shape, Shape] = {}
+    for request in (each for each in state.waiting if each.server in hosts):
+        demands = shapes.get(request.shape, request.shape).demands
+        shapes[request.shape] = Shape({host: each for host, each in demands.items() if host != hosts[request.server]})
+    waiting: list[Request] = [each._replace(shape=shapes.get(each.shape, each.shape)) for each in state.waiting]
+    return replace(state, waiting=waiting)
