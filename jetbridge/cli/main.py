@@ -23,6 +23,7 @@ from jetbridge.cli import (
     journey,
     lint,
     nova,
+    queue,
     quota,
     scan,
     serial_console,
@@ -106,6 +107,7 @@ app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
 app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
+app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)

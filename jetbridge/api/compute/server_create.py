@@ -43,6 +43,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
+from jetbridge.model.waiting import check_hint, wait_seconds
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
 from jetbridge.numa.request import guest_topology
@@ -97,6 +98,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
     with call.services.database.read() as conn:
         flavor = requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
+        check_hint(flavor, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
     image = boot_image(call, image_id(new), flavor)
@@ -144,6 +146,7 @@ def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operatio
     """
     quotas = call.services.quotas
     _, sample = _draft(call, planned, 0, 1)
+    may_wait = wait_seconds(planned.flavor, planned.hints) > 0
 
     def write(conn: Connection) -> tuple[tuple[Server, ...], list[Operation]]:
         minimum, maximum = counts(planned.new)
@@ -154,7 +157,9 @@ def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operatio
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         stored = tuple(_store(conn, planned, *draft) for draft in drafts)
-        return stored, workflows.begin_builds(conn, call.context, stored, binds_arqs=bool(requested_profiles(sample)))
+        return stored, workflows.begin_builds(
+            conn, call.context, stored, binds_arqs=bool(requested_profiles(sample)), may_wait=may_wait
+        )
 
     created, builds = call.services.database.write(write)
     warn_of_ineffective(planned.flavor.name, planned.flavor.extra_specs, call.context.request_id, created[0].uuid)

@@ -1,0 +1,63 @@
+"""jetbridge queue."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+COLUMNS = ("POSITION", "SERVER", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
+
+
+def queue(
+    cancel: Annotated[
+        str | None, typer.Option(metavar="SERVER", help="Cancel this server's request. Name or id.")
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the requests that wait for devices, or cancel one.
+
+    A create, start or unshelve waits if its flavor has the property
+    jetbridge:wait. After a cancel, a stopped or shelved server stays so.
+    A new server becomes ERROR: delete it.
+
+    [bold]Examples[/bold]
+
+      jetbridge queue
+
+      jetbridge queue --cancel train
+    """
+    from jetbridge.cli.client import connect, segment
+    from jetbridge.cli.output import print_json, print_table
+
+    client = connect(url, state_dir, user, password)
+    if cancel is not None:
+        client.send("DELETE", f"/jetbridge/v1/queue/{segment(cancel)}", {})
+        if as_json:
+            print_json({"cancelled": cancel})
+        else:
+            print(f"Server {cancel} no longer waits for devices.")
+        return
+    found = client.get("/jetbridge/v1/queue")["queue"]
+    if as_json:
+        print_json(found)
+        return
+    rows = [
+        (
+            one["position"],
+            one["server_name"],
+            f"{one['action']} (preempted)" if one["preempted"] else one["action"],
+            one["flavor"],
+            one["expected_start"] or "unknown" if one["position"] else "now",
+            one["expires_at"],
+            one["reason"],
+        )
+        for one in found
+    ]
+    print_table(COLUMNS, rows, empty="no request waits for devices")
