@@ -16,6 +16,7 @@ from jetbridge.cli import (
     devices,
     disks,
     doctor,
+    export,
     fleet,
     helper,
     init,
@@ -112,6 +113,8 @@ app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)
 app.command(rich_help_panel=_RUN)(backup.restore)
+app.command(rich_help_panel=_RUN)(export.export)
+app.command("import", rich_help_panel=_RUN)(export.import_)
 app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)
 app.add_typer(database.db, name="db", rich_help_panel=_RUN)
 app.command(rich_help_panel=_LOOK)(status.version)
