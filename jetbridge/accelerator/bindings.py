@@ -85,12 +85,14 @@ class ServerBindings:
             created += rows
         return tuple(created)
 
-    def bind(self, server: str, hostname: str, providers: Mapping[str, Sequence[str]]) -> None:
-        """Bind all of the server's ARQs to their chosen providers, which are keyed by requester id.
+    def bind(
+        self, server: str, hostname: str, providers: Mapping[str, Sequence[str]], only: Sequence[ServerArq] = ()
+    ) -> None:
+        """Bind all of the server's ARQs, or ``only`` these, to their chosen providers, which are keyed by requester id.
 
         Raises ``AcceleratorRequestOpFailed`` if an ARQ has no provider, and ``AcceleratorRequestBindingFailed``.
         """
-        rows = self.of_server(server)
+        rows = only or self.of_server(server)
         bindings: dict[str, Binding] = {}
         for row in rows:
             assert row.arq_uuid is not None
@@ -112,13 +114,14 @@ class ServerBindings:
         with self.database.read() as conn:
             return server_arqs.of_server(conn, server)
 
-    def drop(self, server: str) -> bool:
+    def drop(self, server: str, *, keep_ports: bool = False) -> bool:
         """Delete all ARQs of a server. Return False if some may remain; reconciliation deletes those later.
 
         Nothing is deleted while the guest may still use the devices (see ``guest_gone``). Service errors are only
         logged.
         """
-        rows = self.of_server(server)
+        everything = self.of_server(server)
+        rows = [row for row in everything if not (keep_ports and row.port_id)]
         if not rows:
             return True
         if any(row.attach_type is not None for row in rows):
@@ -129,7 +132,7 @@ class ServerBindings:
             )
             return False
         try:
-            gone = self._delete(server, rows)
+            gone = self._delete(server, rows, are_all=len(rows) == len(everything))
         except JetbridgeError as error:
             logger.warning(
                 "Accelerator requests of server %s are not deleted yet: %s",
@@ -141,14 +144,14 @@ class ServerBindings:
         self.database.write(lambda conn: server_arqs.forget(conn, [row.id for row in gone]))
         return len(gone) == len(rows)
 
-    def guest_gone(self, server: str) -> None:
+    def guest_gone(self, server: str, *, keep_ports: bool = False) -> None:
         """Record that the server's guest is gone, so that its accelerators can be released."""
-        self.database.write(lambda conn: server_arqs.note_returned(conn, server, now=self.now()))
+        self.database.write(lambda conn: server_arqs.note_returned(conn, server, now=self.now(), keep_ports=keep_ports))
 
-    def _delete(self, server: str, rows: Sequence[ServerArq]) -> list[ServerArq]:
+    def _delete(self, server: str, rows: Sequence[ServerArq], *, are_all: bool) -> list[ServerArq]:
         """Delete the ARQs, and return the rows of those that no longer exist."""
         client = self.require_client()
-        if any(row.hostname is not None for row in rows):
+        if are_all and any(row.hostname is not None for row in rows):
             client.delete_of_server(server)
         left = [row for row in rows if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
         if left:

@@ -74,6 +74,29 @@ def reserve(
     return store.locked(host, context, wanted.compute_node_id, write)
 
 
+def grow(
+    host: AgentHost,
+    context: RequestContext,
+    held: Claim,
+    wanted: Claim,
+    selection: Selection,
+    in_transaction: InTransaction,
+) -> None:
+    """Give the reduced claim ``held`` the CPUs, memory and devices of ``wanted``. Raises like ``reserve``."""
+    planned = {driver.kind: driver.plan(context, wanted, selection) for driver in having(Plans, host.drivers)}
+
+    def write(tx: HostTransaction) -> None:
+        fit = fit_claim(host, tx.conn, wanted.spec, selection, held)
+        claim = replace(wanted, topology=fit.topology)
+        time_limits.start(tx.conn, claim, host.now())
+        claims.resize(tx.conn, claim)
+        for driver in host.drivers:
+            planned.get(driver.kind, driver.reserve)(tx, claim, fit)
+        in_transaction(tx.conn)
+
+    store.locked(host, context, held.compute_node_id, write)
+
+
 def activate(
     host: AgentHost,
     context: RequestContext,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import logging
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from itertools import count
@@ -17,18 +17,19 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import aggregates, interfaces, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
-from jetbridge.errors import BuildAborted, Forbidden, HypervisorError, Invalid, NotFound
+from jetbridge.errors import BuildAborted, Conflict, Forbidden, HypervisorError, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
+from jetbridge.model.server import Footprint, Server
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.storage import HostPath, ImageFile
 from jetbridge.virt.vfio import still_held
 from jetbridge.virt.xml import passthrough_elements
@@ -127,6 +128,14 @@ def define_domain(
     manual_edits.record_definition(host, claim)
 
 
+def vacate(host: AgentHost, context: RequestContext | None, server_uuid: str, kept: Collection[str]) -> None:
+    """Define a stopped domain without pinned CPUs, huge pages and the devices that are not in ``kept``."""
+    if (info := host.connection.domain_by_uuid(server_uuid)) is not None:
+        xml = vacated(host.connection.domain_xml(info.name, defined=True), kept)
+        with host.hypervisor_span(context, "define_domain", server_uuid, domain=info.name):
+            host.connection.define_domain(xml)
+
+
 def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices) -> str:
     server, node, properties = claim.server, store.node(host), claim.spec.image_properties
     translation = guest_spec(
@@ -153,6 +162,8 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
 
     Raises ``HypervisorError``. Its fact ``devices`` lists the claim's PCI functions that the hypervisor named.
     """
+    if claim.spec.footprint is Footprint.DISKS_ONLY:
+        raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
     if ran_before and drivers:
         _follow_device_changes(host, context, claim, drivers)

@@ -112,4 +112,4 @@ def back_up_all(host: AgentHost, view: HostView) -> None:
 
 
 def _wants_tpm(claim: Claim) -> bool:
-    return bool(stored_settings(claim.spec.flavor, claim.spec.image_properties).text("hw:tpm_version"))
+    return bool(stored_settings(claim.spec.full_flavor, claim.spec.image_properties).text("hw:tpm_version"))

@@ -33,7 +33,7 @@ def fit_claim(
     node = compute_nodes.get(conn, selection.compute_node_id)
     if spec.pci_requests:
         require_discovered(node)
-    usage, guests, devices = holdings_without(conn, node.id, predecessor)
+    usage, guests, devices = holdings_without(conn, node.id, predecessor, spec)
     state = host_state(node, usage, guests, frozenset(), pools_of(devices))
     fit = partial(
         fit_server,

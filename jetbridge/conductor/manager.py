@@ -11,6 +11,7 @@ from jetbridge.conductor import deadlines, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
+from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.config.settings import Settings
 from jetbridge.db import operations, servers
 from jetbridge.db.clock import utcnow
@@ -58,6 +59,7 @@ class Conductor:
             "switch-back": move.switch_back,
             "release": move.release,
             "finish": move.finish,
+            "update-allocation": partial(update_allocation, self.placement),
             "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time

@@ -11,7 +11,7 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.context import RequestContext
-from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.model.workflow import CLAIM_AND_START, WORKFLOWS
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 
@@ -51,7 +51,7 @@ def delete_allocations(database: Database, placement: PlacementClient) -> int:
         in_use = {
             uuid
             for each in operations.unfinished(conn)
-            if WORKFLOWS[each.kind].long
+            if WORKFLOWS[each.kind].long or each.kind == CLAIM_AND_START
             for uuid in (each.instance_uuid, each.details["source"], each.details["target"])
         }
         found = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]

@@ -69,14 +69,25 @@ def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> N
         conn,
         uuid,
         folder=entering.server.folder,
-        stale_definition=True,
         image_ref=spec.image_ref,
         availability_zone=spec.availability_zone,
     )
-    servers.set_flavor(conn, uuid, spec.flavor)
-    servers.set_pci_requests(conn, uuid, spec.pci_requests)
-    servers.set_numa_topology(conn, uuid, entering.topology)
-    request_specs.save(conn, spec)
+    servers.set_flavor(conn, uuid, spec.full_flavor)
+    _copy_to_server(conn, entering)
+
+
+def resize(conn: Connection, claim: Claim) -> None:
+    """Store the current claim with another spec. Its domain must be defined again before it starts."""
+    save(conn, claim)
+    _copy_to_server(conn, claim)
+
+
+def _copy_to_server(conn: Connection, claim: Claim) -> None:
+    uuid = claim.server.uuid
+    servers.update(conn, uuid, footprint=claim.spec.footprint, stale_definition=True)
+    servers.set_pci_requests(conn, uuid, claim.spec.pci_requests)
+    servers.set_numa_topology(conn, uuid, claim.topology)
+    request_specs.save(conn, claim.spec)
 
 
 def of_server(conn: Connection, server: Server) -> tuple[Claim, ...]:
@@ -149,7 +160,7 @@ def _columns(claim: Claim, current: Claim | None) -> dict[str, Any]:
 def _claim(row: sa.Row[Any], server: Server) -> Claim:
     spec = request_specs.from_json(decoded(row.spec))
     if row.request_spec is not None:
-        server = replace(server, flavor=spec.flavor, image_ref=spec.image_ref, folder_name=row.folder)
+        server = replace(server, flavor=spec.full_flavor, image_ref=spec.image_ref, folder_name=row.folder)
     topology = guest_topology_from_text(row.numa_topology)
     return Claim(
         row.uuid,

@@ -15,10 +15,12 @@ from jetbridge.model.aggregate import NO_AGGREGATES, Membership
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim
 from jetbridge.model.host_state import DeviceInventory, HostState, Hypervisor
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import PciDevice, Status
-from jetbridge.pci.pool import Pool
+from jetbridge.pci.eligible import could_serve
+from jetbridge.pci.pool import Pool, pools_of
 
 _IO_TASKS = "spawning", "rebuilding", "resize_migrating", "image_snapshot", "shelving", "unshelving"
 _IO_OPS = (
@@ -82,9 +84,12 @@ def host_state(
 
 
 def holdings_without(
-    conn: Connection, node_id: int, claim: Claim | None
+    conn: Connection, node_id: int, claim: Claim | None, wanted: RequestSpec | None = None
 ) -> tuple[Usage, list[GuestTopology], tuple[PciDevice, ...]]:
-    """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released."""
+    """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released.
+
+    If ``wanted`` repeats a request that a released server kept, only the server's own devices can serve it.
+    """
     usage = compute_nodes.usage(conn, [node_id]).get(node_id, Usage())
     guests = list(compute_nodes.guest_topologies(conn, [node_id]).get(node_id, ()) if usage.fitted else ())
     devices = tuple(pci_devices.of_host(conn, node_id))
@@ -101,6 +106,14 @@ def holdings_without(
     )
     if claim.topology is not None:
         guests.remove(claim.topology)
+    if claim.spec.omitted is not None and wanted is not None:
+        kept = [request for request in claim.spec.pci_requests if request in wanted.pci_requests]
+        devices = tuple(
+            replace(each, status=Status.UNAVAILABLE)
+            if any(could_serve(pool, request) for request in kept for pool in pools_of([each]))
+            else each
+            for each in devices
+        )
     # Relatives stay blocked: both claims exist until the resize is confirmed.
     freed = (
         replace(each, status=Status.AVAILABLE, instance_uuid=None) if each.claim_uuid == claim.uuid else each

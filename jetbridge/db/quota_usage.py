@@ -24,14 +24,17 @@ from jetbridge.db.tables import (
 )
 from jetbridge.model.claim import LIVE_ROLES, Role
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server, VmState
+from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Pool
 
 _i, _c, _d, _r, _a = instances.c, claims.c, pci_devices.c, quota_reservations.c, instance_actions.c
 
 _OF_PROJECT = sa.and_(_i.project_id == sa.bindparam("project"), _i.deleted == 0)
-_SIZES = sa.select(_i.uuid, _i.user_id, _i.vcpus, _i.memory_mb).where(_OF_PROJECT)
+_RELEASED = _i.footprint == Footprint.DISKS_ONLY.value
+_SIZES = sa.select(
+    _i.uuid, _i.user_id, sa.case((_RELEASED, 0), else_=_i.vcpus), sa.case((_RELEASED, 0), else_=_i.memory_mb)
+).where(_OF_PROJECT)
 _SPECS = (
     sa.select(request_specs.c.spec, _i.compute_node_id)
     .join(instances, _i.uuid == request_specs.c.instance_uuid)
@@ -74,7 +77,7 @@ _RESERVED = sa.select(_r.instance_uuid, _r.amounts).where(_r.project_id == sa.bi
 
 
 def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
-    """Return rows of server UUID, user id, vCPUs and memory."""
+    """Return rows of server UUID, user id, vCPUs and memory. A released server has no vCPUs and no memory."""
     return conn.execute(_SIZES, {"project": project_id}).all()
 
 

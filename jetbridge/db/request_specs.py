@@ -18,7 +18,8 @@ from jetbridge.db.codec import canonical, decoded, flavor_from_json, flavor_to_j
 from jetbridge.db.tables import request_specs
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.request_group import groups_from_json, groups_to_json
-from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.request_spec import Omitted, RequestSpec
+from jetbridge.model.server import Footprint
 from jetbridge.numa.serial import guest_topology_from_json, topology_to_json
 from jetbridge.pci.request import requests_from_json, requests_to_json
 
@@ -69,6 +70,7 @@ def to_json(spec: RequestSpec) -> dict[str, Any]:
         "networks": list(spec.networks),
         "requested_resources": groups_to_json(spec.groups),
         "port_device_profiles": dict(spec.port_profiles),
+        **({"omitted": _omitted_to_json(spec.omitted)} if spec.omitted else {}),
     }
 
 
@@ -90,4 +92,25 @@ def from_json(value: Mapping[str, Any]) -> RequestSpec:
         # Specs stored by older releases lack these two keys.
         groups=groups_from_json(value.get("requested_resources", ())),
         port_profiles=value.get("port_device_profiles", {}),
+        omitted=_omitted_from_json(value["omitted"]) if "omitted" in value else None,
+    )
+
+
+def _omitted_to_json(omitted: Omitted) -> dict[str, Any]:
+    return {
+        "footprint": omitted.footprint.value,
+        "flavor": flavor_to_json(omitted.flavor),
+        "pci_requests": requests_to_json(omitted.pci_requests),
+        "requested_resources": groups_to_json(omitted.groups),
+        "numa_topology": None if omitted.numa_topology is None else topology_to_json(omitted.numa_topology),
+    }
+
+
+def _omitted_from_json(value: Mapping[str, Any]) -> Omitted:
+    return Omitted(
+        Footprint(value["footprint"]),
+        flavor_from_json(value["flavor"]),
+        requests_from_json(value["pci_requests"]),
+        groups_from_json(value["requested_resources"]),
+        None if value["numa_topology"] is None else guest_topology_from_json(value["numa_topology"]),
     )

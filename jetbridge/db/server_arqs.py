@@ -116,9 +116,13 @@ def note_attached(
         _HISTORY.sync(conn, now or utcnow(), server=server)
 
 
-def note_returned(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
+def note_returned(
+    conn: Connection, instance_uuid: str, *, now: datetime | None = None, keep_ports: bool = False
+) -> None:
     """Record that the server's guest is gone and holds none of its devices. The mediated device's UUID is kept."""
     query = server_arqs.update().where(_t.instance_uuid == instance_uuid, _t.attach_type.is_not(None))
+    if keep_ports:
+        query = query.where(_t.port_id.is_(None))
     conn.execute(query.values(attach_type=None, updated_at=now or utcnow()))
     _HISTORY.sync(conn, now or utcnow(), server=instance_uuid)
 

@@ -7,6 +7,7 @@ from pydantic import TypeAdapter
 from jetbridge.db import request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.disk import NicNote, ServerNote
+from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.pci.port import VnicType
@@ -23,7 +24,7 @@ def describe(server: Server, spec: RequestSpec) -> ServerNote:
         server.display_name,
         server.project_id,
         server.user_id,
-        request_specs.to_json(spec),
+        request_specs.to_json(restored(spec)),
         server.hostname,
         nics,
     )

@@ -37,7 +37,7 @@ from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState
+from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
@@ -74,6 +74,7 @@ class Changes(TypedDict, total=False):
     user_data: str | None
     stale_definition: bool
     paused_on_full_disk: bool
+    footprint: Footprint
 
 
 def create(
@@ -265,7 +266,7 @@ def place_for_build(
 
 def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool:
     """Undo ``place``. Lock the host first."""
-    return update(conn, uuid, now=now, host=None, node=None, compute_node_id=None)
+    return update(conn, uuid, now=now, host=None, node=None, compute_node_id=None, footprint=Footprint.FULL)
 
 
 def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime | None = None) -> bool:
@@ -449,4 +450,5 @@ def _server(
         # Workflows change the power state without this column.
         paused_on_full_disk=bool(row.paused_on_full_disk) and row.power_state == PowerState.PAUSED and not row.deleted,
         progress=row.progress or 0,
+        footprint=Footprint(row.footprint or Footprint.FULL),
     )

@@ -1,4 +1,4 @@
-"""The timers of servers whose flavor has a time limit. A timer counts only while its server is on a host."""
+"""The timers of servers whose flavor has a time limit. A timer counts only while its server holds its devices."""
 
 from __future__ import annotations
 
@@ -26,8 +26,12 @@ def start(conn: Connection, claim: Claim, now: datetime) -> None:
         save(conn, server.uuid, Timer(now))
 
 
-def save(conn: Connection, server_uuid: str, timer: Timer) -> None:
+def end(conn: Connection, server_uuid: str) -> None:
     conn.execute(time_limits.delete().where(_t.instance_uuid == server_uuid))
+
+
+def save(conn: Connection, server_uuid: str, timer: Timer) -> None:
+    end(conn, server_uuid)
     conn.execute(time_limits.insert().values(instance_uuid=server_uuid, **asdict(timer)))
 
 

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from functools import partial
 
 from jetbridge.extra_specs.key import BOOLEAN, TEXT, Conflict, Effect, Key, Syntax, Value, integer, matching, one_of
+from jetbridge.model.footprint import RELEASE_KEY
 from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration
 
 
@@ -133,7 +134,8 @@ KEYS: tuple[Key, ...] = (
     _scheduling(*_hw("numa_cpus.#"), _CPUS, "vCPUs of one NUMA node."),
     _scheduling(*_hw("numa_mem.#"), _POSITIVE, "Memory of one NUMA node, in MiB."),
     _scheduling("aggregate_instance_extra_specs:*", "", TEXT, "Required metadata of the host's aggregates."),
-    _scheduling(LIMIT_KEY, "", _DURATION, "Shelve the server after this time, such as `8h`."),
+    _scheduling(LIMIT_KEY, "", _DURATION, "Shelve or release the server after this time, such as `8h`."),
+    _scheduling(RELEASE_KEY, "", BOOLEAN, "A stopped server gives back its GPUs, CPUs and memory."),
     _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
     _scheduling("capabilities:*", "", TEXT, "Required host capability."),
     _scheduling("", "hw_architecture architecture", TEXT, "Required host architecture."),

@@ -8,10 +8,22 @@ from dataclasses import dataclass, field
 from jetbridge.model.constraints import UNCONSTRAINED, Constraints
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.server import Footprint
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
 
 _HOST_RESOURCES = frozenset({"VCPU", "PCPU", "MEMORY_MB", "DISK_GB"})
+
+
+@dataclass(frozen=True)
+class Omitted:
+    """What ``model.footprint.reduced`` took out of a request. ``flavor`` and ``numa_topology`` are the original ones."""
+
+    footprint: Footprint
+    flavor: Flavor
+    pci_requests: tuple[PciRequest, ...]
+    groups: tuple[RequestGroup, ...]
+    numa_topology: GuestTopology | None
 
 
 @dataclass(frozen=True)
@@ -37,6 +49,16 @@ class RequestSpec:
     groups: tuple[RequestGroup, ...] = ()
     port_profiles: Mapping[str, str] = field(default_factory=dict)
     constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision
+    omitted: Omitted | None = None
+
+    @property
+    def footprint(self) -> Footprint:
+        return self.omitted.footprint if self.omitted else Footprint.FULL
+
+    @property
+    def full_flavor(self) -> Flavor:
+        """The server's flavor. ``flavor`` is only the part of it that the server holds."""
+        return self.omitted.flavor if self.omitted else self.flavor
 
     @property
     def pins_memory(self) -> bool:

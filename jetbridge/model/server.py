@@ -46,6 +46,14 @@ class TaskState(enum.StrEnum):
     RESIZE_REVERTING = "resize_reverting"
 
 
+class Footprint(enum.StrEnum):
+    """How much of its flavor a server holds on its host. Every footprint includes its disks, ports and passed drives."""
+
+    FULL = "full"
+    WITHOUT_GPUS = "without_gpus"
+    DISKS_ONLY = "disks_only"  # released: it must claim again before it starts
+
+
 class PowerState(enum.IntEnum):
     """The numbers of the Compute API."""
 
@@ -133,12 +141,18 @@ class Server:
     shelved_image: str | None = None  # holds the disk while the server is shelved
     stale_definition: bool = False  # after an unfinished move, its domain may name devices that it no longer has
     paused_on_full_disk: bool = False
+    footprint: Footprint = Footprint.FULL
     volumes: tuple[BlockDevice, ...] = ()
 
     @property
     def attached_volumes(self) -> tuple[BlockDevice, ...]:
         """The volumes that belong in the guest."""
         return tuple(each for each in self.volumes if each.state is BlockDeviceState.ATTACHED)
+
+    @property
+    def is_released(self) -> bool:
+        """Whether it has given back its GPUs, CPUs and memory."""
+        return self.footprint is Footprint.DISKS_ONLY
 
     @property
     def folder(self) -> str:

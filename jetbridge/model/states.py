@@ -57,6 +57,7 @@ ATTACH = Transition("attach_interface", _SETTLED, None)
 DETACH = Transition("detach_interface", _SETTLED, None)
 START = Transition("start", (_V.STOPPED,), _T.POWERING_ON)
 STOP = Transition("stop", (_V.ACTIVE, _V.ERROR), _T.POWERING_OFF)
+STOP_AND_RELEASE = Transition("release", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.POWERING_OFF)
 SOFT_REBOOT = Transition("reboot", (_V.ACTIVE,), _T.REBOOTING)
 # A hard reboot may interrupt a reboot that hangs.
 HARD_REBOOT = Transition(

@@ -123,6 +123,7 @@ class Details:
     parent: int | None = None  # the operation to wake when this one ends or waits for the user
     waited: bool = False  # it has been in the queue
     preempted: bool = False  # its server gave up its devices for another request
+    grace_seconds: float | None = None  # replaces the guest's shutdown timeout
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -147,6 +148,9 @@ RELEASE = "release"
 HALT = "halt"
 WAIT = "wait"
 DELETE_EVENT = "compute_terminate_instance"
+STOP_AND_RELEASE = "stop-and-release"
+CLAIM_AND_START = "claim-and-start"
+UPDATE_ALLOCATION = "update-allocation"
 WAIT_EVENT = "conductor_wait_for_devices"
 
 _BUILD = {
@@ -177,6 +181,19 @@ _ATTACH = {
     **_FREE_PORT,
 }
 _DETACH = {"unplug": _step(_S, "free-port", on_error=END, if_down=END), **_FREE_PORT}
+
+_GIVE_BACK = {
+    "give-back": _step(_S, UPDATE_ALLOCATION, on_error=UPDATE_ALLOCATION, if_down=UPDATE_ALLOCATION),
+    UPDATE_ALLOCATION: _step(_C, always=True),
+}
+_STOP_AND_RELEASE = {"stop-guest": _step(_S, "give-back", on_error=END, if_down=END), **_GIVE_BACK}
+# A start that fails gives back what it has claimed.
+_CLAIM_AND_START = {
+    "schedule": _step(_C, "claim-again", on_error=UPDATE_ALLOCATION),
+    "claim-again": _step(_S, "spawn", on_error="schedule", if_down=UPDATE_ALLOCATION),
+    "spawn": _step(_S, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
+    **_GIVE_BACK,
+}
 
 CLEANUP = {
     RELEASE: _step(_C, "clean", always=True),
@@ -303,6 +320,12 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "delete": Workflow(states.DELETE, _DELETE, event=DELETE_EVENT, result=_delete_result),
     **POWER,
     **NIC_CHANGES,
+    STOP_AND_RELEASE: Workflow(
+        states.STOP_AND_RELEASE, _STOP_AND_RELEASE, END, "compute_stop_instance", _settled_result
+    ),
+    CLAIM_AND_START: Workflow(
+        states.START, _CLAIM_AND_START, UPDATE_ALLOCATION, "compute_start_instance", _settled_result
+    ),
     "resize": _long(states.RESIZE, _MOVE),
     "migration": _long(states.MIGRATE, _MOVE),
     "evacuation": _long(states.EVACUATE, _EVACUATE),

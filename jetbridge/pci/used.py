@@ -71,8 +71,11 @@ def suspected_use(report: Report) -> Use:
 
 
 def suspected(use: Use, pci_class: str | None) -> Use:
-    is_drive = str(pci_class).startswith("0x01")
-    return replace(use, clearance=Clearance.ADMIN if is_drive else Clearance.CLEANER, claim_uuid=None)
+    return replace(use, clearance=Clearance.ADMIN if is_drive(pci_class) else Clearance.CLEANER, claim_uuid=None)
+
+
+def is_drive(pci_class: str | None) -> bool:
+    return str(pci_class).startswith("0x01")
 
 
 def family(devices: Devices, address: str, parent: str | None) -> set[str]:

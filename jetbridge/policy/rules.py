@@ -132,6 +132,7 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
     "jetbridge:servers:extend": MEMBER,
+    "jetbridge:servers:release": MEMBER,
     "jetbridge:servers:extend:beyond_max": ADMIN,
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),

@@ -142,7 +142,7 @@ class Coordinator:
             specs = [with_constraints(conn, spec, self._settings) for spec in request.specs]
             fleet = self._read_hosts(conn, request.uuids)
             if request.move is not None and request.limits.own_host is not None:
-                fleet = without_own_claim(conn, fleet, specs[0].instance_uuid, request.move)
+                fleet = without_own_claim(conn, fleet, specs[0], request.move)
         return replace(request, specs=specs), fleet
 
     def _read_hosts(self, conn: Connection, own_servers: frozenset[str]) -> Fleet:

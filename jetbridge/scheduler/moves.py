@@ -13,6 +13,7 @@ from jetbridge.db import claims, compute_nodes, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.host_states import holdings_without, host_state
 from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import Allocation, surplus
 from jetbridge.pci.keep import Owned
 from jetbridge.pci.pool import pools_of
@@ -63,13 +64,13 @@ class MoveClient(PlacementClient):
         return tuple({each.uuid: each for each in found}.values())
 
 
-def without_own_claim(conn: Connection, fleet: Fleet, server_uuid: str, move: Move) -> Fleet:
+def without_own_claim(conn: Connection, fleet: Fleet, spec: RequestSpec, move: Move) -> Fleet:
     """Return the fleet as if the server's current claim were released."""
-    claim = claims.current(conn, servers.get(conn, server_uuid))
+    claim = claims.current(conn, servers.get(conn, spec.instance_uuid))
     state = fleet.get(claim.compute_node_id) if claim else None
     if state is None:
         return fleet
-    usage, guests, devices = holdings_without(conn, state.compute_node_id, claim)
+    usage, guests, devices = holdings_without(conn, state.compute_node_id, claim, spec)
     inventories = tuple(
         each._replace(free=each.free + move.held.get(each.provider or "", {}).get(each.resource_class, 0))
         for each in state.inventories

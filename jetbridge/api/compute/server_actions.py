@@ -18,7 +18,7 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.agents import call_agent, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, servers
+from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, server_turns, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.overdue import refuse_overdue
 from jetbridge.api.compute.security_groups import change_group
@@ -86,7 +86,7 @@ def _power(call: Call, server_id: str, kind: str) -> Response:
         refuse_locked(call, server)
         if server.host is None and server.vm_state is VmState.ERROR:
             raise Conflict(f"Instance {server.uuid} was never placed on a host: it can only be deleted.")
-        operation = workflows.begin(conn, call.context, server, kind)
+        operation = server_turns.begin_power(call, conn, server, kind)
         if kind not in ("stop", "unpause"):
             refuse_overdue(call, conn, server)
         return operation
@@ -187,6 +187,8 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
     "os-start": ("os_compute_api:servers:start", partial(_without_argument, "os-start")),
     "os-stop": ("os_compute_api:servers:stop", partial(_without_argument, "os-stop")),
+    "jetbridge:release": ("jetbridge:servers:release", server_turns.release),
+    "jetbridge:startWithoutGpus": ("os_compute_api:servers:start", server_turns.start_without_gpus),
     "reboot": ("os_compute_api:servers:reboot", _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),

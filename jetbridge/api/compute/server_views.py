@@ -19,7 +19,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
 from jetbridge.db.services import Service
 from jetbridge.model.aggregate import DEFAULT_ZONE
-from jetbridge.model.server import Server, TaskState, VmState
+from jetbridge.model.server import Footprint, Server, TaskState, VmState
 
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
 assert ATTRIBUTES in RULES
@@ -198,6 +198,8 @@ def _full(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
     }
     if groups := related.security_groups.get(server.uuid):
         full["security_groups"] = groups
+    if server.footprint is not Footprint.FULL:  # strict clients of other servers see no new field
+        full["jetbridge:footprint"] = server.footprint
     if word in _WITH_PROGRESS:
         full["progress"] = server.progress
     if server.uuid in related.faults:

@@ -18,6 +18,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, OverQuota
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -99,6 +100,7 @@ def next_spec(
     call: Call, server: Server, spec: RequestSpec, *, flavor: Flavor | None = None, host: str | None = None
 ) -> RequestSpec:
     """Return the request for a new claim, with the server's present NICs. Without ``flavor``, its devices stay the same kind."""
+    held, spec = spec, restored(spec)
     ports, properties = call.services.ports, spec.image_properties
     nics = [
         ResolvedNic(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
@@ -117,7 +119,7 @@ def next_spec(
             host_traits(flavor, properties, nics),
         )
         topology = guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties)
-    return replace(
+    spec = replace(
         spec,
         flavor=flavor or spec.flavor,
         pci_requests=requests,
@@ -126,3 +128,5 @@ def next_spec(
         networks=networks_of_hosts(call, nics),
         force_host=host,
     )
+    # A released server stays released. One that runs without its GPUs gets those of a new flavor.
+    return reduced_like(spec, server.footprint, held) if server.is_released or flavor is None else spec

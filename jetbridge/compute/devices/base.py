@@ -199,6 +199,18 @@ class DeviceDriver:
     def release(self, tx: HostTransaction, claim: Claim) -> None:
         """Undo ``reserve``, in the database only."""
 
+    def kept(self, context: RequestContext | None, claim: Claim) -> Mapping[str, str]:
+        """Map each PCI function that stays with a released server to the ID of its request or request group."""
+        return {}
+
+    def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
+        """Like ``teardown``, for the devices that the claim loses when its server is released. ``after`` is the rest."""
+        self.teardown(context, claim)
+
+    def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
+        """Like ``release``, for the same devices. The next start calls ``reserve`` with the same claim."""
+        self.release(tx, claim)
+
     def releases_early(self) -> bool:
         """Return whether a delete must call ``release`` before it removes the allocation from Placement."""
         return False

@@ -63,7 +63,7 @@ def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     if info is not None and info.state == "paused":
         host.connection.resume_domain(info.name)
     power.shut_down(host, job.context, job.server, waits)
-    _record_power_state(host, job)
+    record_power_state(host, job)
     job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True))
     firmware.park(host, job.server.uuid)
 
@@ -92,7 +92,7 @@ def abandon(host: AgentHost, job: Job) -> None:
 def halt(host: AgentHost, job: Job) -> None:
     """Power off the target's guest, whose disk is about to be discarded."""
     abandon(host, job)
-    _record_power_state(host, job)
+    record_power_state(host, job)
     try:
         _unbind(host, job, job.target)
     except JetbridgeError as error:  # the source host binds the devices again regardless
@@ -111,10 +111,10 @@ def spawn(host: AgentHost, job: Job) -> None:
     info = power.info_of(host, job.server)
     if info is None or info.state not in RUNNING:
         power.define_from_claim(host, job.context, job.current, partial(progress_of(host, job), 100))
-        if job.details.start_guest:
+        if job.details.start_guest and not job.server.is_released:
             job.commit()  # raises if the step was abandoned while this host was unreachable
             domain.start_domain(host, job.context, job.current, tries=power.START_TRIES)
-    _record_power_state(host, job)
+    record_power_state(host, job)
 
 
 def clean(host: AgentHost, job: Job) -> None:
@@ -126,7 +126,7 @@ def clean(host: AgentHost, job: Job) -> None:
             claims.drop(host, job.context, replace(claim, keep_disk=True) if used else claim)
 
 
-def _record_power_state(host: AgentHost, job: Job) -> None:
+def record_power_state(host: AgentHost, job: Job) -> None:
     info = power.info_of(host, job.server)
     _, power_state = states.observed(job.server, info.state if info else None, task_ended=False)
     event = states.to_power_state(power_state, job.server.task_state)

@@ -24,7 +24,7 @@ def reserve(host: AgentHost, job: Job) -> None:
         return
     spec = request_specs.from_json(details.spec)
     selection = replace(Selection.from_message(details.selection), allocation=details.allocations[uuid])
-    server = replace(job.server, flavor=spec.flavor, folder_name=guest.new_folder(job.server, uuid))
+    server = replace(job.server, flavor=spec.full_flavor, folder_name=guest.new_folder(job.server, uuid))
     wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
     try:
         guest.clean(host, job)  # an earlier move may have left a released claim on this host

@@ -217,8 +217,10 @@ def info_of(host: AgentHost, server: Server) -> DomainInfo | None:
     return host.connection.domain_by_uuid(server.uuid)
 
 
-def shut_down(host: AgentHost, context: RequestContext, server: Server, waits: StopWaits) -> None:
-    shut_down_domain(host, context, server.uuid, waits, _shutdown_seconds(host, server))
+def shut_down(
+    host: AgentHost, context: RequestContext, server: Server, waits: StopWaits, seconds: float | None = None
+) -> None:
+    shut_down_domain(host, context, server.uuid, waits, _shutdown_seconds(host, server) if seconds is None else seconds)
 
 
 def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits: StopWaits, seconds: float) -> None:

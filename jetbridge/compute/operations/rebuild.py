@@ -21,7 +21,7 @@ def create_disks(host: AgentHost, job: Job) -> None:
     manual_edits.require_folder_replaceable(host, job.source)
     uuid, spec = job.details.uuid, request_specs.from_json(job.details.spec)
     server = replace(
-        job.server, flavor=spec.flavor, image_ref=spec.image_ref, folder_name=guest.new_folder(job.server, uuid)
+        job.server, flavor=spec.full_flavor, image_ref=spec.image_ref, folder_name=guest.new_folder(job.server, uuid)
     )
     if uuid not in job.claims:
         spare = replace(job.source, uuid=uuid, role=Role.RETAINED, server=server, spec=spec)

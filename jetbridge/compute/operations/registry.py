@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import build, delete, guest, interface, move, power, rebuild, recovery, shelve
+from jetbridge.compute.operations import build, delete, guest, interface, move, power, rebuild, recovery, shelve, turns
 from jetbridge.compute.reporting.outdated import Renew
 from jetbridge.steps.runner import Job, Runner
 
@@ -26,6 +26,9 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "power-cycle": partial(power.reboot, hard=True),
         "pause": partial(power.set_paused, paused=True),
         "unpause": partial(power.set_paused, paused=False),
+        "stop-guest": partial(turns.stop_guest, waits=waits),
+        "give-back": partial(turns.give_back, report=report),
+        "claim-again": turns.claim_again,
         "claim-port": interface.claim_port,
         "plug": interface.plug,
         "unplug": interface.unplug,

@@ -51,6 +51,7 @@ instances = Table(
     Column("progress", Integer),
     Column("stale_definition", Boolean),
     Column("paused_on_full_disk", Boolean),
+    Column("footprint", short_text(16)),  # of the current claim; NULL means full
     Column("shelved_image", short_text(36), index=True),
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),

@@ -6,7 +6,7 @@ Cyborg binds one set of ARQs per server. During a move, the allocation in Placem
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from jetbridge.accelerator.bindings import requested_profiles
@@ -35,6 +35,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
 from jetbridge.pci.iommu import Report
+from jetbridge.pci.used import is_drive
 from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
 
 logger = logging.getLogger(__name__)
@@ -85,9 +86,10 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         arqs = self._arqs(claim)
-        if claim.server.launched_at is not None and not (arqs and all(arq.attach_type for arq in arqs)):
-            self._bind_again(context, claim)
-        requests.attach_accelerators(self.host, context, claim.server, check_cancelled)
+        if claim.server.launched_at is not None:
+            self._bind_again(context, claim, arqs)
+        server = replace(claim.server, flavor=claim.spec.flavor)
+        requests.attach_accelerators(self.host, context, server, check_cancelled)
 
     def verify(self, context: RequestContext, claim: Claim) -> None:
         """Raise ``DeviceIdentityMismatch`` if another card is at one of the claim's addresses."""
@@ -124,11 +126,27 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
 
     def release(self, tx: HostTransaction, claim: Claim) -> None:
         """Queue the functions for cleaning. ``teardown`` is too early, because a revert binds them again after it."""
-        if not self.serves(claim):
-            return
+        if self.serves(claim):
+            self._queue_cleaning(tx, claim, ())
+
+    def kept(self, context: RequestContext | None, claim: Claim) -> Mapping[str, str]:
+        """Keep the functions of ports, and the flavor's whole device profile if it has a drive."""
+        arqs = [arq for arq in self._arqs(claim) if arq.address]
+        reports = device_reports(self.host, context, claim.server.uuid, only=[str(arq.address) for arq in arqs])
+        has_drive = any(is_drive(report.get("class")) for report in reports.values())
+        return {arq.mdev or str(arq.address): arq.requester_id for arq in arqs if has_drive or arq.port_id}
+
+    def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
+        if requested_profiles(after.spec) != requested_profiles(claim.spec):
+            self._drop(context, claim.server.uuid, keep_ports=True)
+
+    def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
+        self._queue_cleaning(tx, claim, [arq.address for arq in server_arqs.of_server(tx.conn, claim.server.uuid)])
+
+    def _queue_cleaning(self, tx: HostTransaction, claim: Claim, kept: Collection[str | None]) -> None:
         uses = used_devices.of_node(tx.conn, claim.compute_node_id).values()
         passed = {device.address for device in pci_devices.of_instance(tx.conn, claim.server.uuid)} if uses else ()
-        of_claim = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in passed]
+        of_claim = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in {*passed, *kept}]
         used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in of_claim])
         if of_claim:
             tx.follow_ups.update((FollowUp.CLEAN, FollowUp.REPORT))
@@ -149,16 +167,24 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
             if arq.instance_uuid not in view.claimants | view.busy
         ]
 
-    def _bind_again(self, context: RequestContext, claim: Claim) -> None:
-        """Replace the server's ARQs with new ones on the providers that the claim has allocated."""
+    def _bind_again(self, context: RequestContext, claim: Claim, arqs: Sequence[ServerArq]) -> None:
+        """Bind new ARQs on the providers that the claim has allocated. A released server has kept those of its ports."""
         host, uuid = self.host, claim.server.uuid
-        if not requests.drop_accelerators(host, context, uuid):
+        if not (arqs and all(arq.attach_type for arq in arqs)):
+            self._drop(context, uuid)
+            arqs = ()
+        bound = {arq.port_id for arq in arqs}
+        if missing := [each for each in requested_profiles(claim.spec) if each.port_id not in bound]:
+            bindings = host.bindings.by(host.source, context, uuid)
+            created = bindings.create(uuid, 0, claim.spec.project_id, missing, claim.uuid)
+            providers = {group.requester_id: group.providers for group in claim.spec.groups}
+            bindings.bind(uuid, host.name, providers, created)
+
+    def _drop(self, context: RequestContext, uuid: str, *, keep_ports: bool = False) -> None:
+        if not requests.drop_accelerators(self.host, context, uuid, keep_ports=keep_ports):
             raise AcceleratorRequestOpFailed(
                 op="delete", reason=f"the service still has earlier requests of server {uuid}"
             )
-        bindings = host.bindings.by(host.source, context, uuid)
-        bindings.create(uuid, 0, claim.spec.project_id, requested_profiles(claim.spec), claim.uuid)
-        bindings.bind(uuid, host.name, {group.requester_id: group.providers for group in claim.spec.groups})
 
     def _arqs(self, claim: Claim) -> list[ServerArq]:
         return [arq for arq in self.host.bindings.of_server(claim.server.uuid) if arq.claim_uuid == claim.uuid]

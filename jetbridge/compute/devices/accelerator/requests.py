@@ -71,14 +71,16 @@ def attach_accelerators(
         make_mdevs(host, context, server)
 
 
-def drop_accelerators(host: AgentHost, context: RequestContext | None, server_uuid: str) -> bool:
+def drop_accelerators(
+    host: AgentHost, context: RequestContext | None, server_uuid: str, *, keep_ports: bool = False
+) -> bool:
     """Delete the mdevs and ARQs of a server whose guest is stopped. Return False if reconciliation must retry."""
-    rows = host.bindings.of_server(server_uuid)
+    rows = [row for row in host.bindings.of_server(server_uuid) if not (keep_ports and row.port_id)]
     if not rows:
         return True
-    host.bindings.guest_gone(server_uuid)
+    host.bindings.guest_gone(server_uuid, keep_ports=keep_ports)
     _remove_mdevs(host, context, rows)
-    return host.bindings.by(host.source, context, server_uuid).drop(server_uuid)
+    return host.bindings.by(host.source, context, server_uuid).drop(server_uuid, keep_ports=keep_ports)
 
 
 def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str], domains: frozenset[str]) -> bool:

@@ -42,6 +42,7 @@ from jetbridge.pci.health import group_not_viable
 from jetbridge.pci.iommu import Report
 from jetbridge.pci.report import identity_mismatch
 from jetbridge.pci.request import PciRequest
+from jetbridge.pci.used import is_drive
 from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
 from jetbridge.virt.guest.pci_layout import DeviceFacts
 from jetbridge.virt.usage import read_usage
@@ -123,6 +124,23 @@ class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Rep
     def release(self, tx: HostTransaction, claim: Claim) -> None:
         assignment.free(
             self.host, tx, claim.compute_node_id, claim.server.uuid, lambda device: device.claim_uuid == claim.uuid
+        )
+
+    def kept(self, context: RequestContext | None, claim: Claim) -> Mapping[str, str]:
+        """Keep the functions of ports, and every alias that has a drive: another drive would not have the data."""
+        devices = self._devices(claim)
+        requests = {device.request_id for device in devices if is_drive(device.extra_info.get("class"))}
+        requests.update(request.request_id for request in claim.spec.pci_requests if request.from_port)
+        return {device.address: str(device.request_id) for device in devices if device.request_id in requests}
+
+    def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
+        kept = {request.request_id for request in after.spec.pci_requests}
+        assignment.free(
+            self.host,
+            tx,
+            claim.compute_node_id,
+            claim.server.uuid,
+            lambda device: device.claim_uuid == claim.uuid and device.request_id not in kept,
         )
 
     def releases_early(self) -> bool:

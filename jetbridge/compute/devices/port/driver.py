@@ -55,6 +55,9 @@ class PortDriver(DeviceDriver, Connects):
             nics = [nic for nic in interfaces.of_server(conn, claim.server.uuid) if nic.claim_uuid == claim.uuid]
         binding.unbind_ports(self.host, context, claim.server, nics)
 
+    def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
+        """A released server keeps its ports bound, and with them its addresses."""
+
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         host = self.host
         for uuid in self._orphans(view):

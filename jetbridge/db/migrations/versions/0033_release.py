@@ -1,6 +1,11 @@
-"""Reserve a revision for release."""
+"""Record that a server holds less than its flavor."""
 
 from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+from jetbridge.db.types import short_text
 
 revision = "0033"
 down_revision = "0032"
@@ -9,4 +14,4 @@ depends_on = None
 
 
 def upgrade() -> None:
-    pass
+    op.add_column("instances", sa.Column("footprint", short_text(16)))

@@ -1,0 +1,79 @@
+"""The host's steps that release a stopped server and claim for it again. Its one claim shrinks and grows in place."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from dataclasses import replace
+
+from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
+from jetbridge.compute.devices.base import FollowUp, HostTransaction
+from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.compute.operations import guest, power
+from jetbridge.db import claims as claim_rows
+from jetbridge.db import request_specs, servers, time_limits
+from jetbridge.errors import ClaimLost, JetbridgeError
+from jetbridge.model.footprint import reduced
+from jetbridge.model.server import Footprint
+from jetbridge.model.verdict import Selection
+from jetbridge.steps.runner import Job
+
+logger = logging.getLogger(__name__)
+
+
+def stop_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Shut the guest down cleanly, and force it off after the grace period."""
+    info = power.info_of(host, job.server)
+    if info is not None and info.state == "paused":
+        host.connection.resume_domain(info.name)
+    manual_edits.report_losses(host, job.context, store.current_claim(host, job.server.uuid))
+    power.shut_down(host, job.context, job.server, waits, job.details.grace_seconds)
+    firmware.back_up(host, job.server.uuid)
+    guest.record_power_state(host, job)
+
+
+def give_back(host: AgentHost, job: Job, report: Callable[[], None]) -> None:
+    """Take the devices out of the domain's definition, and only then free them with the CPUs and memory.
+
+    ``report`` updates the host's providers in Placement.
+    """
+    context, uuid, claim = job.context, job.server.uuid, store.current_claim(host, job.server.uuid)
+    drivers = host.drivers_of(claim)
+    ownership.destroy_domain(host, context, uuid)  # a start can fail after the guest has begun to run
+    guest.record_power_state(host, job)
+    kept = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
+    job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
+    domain.vacate(host, context, uuid, kept)
+    after = replace(claim, spec=reduced(claim.spec, Footprint.DISKS_ONLY, set(kept.values())), topology=None)
+    for driver in reversed(drivers):
+        driver.vacate(context, claim, after)
+
+    def write(tx: HostTransaction) -> bool:
+        job.save(tx.conn)
+        for driver in reversed(drivers):
+            driver.shrink(tx, claim, after)
+        claim_rows.resize(tx.conn, after)
+        time_limits.end(tx.conn, uuid)
+        return FollowUp.REPORT in tx.follow_ups
+
+    # Placement must withhold an uncleaned device before the server's allocation of it ends.
+    if store.locked(host, context, claim.compute_node_id, write):
+        try:
+            report()
+        except JetbridgeError as error:
+            fields = log_fields(context, uuid)
+            logger.warning("Could not update Placement after releasing %s; will retry: %s", uuid, error, extra=fields)
+
+
+def claim_again(host: AgentHost, job: Job) -> None:
+    details = job.details
+    selection = replace(Selection.from_message(details.selection), allocation=details.allocations[str(details.target)])
+    wanted = replace(job.source, spec=request_specs.from_json(details.spec))
+    try:
+        ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
+        claims.grow(host, job.context, job.source, wanted, selection, job.complete)
+    except ClaimLost:
+        raise  # another server won the race, and the scheduler may find other devices
+    except JetbridgeError:
+        job.commit(failed_hosts=[host.name])
+        raise

@@ -1,0 +1,47 @@
+"""The conductor's last step of a release and of the start that follows one."""
+
+from __future__ import annotations
+
+import logging
+
+from jetbridge.conductor.orphans import SOURCE
+from jetbridge.db import compute_nodes, pci_devices, request_specs
+from jetbridge.errors import PlacementConflict
+from jetbridge.model.claim import Claim
+from jetbridge.model.server import Footprint
+from jetbridge.model.workflow import Allocation, is_deleting
+from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.host_tree import server_resources
+from jetbridge.steps.runner import Job
+
+logger = logging.getLogger(__name__)
+
+
+def update_allocation(placement: PlacementClient, job: Job) -> None:
+    """Make the server's allocation match its claim, and delete the one that the scheduler wrote for the start."""
+    server, details, claim = job.server, job.details, job.current
+    client = placement.by(SOURCE, job.context, server.uuid)
+    wanted: dict[str, Allocation] = {details.target: {}} if details.target else {}
+    if claim is not None and not is_deleting(server):
+        scheduled = details.allocations.get(str(details.target))
+        if scheduled and request_specs.from_json(details.spec).footprint is claim.spec.footprint:
+            wanted[server.uuid] = scheduled
+        elif claim.spec.footprint is not Footprint.FULL:
+            wanted[server.uuid] = _still_held(job, claim, client.allocations(server.uuid).by_provider)
+    try:
+        client.set_allocations(wanted, server.project_id, server.user_id)
+    except PlacementConflict as error:
+        # A provider is over its capacity. Keeping the old allocations would keep the devices from other servers.
+        logger.error("Placement refused the allocation of server %s; its host will restore it: %s", server.uuid, error)
+        for consumer in wanted:
+            client.delete_allocations(consumer)
+
+
+def _still_held(job: Job, claim: Claim, before: Allocation) -> Allocation:
+    with job.database.read() as conn:
+        root = compute_nodes.get(conn, claim.compute_node_id).uuid
+        kept = {device.extra_info.get("rp_uuid") for device in pci_devices.of_claim(conn, claim)}
+    kept.update(provider for group in claim.spec.groups for provider in group.providers)
+    held = {uuid: amounts for uuid, amounts in before.items() if uuid in kept}
+    held[root] = server_resources(claim.spec.flavor, claim.topology)
+    return {uuid: amounts for uuid, amounts in held.items() if amounts}

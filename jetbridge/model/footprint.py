@@ -1,0 +1,93 @@
+"""Reduces a request spec to what a released server holds, and restores the full request. Pure.
+
+A claim's spec always describes what the claim holds, so the scheduler, the quotas and the drivers need no special case.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import replace
+
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_spec import Omitted, RequestSpec
+from jetbridge.model.server import Footprint
+from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY
+from jetbridge.pci.parsing import lenient_bool
+
+RELEASE_KEY = "jetbridge:release_on_stop"
+
+_PROFILE_KEY = "accel:device_profile"
+_FLAVOR_PROFILE_GROUP = re.compile("device_profile_[0-9]+")  # a port's group also has the port's id
+
+
+def reduced(spec: RequestSpec, footprint: Footprint, kept: Collection[str]) -> RequestSpec:
+    """Return the part of the request that a server with this footprint holds.
+
+    ``kept`` has the IDs of the PCI requests and request groups that stay with the server. Those of ports always do.
+    """
+    full = restored(spec)
+    if footprint is Footprint.FULL:
+        return full
+    requests = tuple(each for each in full.pci_requests if each.from_port or each.request_id in kept)
+    of_requests, of_ports = tuple(f"{each.request_id}-" for each in requests), tuple(full.port_profiles)
+    groups = tuple(
+        group
+        for group in full.groups
+        if not group.resources
+        or group.requester_id in kept
+        or group.requester_id.startswith(of_requests)
+        or group.requester_id.endswith(of_ports)
+    )
+    keeps_profile = any(_FLAVOR_PROFILE_GROUP.fullmatch(group.requester_id) for group in groups)
+    dropped = (LIMIT_KEY, MAX_KEY, *(() if keeps_profile else (_PROFILE_KEY,)))
+    keys = {
+        key: value
+        for key, value in full.flavor.extra_specs.items()
+        if key not in dropped and not key.startswith("resources")
+    }
+    omitted = Omitted(
+        footprint,
+        full.flavor,
+        tuple(each for each in full.pci_requests if each not in requests),
+        tuple(replace(each, providers=()) for each in full.groups if each not in groups),
+        full.numa_topology,
+    )
+    held = replace(
+        full, flavor=replace(full.flavor, extra_specs=keys), pci_requests=requests, groups=groups, omitted=omitted
+    )
+    if footprint is Footprint.WITHOUT_GPUS:
+        return held
+    return replace(held, flavor=replace(held.flavor, vcpus=0, memory_mb=0), numa_topology=None)
+
+
+def restored(spec: RequestSpec) -> RequestSpec:
+    """Return the server's full request, with the changes made while it was reduced: NICs and a new image."""
+    if (omitted := spec.omitted) is None:
+        return spec
+    groups: dict[str, RequestGroup] = {group.requester_id: group for group in omitted.groups}
+    for group in spec.groups:  # a rebuild adds its image's traits to the unsuffixed group
+        first = groups.get(group.requester_id, group)
+        groups[group.requester_id] = replace(first, required=first.required | group.required)
+    return replace(
+        spec,
+        flavor=omitted.flavor,
+        pci_requests=(*omitted.pci_requests, *spec.pci_requests),
+        groups=tuple(groups.values()),
+        numa_topology=omitted.numa_topology,
+        omitted=None,
+    )
+
+
+def reduced_like(spec: RequestSpec, footprint: Footprint, held: RequestSpec) -> RequestSpec:
+    """Like ``reduced``, and keep the aliases and the device profile that the reduced spec ``held`` has kept."""
+    full, aliases = restored(spec), {each.alias_name for each in held.pci_requests}
+    kept = [each.request_id for each in full.pci_requests if each.alias_name in aliases]
+    if held.flavor.extra_specs.get(_PROFILE_KEY) == full.flavor.extra_specs.get(_PROFILE_KEY):
+        kept += [each.requester_id for each in full.groups if _FLAVOR_PROFILE_GROUP.fullmatch(each.requester_id)]
+    return reduced(full, footprint, kept)
+
+
+def releases_on_stop(flavor: Flavor) -> bool:
+    return lenient_bool(flavor.extra_specs.get(RELEASE_KEY, ""))

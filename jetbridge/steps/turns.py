@@ -1,0 +1,62 @@
+"""Starts the workflows with which servers take turns on devices. Call ``workflows.announce`` after the commit."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.db import claims, request_specs
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict
+from jetbridge.model import states
+from jetbridge.model.context import RequestContext
+from jetbridge.model.footprint import reduced_like, restored
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.workflow import CLAIM_AND_START, STOP_AND_RELEASE
+from jetbridge.quota.checks import Quotas
+from jetbridge.steps import workflows
+
+
+def begin_release(
+    conn: Connection,
+    context: RequestContext,
+    server: Server,
+    *,
+    grace_seconds: float | None = None,
+    transition: states.Transition | None = None,
+) -> Operation:
+    """Queue the shutdown of a server and the release of its GPUs, CPUs and memory.
+
+    The guest is forced off after ``grace_seconds``, by default its usual shutdown timeout.
+    """
+    if server.host is None or server.launched_at is None:
+        (transition or states.STOP_AND_RELEASE).check(server)
+        raise Conflict(f"Instance {server.uuid} has never run or is on no host, so it cannot be released. Delete it.")
+    return workflows.begin(conn, context, server, STOP_AND_RELEASE, transition=transition, grace_seconds=grace_seconds)
+
+
+def start_spec(conn: Connection, server: Server, *, without_gpus: bool = False) -> RequestSpec:
+    """Return what the server must claim on its own host in order to start."""
+    held = request_specs.get(conn, server.uuid)
+    wanted = reduced_like(held, Footprint.WITHOUT_GPUS, held) if without_gpus else restored(held)
+    return replace(wanted, force_host=server.host)
+
+
+def begin_start(
+    conn: Connection,
+    context: RequestContext,
+    server: Server,
+    quotas: Quotas,
+    *,
+    without_gpus: bool = False,
+    transition: states.Transition | None = None,
+) -> Operation:
+    """Queue the start of a server that does not hold its whole flavor. Raises ``OverQuota``."""
+    (transition or states.START).check(server)
+    spec, claim = start_spec(conn, server, without_gpus=without_gpus), claims.current(conn, server)
+    assert claim is not None
+    assert server.footprint is not Footprint.FULL
+    quotas.reserve(conn, server, spec, context.request_id)
+    details = {"spec": request_specs.to_json(spec), "source": claim.uuid, "start_guest": True}
+    return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)
