@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import logging
+from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.db import consumers, interfaces, operations, server_arqs, servers, shelved_firmware
+from jetbridge.db import consumers, imported_images, interfaces, operations, server_arqs, servers, shelved_firmware
+from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
@@ -18,6 +20,7 @@ from jetbridge.placement.client import PlacementClient
 logger = logging.getLogger(__name__)
 
 SOURCE = "conductor"
+IMPORT_TIMEOUT = timedelta(minutes=15)
 
 
 def delete_allocation(
@@ -75,11 +78,20 @@ def delete_arqs(database: Database, bindings: ServerBindings) -> int:
     return len(orphans)
 
 
-def delete_images(database: Database, snapshots: Snapshots) -> None:
-    """Delete the shelve images that no server needs."""
+def delete_images(database: Database, snapshots: Snapshots, running_since: datetime | None = None) -> None:
+    """Delete the shelve images and imported images that no server needs.
+
+    A silent import is given up only if the conductor has been running throughout. After a restore of the database, its
+    image may be under a guest that the hosts have yet to report.
+    """
+    silent_since = utcnow() - IMPORT_TIMEOUT
     with database.read() as conn:
-        images = servers.unneeded_shelved_images(conn)
-        keys = shelved_firmware.images_of_deleted_servers(conn)
+        waited = running_since is not None and running_since < silent_since
+        images = [
+            *servers.unneeded_shelved_images(conn),
+            *imported_images.unneeded(conn, silent_since if waited else None),
+        ]
+        keys = shelved_firmware.unneeded(conn)
     for image_id in keys:
         database.write(partial(shelved_firmware.delete, image_id=image_id))
     for image_id in images:
@@ -90,6 +102,7 @@ def delete_image(database: Database, snapshots: Snapshots, context: RequestConte
     try:
         snapshots.delete(context, image_id)
         database.write(partial(shelved_firmware.delete, image_id=image_id))
+        database.write(partial(imported_images.forget, image_id=image_id))
         database.write(lambda conn: servers.forget_shelved_image(conn, image_id))
     except JetbridgeError as error:
         logger.warning("Could not delete the unneeded snapshot %s: %s", image_id, error)
