@@ -25,15 +25,19 @@ def begin_release(
     *,
     grace_seconds: float | None = None,
     transition: states.Transition | None = None,
+    preempted: bool = False,
 ) -> Operation:
     """Queue the shutdown of a server and the release of its GPUs, CPUs and memory.
 
-    The guest is forced off after ``grace_seconds``, by default its usual shutdown timeout.
+    The guest is forced off after ``grace_seconds``, by default its usual shutdown timeout. A ``preempted`` server
+    then returns to the queue.
     """
     if server.host is None or server.launched_at is None:
         (transition or states.STOP_AND_RELEASE).check(server)
         raise Conflict(f"Instance {server.uuid} has never run or is on no host, so it cannot be released. Delete it.")
-    return workflows.begin(conn, context, server, STOP_AND_RELEASE, transition=transition, grace_seconds=grace_seconds)
+    return workflows.begin(
+        conn, context, server, STOP_AND_RELEASE, transition=transition, grace_seconds=grace_seconds, preempted=preempted
+    )
 
 
 def start_spec(conn: Connection, server: Server, *, without_gpus: bool = False) -> RequestSpec:
@@ -51,6 +55,7 @@ def begin_start(
     *,
     without_gpus: bool = False,
     transition: states.Transition | None = None,
+    preempted: bool = False,
 ) -> Operation:
     """Queue the start of a server that does not hold its whole flavor. Raises ``OverQuota``."""
     (transition or states.START).check(server)
@@ -58,5 +63,5 @@ def begin_start(
     assert claim is not None
     assert server.footprint is not Footprint.FULL
     quotas.reserve(conn, server, spec, context.request_id)
-    details = {"spec": request_specs.to_json(spec), "source": claim.uuid, "start_guest": True}
+    details = {"spec": request_specs.to_json(spec), "source": claim.uuid, "start_guest": True, "preempted": preempted}
     return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)

@@ -8,13 +8,18 @@ from typing import Any
 
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, ServiceUnavailable, WaitsForDevices
 from jetbridge.model.operation import Operation
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Details
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
+
+
+def must_wait(job: Job, error: JetbridgeError) -> bool:
+    """Return whether the scheduler's error leaves the request in the queue. An outage does not cost it its place."""
+    return isinstance(error, WaitsForDevices) or (job.details.waited and isinstance(error, ServiceUnavailable))
 
 
 def park(job: Job, **changes: Any) -> None:

@@ -11,12 +11,12 @@ from jetbridge.conductor.orphans import SOURCE, delete_allocation
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions, compute_nodes, operations, request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, MaxRetriesExceeded, NoValidHost, PlacementUnavailable, WaitsForDevices
+from jetbridge.errors import JetbridgeError, MaxRetriesExceeded, NoValidHost, PlacementUnavailable
 from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.model.workflow import FAIL, FOLLOW, Details, is_deleting
+from jetbridge.model.workflow import FAIL, FOLLOW, SELECT_HOST, Details, is_deleting
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting, workflows
 from jetbridge.steps.runner import Job
@@ -46,10 +46,10 @@ class BuildSteps:
         uuids = [server.uuid for server in group if _needs_host(server)]
         try:
             selections = self._select(job, uuids, excluded, failure) if uuids else {}
-        except WaitsForDevices:
-            if job.details.target_host:  # the failed attempt's allocation would block the queue
-                self.placement.by(SOURCE, job.context, job.server.uuid).delete_allocations(job.server.uuid)
-            waiting.park(job, failure=None)
+        except JetbridgeError as error:
+            if not waiting.must_wait(job, error):
+                raise
+            self._wait(job)
             return
 
         def write(conn: Connection) -> list[Operation]:
@@ -62,6 +62,19 @@ class BuildSteps:
             job.runner.send(job.context, operation)
         if job.server.uuid not in selections:
             raise JetbridgeError(failure or workflows.DELETED)
+
+    def _wait(self, job: Job) -> None:
+        """Join the queue. Followers then ask for their own hosts, and wait if they must."""
+        if job.details.target_host:  # the failed attempt's allocation would block the queue
+            delete_allocation(job.database, self.placement, job.context, job.server.uuid)
+
+        def write(conn: Connection) -> list[Operation]:
+            found = _followers(conn, job)
+            return [workflows.go_to(conn, server, each, Details(**each.details), SELECT_HOST) for server, each in found]
+
+        for operation in job.database.write(write) if job.details.followers else ():
+            job.runner.send(job.context, operation)
+        waiting.park(job, failure=None, followers=[])
 
     def _release_follower(
         self, conn: Connection, job: Job, server: Server, operation: Operation, selections: dict[str, Any]
@@ -100,9 +113,11 @@ class BuildSteps:
             reply = job.runner.bus.call(job.context, "scheduler", "select_destinations", request, source=SOURCE)
         except JetbridgeError as error:
             job.notes["error_code"] = None
-            if isinstance(error, WaitsForDevices):
-                raise
-            if failure is None or (job.details.failure == "claim_lost" and not excluded):
+            if (
+                waiting.must_wait(job, error)
+                or failure is None
+                or (job.details.failure == "claim_lost" and not excluded)
+            ):
                 raise
             raise _with_failure(failure, error) from error
         return {uuid: hosts[0] for uuid, hosts in zip(uuids, reply["selections"], strict=True)}

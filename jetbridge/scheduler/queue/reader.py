@@ -17,6 +17,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import may_use_reservation
 from jetbridge.model.time_limit import Timer, limit_seconds
 from jetbridge.model.waiting import is_preemptible
+from jetbridge.model.workflow import STOP_AND_RELEASE
 from jetbridge.queueing.state import Holder, Request, Reservation, Rules, Shape, State
 from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
@@ -27,7 +28,7 @@ from jetbridge.scheduler.snapshot import SnapshotCache
 
 T = TypeVar("T")
 
-LEAVING = ("delete", "shelve", "stop-and-release")
+LEAVING = ("delete", "shelve", STOP_AND_RELEASE)
 """The operations after which a server holds no devices."""
 
 
@@ -140,7 +141,7 @@ class StateReader:
         ]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules)
         claims = (claim for model in models.values() for claim, _ in model.held)
-        running = frozenset(claim.server.uuid for claim in claims if claim.spec.flavor.vcpus)
+        running = frozenset(claim.server.uuid for claim in claims if not claim.server.is_released)
         return View(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, timers, running)
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:
@@ -157,7 +158,7 @@ class StateReader:
     def _kind(self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str]) -> Kind:
         spec = with_constraints(conn, spec, self._settings)
         shape = self._shapes.build(key, spec, excluded, self._empty, self._models)
-        flavor = spec.flavor.flavorid if may_use_reservation(spec) else None
+        flavor = spec.flavor.flavorid if spec.omitted is None and may_use_reservation(spec) else None
         return Kind(spec, shape, limit_seconds(spec.flavor), is_preemptible(spec.flavor), flavor)
 
     def _claims(
@@ -174,7 +175,7 @@ class StateReader:
             for claim, demand in model.held:
                 uuid, flavor = claim.server.uuid, claim.spec.flavor
                 # A start asks for its whole flavor, including the ports and drives that its released server has kept.
-                restarts = uuid in entries and not claim.spec.flavor.vcpus
+                restarts = uuid in entries and claim.spec.omitted is not None
                 if (demand.needs or demand.amounts) and not restarts:
                     timer = timers.get(uuid)
                     ends = leaving.get(uuid) or (timer.deadline(flavor) if timer else None)

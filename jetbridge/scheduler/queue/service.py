@@ -32,7 +32,7 @@ from jetbridge.scheduler.moves import Move, without_own_claim
 from jetbridge.scheduler.queue.hosts import vacated
 from jetbridge.scheduler.queue.reader import StateReader, View, is_overdue
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
-from jetbridge.steps import waiting, workflows
+from jetbridge.steps import preemption, waiting, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -123,6 +123,8 @@ class QueueService:
             changed.append(waiting.resume(conn, start.server, entry.operation_id))
         for server in plan.protect:
             queue.protect(conn, server, now)
+        grace = view.state.rules.grace_seconds
+        changed += [preemption.begin(conn, victim, grace) for each in plan.preemptions for victim in each.victims]
         return [each for each in changed if each is not None]
 
     def _review(self, conn: Connection, view: View, entry: Entry) -> Operation | None:
@@ -160,7 +162,7 @@ class QueueService:
             key = view.entries[server].shape
             spec, node = view.kinds[key].spec, view.models[host].state.compute_node_id
             if spec.force_host is not None:
-                fleet = without_own_claim(conn, fleet, server, Move("", {}, {}))
+                fleet = without_own_claim(conn, fleet, replace(spec, instance_uuid=server), Move("", {}, {}))
             if self._passes(view, fleet, key, host) and (state := fleet.get(node)) is not None:
                 fleet = fleet.changed([consumed(state, spec, self._options.packing)])
             else:
