@@ -10,7 +10,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store
+from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
 from jetbridge.compute.host import AgentHost, log_fields
@@ -78,6 +78,7 @@ class ComputeAgent:
         With ``succeeds``, it replaces an agent of this process whose operations may still be running.
         Returns the servers that could not be resumed, for ``retry_resume``.
         """
+        volume_records.reconcile(self.host)
         self.inventory(starting=True)
         self.providers.check()
         self._resume_cleaning(dead_owners, starting=not succeeds)
@@ -245,6 +246,7 @@ class ComputeAgent:
     def _report_storage(self) -> None:
         lost_disks.report(self.host)
         space.report(self.host)
+        volume_records.reconcile(self.host)
 
     def _discard_disk(self, context: RequestContext, payload: payloads.DiscardDisk) -> replies.Done:
         recovery.discard(self.host, context, payload)

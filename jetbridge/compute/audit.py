@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
-from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, shares, store
+from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, shares, store, volume_records
 from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, having
 from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
@@ -49,6 +49,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += manual_edits.findings(host, view)
     findings += shares.findings(host, view)
     findings += [_lost_disk(disk, view) for disk in lost_disks.find(host)]
+    findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
     findings += [_retained_disk(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:

@@ -13,7 +13,7 @@ from jetbridge.compute.devices.base import Discovers, Scan, having
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.settings import Settings
-from jetbridge.db import compute_nodes, networks, used_devices
+from jetbridge.db import compute_nodes, networks, used_devices, volume_space
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
@@ -152,11 +152,12 @@ def _empty_node(host: AgentHost) -> ComputeNode:
     )
 
 
-def _node_to_store(probe: Probe, stored: ComputeNode | None) -> ComputeNode:
+def _node_to_store(conn: Connection, probe: Probe, stored: ComputeNode | None) -> ComputeNode:
     """Return the row to store. An unreachable host keeps its last description."""
+    reserved = probe.node.reserved_disk_gb + volume_space.reserved_gb(conn, probe.node)
     if stored is None:
-        return replace(probe.node, probe_error=probe.error)
-    described = stored if probe.node.vcpus == 0 else probe.node
+        return replace(probe.node, probe_error=probe.error, reserved_disk_gb=reserved)
+    described = stored if probe.node.vcpus == 0 else replace(probe.node, reserved_disk_gb=reserved)
     return replace(
         described,
         uuid=stored.uuid,
@@ -174,7 +175,7 @@ def _unchanged(host: AgentHost, probe: Probe) -> ComputeNode | None:
     with suppress(HostNotFound), host.database.read() as conn:
         stored = compute_nodes.of_host(conn, host.name)
         same_networks = probe.error is not None or set(networks.of_node(conn, stored.id)) == set(probe.networks)
-        if same_networks and _node_to_store(probe, stored) == stored:
+        if same_networks and _node_to_store(conn, probe, stored) == stored:
             return stored
     return None
 
@@ -188,7 +189,7 @@ def _store(host: AgentHost, conn: Connection, probe: Probe, starting: bool) -> C
         stored = None
     if stored is not None:
         compute_nodes.lock(conn, stored.id)
-    node = compute_nodes.upsert(conn, _node_to_store(probe, stored), now=host.now())
+    node = compute_nodes.upsert(conn, _node_to_store(conn, probe, stored), now=host.now())
     if probe.networks or probe.error is None:
         networks.replace(conn, node.id, probe.networks)
     if stored is None:

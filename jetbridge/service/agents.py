@@ -313,7 +313,9 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
         # Other hosts can resolve only the new name.
         settings = replace(settings, migration_inbound_addr=settings.migration_inbound_addr.replace("%s", machine))
     helper = Helper.from_environment()
-    connection = LibvirtConnection(settings.connection_uri, name, state_dir, helper=helper)
+    connection = LibvirtConnection(
+        settings.connection_uri, name, state_dir, volume_dir=settings.volume_dir, helper=helper
+    )
     if "/system" in settings.connection_uri and (closed := connection.folders.closed_parent()):
         logger.warning(
             "Guests will not start unless QEMU runs as root: its user cannot enter %s. Use --state-dir /var/lib/jetbridge,"

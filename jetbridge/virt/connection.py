@@ -20,6 +20,7 @@ from jetbridge.virt.open_devices import DeviceUsers
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, HostPath
 from jetbridge.virt.tunnels import Tunnels
+from jetbridge.virt.volumes import VolumeFiles
 
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
 
@@ -172,6 +173,9 @@ class HypervisorConnection(Protocol):
 
     @property
     def disks(self) -> GuestDisks: ...
+
+    @property
+    def volumes(self) -> VolumeFiles: ...
 
     @property
     def firmware(self) -> Firmware: ...

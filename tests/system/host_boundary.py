@@ -37,9 +37,11 @@ from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
+from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFiles, Progress
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.tunnels import Tunnels
+from jetbridge.virt.volumes import VolumeFiles
 
 IMPLEMENTATIONS: dict[type, tuple[type, ...]] = {
     HypervisorConnection: (SimulatedConnection,),
@@ -50,6 +52,7 @@ IMPLEMENTATIONS: dict[type, tuple[type, ...]] = {
     Consoles: (SimulatedConsoles,),
     Folders: (GuestFolders,),
     GuestDisks: (SimulatedDisks,),
+    VolumeFiles: (SimulatedVolumes,),
     ImageFiles: (FolderImages, ImageCache),
     **{interface: (interface,) for interface in (Firmware, Cleaner, FabricManager, Switch)},
 }

@@ -37,6 +37,7 @@ from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
 from jetbridge.virt.libvirt.tunnels import LibvirtTunnels
+from jetbridge.virt.libvirt.volumes import RawVolumes
 
 logger = logging.getLogger(__name__)
 _NET = "/sys/class/net"
@@ -61,6 +62,7 @@ class LibvirtConnection:
         deadlines: Mapping[str, float] = DEADLINES,
         threads: int = 8,
         helper: Helper | None = None,
+        volume_dir: Path | None = None,
     ) -> None:
         self._helper = helper
         self._host = host
@@ -70,6 +72,7 @@ class LibvirtConnection:
         self._dead = DeadFunctions(self._files)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
         self.disks = QcowDisks(self.folders, self._session, helper)
+        self.volumes = RawVolumes(self.disks, volume_dir)
         stored = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, stored, helper)
         self._libvirt = self._session.libvirt

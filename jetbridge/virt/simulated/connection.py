@@ -54,6 +54,7 @@ from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.state import Domain, Memory, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
+from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from jetbridge.virt.xml import parse_xml
 
 
@@ -92,6 +93,7 @@ class SimulatedConnection:
         self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
         self.disks = SimulatedDisks(self.folders, self._call)
+        self.volumes = SimulatedVolumes(self.folders, None)
 
     @property
     def host(self) -> str:
