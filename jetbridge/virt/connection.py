@@ -15,6 +15,7 @@ from typing import Literal, Protocol
 from jetbridge.virt.apparmor import Denial
 from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
+from jetbridge.virt.exports import Exports
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.open_devices import DeviceUsers
 from jetbridge.virt.shares import SharedFolders
@@ -179,6 +180,9 @@ class HypervisorConnection(Protocol):
 
     @property
     def firmware(self) -> Firmware: ...
+
+    @property
+    def exports(self) -> Exports: ...
 
     def create_root_disk(self, disk: DiskRequest) -> HostPath: ...
 

@@ -26,6 +26,7 @@ from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorEvent
 from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
+from jetbridge.virt.exports import Exports
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.folders import GuestFolders
@@ -34,6 +35,7 @@ from jetbridge.virt.simulated.connection import SimulatedConnection
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
+from jetbridge.virt.simulated.exports import SimulatedExports
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
@@ -50,6 +52,7 @@ IMPLEMENTATIONS: dict[type, tuple[type, ...]] = {
     SharedFolders: (SimulatedShares,),
     Tunnels: (SimulatedTunnels,),
     Consoles: (SimulatedConsoles,),
+    Exports: (SimulatedExports,),
     Folders: (GuestFolders,),
     GuestDisks: (SimulatedDisks,),
     VolumeFiles: (SimulatedVolumes,),

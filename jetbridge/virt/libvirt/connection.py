@@ -33,6 +33,7 @@ from jetbridge.virt.libvirt.consoles import LibvirtConsoles
 from jetbridge.virt.libvirt.dhcp import LibvirtDhcp
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
+from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
@@ -75,6 +76,7 @@ class LibvirtConnection:
         self.volumes = RawVolumes(self.disks, volume_dir)
         stored = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, stored, helper)
+        self.exports = QcowExports(self.disks, self.firmware)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
         self.shares = LibvirtShares(self._state_dir, helper)

@@ -23,6 +23,7 @@ from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks, set_size
 from jetbridge.virt.simulated.drives import check_drives
+from jetbridge.virt.simulated.exports import SimulatedExports
 from jetbridge.virt.simulated.firmware import create_state, remove_state
 from jetbridge.virt.simulated.guest import (
     POWER_DOWN,
@@ -93,6 +94,7 @@ class SimulatedConnection:
         self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
         self.disks = SimulatedDisks(self.folders, self._call)
+        self.exports = SimulatedExports(self.disks, self.firmware)
         self.volumes = SimulatedVolumes(self.folders, None)
 
     @property
