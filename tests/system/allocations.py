@@ -98,6 +98,7 @@ def disagreements(cloud: Cloud) -> list[str]:
             sizes = {
                 consumer: (amounts.get("VCPU", 0) + amounts.get("PCPU", 0), amounts.get("MEMORY_MB", 0))
                 for consumer, amounts in allocated.items()
+                if amounts.keys() != {"DISK_GB"}  # a released server
             }
             expected = {server: servers[server][1:] for server in living if any(servers[server][1:])}
             if sizes != expected:

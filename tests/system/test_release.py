@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
+from tests.system.allocations import allocation
 from tests.system.cloud import running
 from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, prepare
 
@@ -17,6 +20,7 @@ RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
 def shared(tmp_path_factory):
     with running(tmp_path_factory.mktemp("release"), every_kind()) as started:
         prepare(started)
+        started.deadline = 25
         yield started
 
 
@@ -32,9 +36,7 @@ def footprint(guest):
 
 def allocated(guest):
     """Return the server's amounts in Placement by resource class."""
-    cloud = guest.cloud
-    found = cloud.client.get(f"{cloud.placement_url}/allocations/{guest.id}").json()["allocations"]
-    return {name: amount for each in found.values() for name, amount in each["resources"].items()}
+    return dict(sum(map(Counter, allocation(guest.cloud, guest.id).values()), Counter()))
 
 
 @pytest.mark.parametrize("port", ["port", "accelerator-port"])
