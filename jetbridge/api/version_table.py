@@ -178,6 +178,15 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
         **{name: since(64) for name in ("policy", "rules")},
     },
     "interface": {"tag": since(70)},
+    "volume-attachment": {
+        "id": until(88),
+        "tag": since(70),
+        "delete_on_termination": since(79),
+        "attachment_id": since(89),
+        "bdm_uuid": since(89),
+    },
+    "volume-attached": {"tag": since(70), "delete_on_termination": since(79)},
+    "server-volume": {"delete_on_termination": since(3)},
 }
 
 REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
@@ -191,6 +200,11 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "flavor": {"description": since(55)},
     "network": {"tag": since(42)},
     "interface": {"tag": since(49)},
+    "block-device": {"tag": since(42), "volume_type": since(67)},
+    "volume-attachment": {"tag": since(49), "delete_on_termination": since(79)},
+    "volume-attachment-update": {
+        name: since(85) for name in ("id", "serverId", "device", "tag", "delete_on_termination")
+    },
     "keypair": {"type": since(2), "user_id": since(10)},
     "server_group": {"policies": until(63), "policy": since(64), "rules": since(64)},
     "migrate": {"host": since(56)},

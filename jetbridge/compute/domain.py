@@ -10,7 +10,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from itertools import count
 
-from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, space, store
+from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, space, store, volumes
 from jetbridge.compute.devices.base import Connects, DeviceDriver, FollowsPower, having
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
@@ -41,7 +41,7 @@ BUSY_GROUP_SECONDS = 1.0
 
 
 def wants_root_disk(server: Server) -> bool:
-    return bool(server.image_ref or server.flavor.root_gb)
+    return bool(server.image_ref or server.flavor.root_gb) and not server.flavor.volume_backed
 
 
 def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> None:
@@ -151,6 +151,7 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         ),
         settings=stored_settings(server.flavor, properties),
         options=_options(host, node),
+        volumes=[volumes.guest_volume(host, claim, each) for each in server.attached_volumes],
     )
     for warning in translation.warnings:
         logger.warning("%s", warning, extra=log_fields(context, server.uuid))
@@ -169,6 +170,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         _follow_device_changes(host, context, claim, drivers)
     if ran_before:
         firmware.unpark(host, claim)
+    volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
     with ExitStack() as undo:

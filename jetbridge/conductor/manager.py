@@ -7,11 +7,12 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.conductor import deadlines, orphans
+from jetbridge.conductor import attachments, deadlines, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.conductor.operations.turns import update_allocation
+from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
 from jetbridge.db import operations, servers
 from jetbridge.db.clock import utcnow
@@ -26,6 +27,8 @@ from jetbridge.steps import waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
+from jetbridge.volume.service import volumes_for
+from jetbridge.volume.volumes import Volumes
 
 
 @dataclass(frozen=True)
@@ -41,11 +44,17 @@ class Conductor:
     ports: Ports
     owner: str
     observe: Observer
+    later: Later = lambda name, seconds, work: None
+
+    @cached_property
+    def volumes(self) -> Volumes:
+        return volumes_for(self.database, self.bus, self.settings)
 
     @cached_property
     def _runner(self) -> Runner:
         build = BuildSteps(self.settings, self.placement, self.bindings)
         move = MoveSteps(self.settings, self.placement, self.snapshots)
+        volumes = VolumeSteps(self.volumes, self.later)
         steps: Mapping[str, Callable[[Job], None]] = {
             "select-host": build.select_host,
             "bind-arqs": build.bind_arqs,
@@ -60,6 +69,12 @@ class Conductor:
             "release": move.release,
             "finish": move.finish,
             "update-allocation": partial(update_allocation, self.placement),
+            "reserve-volumes": volumes.reserve,
+            "create-volumes": volumes.create,
+            "connect-volumes": volumes.connect,
+            "release-volume": volumes.release,
+            "free-volumes": volumes.settle,
+            "settle-volumes": volumes.settle,
             "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time
@@ -78,6 +93,7 @@ class Conductor:
         orphans.delete_arqs(database, self.bindings)
         orphans.delete_images(database, self.snapshots)
         orphans.release_ports(database, self.ports)
+        attachments.settle_idle_servers(database, self.volumes)
         orphans.delete_allocations(database, self.placement)
         if not starting:
             deadlines.shelve_expired(database, self.bus, utcnow(), down_time)

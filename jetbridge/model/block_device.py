@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from string import ascii_lowercase
+from typing import ClassVar
 
 from jetbridge.model.volume import NewVolume, VolumeConnection
 
@@ -46,6 +47,17 @@ class BlockDevice:
     compute_node_id: int | None = None
     attachments: Mapping[int | None, HostAttachment] = field(default_factory=dict)
     pending: bool = True
+
+    RELEASE_FIELDS: ClassVar = ("state", "pending", "delete_on_termination")
+
+    def detached(self) -> BlockDevice:
+        """Return the row once the volume has left a server that lives on. The volume is kept."""
+        return replace(self, state=BlockDeviceState.RELEASED, pending=True, delete_on_termination=False)
+
+    def terminated(self) -> BlockDevice:
+        """Return the row once the server's guest is gone. A volume whose attach did not finish is always kept."""
+        doomed = self.delete_on_termination and self.state is not BlockDeviceState.ATTACHING
+        return replace(self.detached(), delete_on_termination=doomed)
 
     @property
     def boots(self) -> bool:

@@ -145,6 +145,11 @@ class Server:
     volumes: tuple[BlockDevice, ...] = ()
 
     @property
+    def listed_volumes(self) -> tuple[BlockDevice, ...]:
+        """The volumes that the API shows."""
+        return tuple(each for each in self.volumes if each.volume_id and each.state is not BlockDeviceState.RELEASED)
+
+    @property
     def attached_volumes(self) -> tuple[BlockDevice, ...]:
         """The volumes that belong in the guest."""
         return tuple(each for each in self.volumes if each.state is BlockDeviceState.ATTACHED)

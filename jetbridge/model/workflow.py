@@ -124,6 +124,8 @@ class Details:
     waited: bool = False  # it has been in the queue
     preempted: bool = False  # its server gave up its devices for another request
     grace_seconds: float | None = None  # replaces the guest's shutdown timeout
+    volume: str | None = None  # the UUID of the block device that is being attached, detached or extended
+    volume_gb: int = 0
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -147,19 +149,50 @@ FAIL = "fail"
 RELEASE = "release"
 HALT = "halt"
 WAIT = "wait"
+CONNECT = "connect-volumes"
+SETTLE = "settle-volumes"
+EXTEND_VOLUME = "extend-volume"
 DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
 CLAIM_AND_START = "claim-and-start"
 UPDATE_ALLOCATION = "update-allocation"
 WAIT_EVENT = "conductor_wait_for_devices"
 
+
+def _has_volumes(server: Server, details: Details) -> bool:
+    return bool(server.volumes)
+
+
+def _creates_volumes(server: Server, details: Details) -> bool:
+    return any(each.source for each in server.volumes)
+
+
+def _brings_volumes(server: Server, details: Details) -> bool:
+    return any(each.volume_id for each in server.volumes)
+
+
+def _settle(then: str | None = None) -> WorkflowStep:
+    return _step(_C, then, always=True, when=_has_volumes)
+
+
+def _reserve(then: str) -> dict[str, WorkflowStep]:
+    """Claim the destination, and connect the volumes to it before the guest is interrupted."""
+    return {
+        "reserve": _step(_T, CONNECT, on_error="schedule", if_down="schedule"),
+        CONNECT: _step(_C, then, on_error=RELEASE, when=_has_volumes),
+    }
+
+
 _BUILD = {
+    "reserve-volumes": _step(_C, SELECT_HOST, on_error=FAIL, if_down=END, always=True, when=_brings_volumes),
     SELECT_HOST: _step(_C, "bind-arqs", on_error=FAIL, if_down=END, always=True),
     WAIT: _step(Site.QUEUE, SELECT_HOST, on_error=FAIL),
     FOLLOW: _step(Site.LEADER, "bind-arqs", if_down=END, always=True),
     "bind-arqs": _step(_C, CLAIM, on_error=FAIL, when=lambda server, details: details.binds_arqs),
     # The claim and the end of its step are one transaction, so a host that goes down in this step holds nothing.
-    CLAIM: _step(_T, "prepare", on_error="roll-back", if_down=SELECT_HOST),
+    CLAIM: _step(_T, "create-volumes", on_error="roll-back", if_down=SELECT_HOST),
+    "create-volumes": _step(_C, CONNECT, on_error="roll-back", when=_creates_volumes),
+    CONNECT: _step(_C, "prepare", on_error="roll-back", when=_has_volumes),
     "prepare": _step(_T, "start", on_error="roll-back", if_down="abandon"),
     "start": _step(_T, on_error="roll-back", if_down="abandon"),
     "roll-back": _step(_T, SELECT_HOST, if_down="abandon", always=True),
@@ -167,11 +200,15 @@ _BUILD = {
     "abandon": _step(_C, "roll-back-later", always=True),
     # It waits for the host. After a delete, reconciliation removes the guest instead.
     "roll-back-later": _step(_T, FAIL, when=lambda server, details: bool(server.host) and not is_deleting(server)),
-    FAIL: _step(_C, always=True),
+    FAIL: _step(_C, SETTLE, always=True),
+    SETTLE: _settle(),
 }
 _DELETE = {
+    "remove-guest": _step(_S, "free-volumes", on_error=END, if_down="free-volumes", always=True, when=_has_volumes),
+    "free-volumes": _settle("stop"),
     "stop": _step(_S, "forget", on_error=END, if_down="forget", always=True),
-    "forget": _step(_C, always=True, when=lambda server, details: not server.deleted),
+    "forget": _step(_C, SETTLE, always=True, when=lambda server, details: not server.deleted),
+    SETTLE: _settle(),
 }
 # Reconciliation removes a NIC that these steps could not.
 _FREE_PORT = {"free-port": _step(_S, on_error=END, if_down=END)}
@@ -194,10 +231,23 @@ _CLAIM_AND_START = {
     "spawn": _step(_S, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
     **_GIVE_BACK,
 }
+_ATTACH_VOLUME = {
+    CONNECT: _step(_C, "plug-volume", on_error=SETTLE, if_down=END),
+    "plug-volume": _step(_S, SETTLE, on_error="unplug-volume", if_down="unplug-volume"),
+    # The guest may have the volume, so no other server gets it until this step has succeeded.
+    "unplug-volume": _step(_S, SETTLE, if_down=SETTLE, fenced=True),
+    SETTLE: _settle(),
+}
+_DETACH_VOLUME = {
+    "unplug-volume": _step(_S, "release-volume", on_error=END, if_down=END),
+    "release-volume": _step(_C, SETTLE, when=lambda server, details: server.host is None),
+    SETTLE: _settle(),
+}
 
 CLEANUP = {
     RELEASE: _step(_C, "clean", always=True),
-    "clean": _step(Site.RELEASED, "finish", on_error="finish", if_down="finish", always=True),
+    "clean": _step(Site.RELEASED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True),
+    SETTLE: _settle("finish"),
     "finish": _step(_C, always=True),
 }
 """Every long workflow ends with these."""
@@ -220,7 +270,7 @@ _WITHOUT_SOURCE = {
 
 _MOVE = {
     **_SCHEDULE,
-    "reserve": _step(_T, "shut-down", on_error="schedule", if_down="schedule"),
+    **_reserve("shut-down"),
     "shut-down": _step(_S, "copy-disks", on_error="restore", if_down=RELEASE, fenced=True),
     "copy-disks": _step(_T, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
@@ -234,7 +284,7 @@ _MOVE = {
 }
 _EVACUATE = {
     **_SCHEDULE,
-    "reserve": _step(_T, "shut-down", on_error="schedule", if_down="schedule"),
+    **_reserve("shut-down"),
     # The agent of a host that is forced down may still be running, and so may the guest.
     "shut-down": _step(_S, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True),
     "recover-disks": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
@@ -243,7 +293,7 @@ _EVACUATE = {
 _UNSHELVE = {
     **_SCHEDULE,
     **_WAIT,
-    "reserve": _step(_T, "download", on_error="schedule", if_down="schedule"),
+    **_reserve("download"),
     "download": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
@@ -269,7 +319,7 @@ _REBUILD = {
 _RECOVER = {
     "free-disk": _step(Site.DISK, "schedule", on_error=RELEASE, if_down=RELEASE),
     **_SCHEDULE,
-    "reserve": _step(_T, "set-aside", on_error="schedule", if_down="schedule"),
+    **_reserve("set-aside"),
     "set-aside": _step(_S, "take-disk", on_error="restore", if_down="take-disk", fenced=True),
     "take-disk": _step(_T, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
@@ -315,11 +365,19 @@ NIC_CHANGES: Mapping[str, Workflow] = {
     "attach": Workflow(states.ATTACH, _ATTACH),
     "detach": Workflow(states.DETACH, _DETACH),
 }
+VOLUME_CHANGES: Mapping[str, Workflow] = {
+    "attach-volume": Workflow(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE),
+    "detach-volume": Workflow(states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE),
+    EXTEND_VOLUME: Workflow(states.EXTEND_VOLUME, {"grow-volume": _step(_S, on_error=END, if_down=END)}),
+}
+DEVICE_CHANGES = (*NIC_CHANGES, *VOLUME_CHANGES)
+"""These and the power actions may overlap: the host runs them one after another."""
 WORKFLOWS: Mapping[str, Workflow] = {
     "build": Workflow(states.CREATE, _BUILD, "roll-back", "conductor_schedule_and_build_instances", _build_result),
     "delete": Workflow(states.DELETE, _DELETE, event=DELETE_EVENT, result=_delete_result),
     **POWER,
     **NIC_CHANGES,
+    **VOLUME_CHANGES,
     STOP_AND_RELEASE: Workflow(
         states.STOP_AND_RELEASE, _STOP_AND_RELEASE, END, "compute_stop_instance", _settled_result
     ),

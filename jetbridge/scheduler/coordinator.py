@@ -13,7 +13,7 @@ from functools import partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, consumers, providers, server_groups, servers
+from jetbridge.db import aggregates, block_devices, consumers, providers, server_groups, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -78,6 +78,8 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if named := spec.hints.get(SAME_HOST_HINT):  # a deleted server must not block a later move or unshelve
         spec = replace(spec, hints={**spec.hints, SAME_HOST_HINT: tuple(servers.get_many(conn, named))})
     found = server_groups.constraints(conn, spec)
+    if hosts := block_devices.volume_hosts(conn, spec.instance_uuid):
+        found = replace(found, volume_hosts=hosts)
     if settings.limit_tenants_to_placement_aggregate:
         found = replace(found, project_has_aggregate=aggregates.names_project(conn, spec.project_id))
     return replace(spec, constraints=found)

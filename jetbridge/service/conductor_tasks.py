@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Mapping
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.conductor.manager import Conductor
+from jetbridge.conductor.operations.volumes import Later
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
@@ -45,6 +46,7 @@ class ConductorTasks:
         dead_owners: Callable[[], Collection[str]],
         images: ImageDirectory,
         ports: Ports,
+        later: Later,
     ) -> None:
         self._database = database
         self._placement = placement
@@ -52,7 +54,7 @@ class ConductorTasks:
         self._dead_owners = dead_owners
         self._aggregates = MirrorRepair(database, placement.by("conductor"))
         self._conductor = Conductor(
-            database, bus, settings, placement, bindings, Snapshots(settings, images), ports, owner, observe
+            database, bus, settings, placement, bindings, Snapshots(settings, images), ports, owner, observe, later
         )
 
     def handlers(self) -> Mapping[str, Handler]:

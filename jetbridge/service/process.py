@@ -326,6 +326,7 @@ class Process:
             images=self.images,
             ports=self.neutron or EmbeddedPorts(self.database),
             dead_owners=self._dead_owners,
+            later=self.ticker.once,
         )
 
     def _settle_reports(self) -> None:

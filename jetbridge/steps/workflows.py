@@ -25,9 +25,10 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
     DECISIONS,
+    DEVICE_CHANGES,
     END,
+    EXTEND_VOLUME,
     FOLLOW,
-    NIC_CHANGES,
     POWER,
     WORKFLOWS,
     Details,
@@ -64,7 +65,7 @@ def begin(
     workflow = WORKFLOWS[kind]
     transition = transition or workflow.transition
     transition.check(server)
-    if kind not in ("build", "delete"):
+    if kind not in ("build", "delete", EXTEND_VOLUME):
         require_idle(conn, server, kind)
     if workflow.long:
         details["source"] = _source_claim(conn, server, kind)
@@ -128,7 +129,7 @@ def require_idle(conn: Connection, server: Server, kind: str) -> None:
         if operation.kind in POWER:
             details = replace(Details(**operation.details), error=f"A later {kind} replaced this operation.")
             go_to(conn, server, operation, details, END)
-        elif operation.kind not in NIC_CHANGES or kind not in (*NIC_CHANGES, *POWER):  # these queue on the host
+        elif operation.kind not in DEVICE_CHANGES or kind not in (*DEVICE_CHANGES, *POWER):
             fix = _WHILE_WAITING.get(step_of(operation).site, "Wait for it. If its host is dead, force that host down")
             raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
 
@@ -145,7 +146,7 @@ def _source_claim(conn: Connection, server: Server, kind: str) -> str | None:
     """Return the UUID of the claim that a long workflow starts from. Raises ``Conflict`` if its disk cannot be used."""
     if server.launched_at is None:
         raise Conflict(f"Instance {server.uuid} has never run, so it has no disk. Delete it and create it again.")
-    if kind == "unshelve" and server.shelved_image is None:
+    if kind == "unshelve" and server.shelved_image is None and not server.flavor.volume_backed:
         raise Conflict(
             f"The recovery of instance {server.uuid} failed. An administrator can repeat it with `jetbridge disks`."
         )
@@ -219,6 +220,8 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         note = f"Error: {error}" if long else None
     elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
+    elif details.disk_left_behind and server.flavor.volume_backed:
+        note = "The server keeps its volumes. Its ephemeral disk and firmware state, if any, stay on the old host."
     elif details.disk_left_behind:
         note = "The local disk could not follow, so the server was rebuilt from its image. The old disk stays on the old host."
     actions.finish_events(conn, uuid, request_id, failed=error is not None, details=error or note)

@@ -10,6 +10,7 @@ from pydantic import Field, StringConstraints
 from jetbridge.accelerator import events as arq_events
 from jetbridge.accelerator.service import BoundEvent
 from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute import server_volumes
 from jetbridge.api.fields import Body, Text, Uuid
 from jetbridge.api.policy import needs
 from jetbridge.db import servers
@@ -52,7 +53,7 @@ class Events(Body):
 )
 def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any]:
     """Deliver events to servers. Each event gets its own code: 200, 404 for an unknown server, or 400 for an unknown
-    accelerator request.
+    accelerator request or volume.
     """
     for event in body.events:
         if event.name == arq_events.NAME and not call.at_least(ACCELERATOR_SINCE):
@@ -80,6 +81,8 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
             code = 404
         elif event.name == arq_events.NAME and BoundEvent(event.server_uuid, event.tag or "", event.status) in unknown:
             code = 400
+        elif event.name == "volume-extended":
+            code = 200 if server_volumes.extended(call, known[event.server_uuid], event.tag) else 400
         results.append(
             {**event.model_dump(exclude_none=True), "code": code, "status": event.status if code == 200 else "failed"}
         )

@@ -13,12 +13,13 @@ from datetime import datetime
 from jetbridge.accelerator.bindings import requested_profiles
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
+from jetbridge.api.compute import block_devices
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.flavors import visible
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_groups import checked_hints, join_group
-from jetbridge.api.compute.server_images import boot_image, sized_for
+from jetbridge.api.compute.server_images import boot_image, sized_for, volume_image
 from jetbridge.api.compute.server_images import check_size as check_size
 from jetbridge.api.compute.server_profiles import port_groups, port_profiles, profile_groups
 from jetbridge.api.compute.server_requests import (
@@ -87,6 +88,7 @@ class Plan:
     groups: tuple[RequestGroup, ...]
     reservation_id: str
     now: datetime
+    volumes: tuple[block_devices.RequestedVolume, ...] = ()
 
 
 def plan(call: Call, body: CreateServer) -> Plan:
@@ -101,9 +103,15 @@ def plan(call: Call, body: CreateServer) -> Plan:
         check_hint(flavor, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
-    image = boot_image(call, image_id(new), flavor)
-    flavor = sized_for(flavor, image)
-    if flavor.root_gb == 0:
+    image_ref, volumes = image_id(new), block_devices.resolve(call, new.block_device_mapping_v2 or ())
+    if volumes:
+        call.require("os_compute_api:servers:create:attach_volume")
+    if image_ref is None:
+        image = volume_image(call, next(each.image_metadata for each in volumes if each.mapping.boots), flavor)
+    else:
+        image = boot_image(call, image_ref, flavor)
+    flavor = replace(sized_for(flavor, image), volume_backed=image_ref is None)
+    if flavor.root_gb == 0 and image_ref is not None:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
     nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])
     if nics:
@@ -125,6 +133,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         ),
         reservation_id=f"r-{call.services.new_id().replace('-', '')[:8]}",
         now=utcnow(),
+        volumes=volumes,
     )
 
 
@@ -156,7 +165,7 @@ def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operatio
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
-        stored = tuple(_store(conn, planned, *draft) for draft in drafts)
+        stored = tuple(_store(call, conn, planned, *draft) for draft in drafts)
         return stored, workflows.begin_builds(
             conn, call.context, stored, binds_arqs=bool(requested_profiles(sample)), may_wait=may_wait
         )
@@ -178,7 +187,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         instance_uuid=server.uuid,
         project_id=server.project_id,
         flavor=planned.flavor,
-        image_ref=planned.image.id,
+        image_ref=planned.image.id or None,
         image_properties=planned.image.properties,
         pci_requests=requests,
         numa_topology=planned.topology,
@@ -191,7 +200,11 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
     )
 
 
-def _store(conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+def _store(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+    if planned.volumes:
+        settings = guest_settings(planned.flavor, planned.image.properties)
+        devices = block_devices.new_devices(conn, planned.volumes, planned.flavor, settings, call.services.new_id)
+        draft = replace(draft, volumes=devices)
     server = servers.create(
         conn, draft, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
     )
@@ -220,7 +233,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         task_state=TaskState.SCHEDULING,
         power_state=PowerState.NOSTATE,
         flavor=planned.flavor,
-        image_ref=planned.image.id,
+        image_ref=planned.image.id or None,
         created_at=planned.now,
         key_name=new.key_name,
         user_data=new.user_data,

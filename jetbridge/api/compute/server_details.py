@@ -184,14 +184,6 @@ def delete_tag(server_id: str, tag: str, call: ComputeCall) -> Response:
 # --- other subresources that clients read ---
 
 
-@router.get(
-    "/servers/{server_id}/os-volume_attachments", dependencies=[needs("os_compute_api:os-volumes-attachments:index")]
-)
-def volumes(server_id: str, call: ComputeCall) -> dict[str, Any]:
-    find(call, server_id)
-    return {"volumeAttachments": []}
-
-
 @router.get("/servers/{server_id}/ips", dependencies=[needs("os_compute_api:ips:index")])
 def ips(server_id: str, call: ComputeCall) -> dict[str, Any]:
     return {"addresses": addresses(find(call, server_id))}

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Mapping
 from dataclasses import replace
 
 from jetbridge.api.call import Call
+from jetbridge.db.clock import utcnow
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.extra_specs.image_properties import effective_properties
 from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS
@@ -14,6 +16,16 @@ from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.image_use import BOOT_FILES
 
 GIB = 1024**3
+_VOLUME_FIELDS = (
+    "image_id",
+    "image_name",
+    "checksum",
+    "container_format",
+    "disk_format",
+    "min_disk",
+    "min_ram",
+    "size",
+)
 
 
 def boot_image(call: Call, image_id: str, flavor: Flavor) -> Image:
@@ -21,18 +33,29 @@ def boot_image(call: Call, image_id: str, flavor: Flavor) -> Image:
 
     Raises ``Invalid``.
     """
-    image = _active(call, image_id, "imageRef")
+    return _checked(call, active_image(call, image_id, "imageRef"), flavor)
+
+
+def volume_image(call: Call, metadata: Mapping[str, str], flavor: Flavor) -> Image:
+    """Like ``boot_image``, for the image metadata of a boot volume. The result has no ID and no data."""
+    properties = {name: value for name, value in metadata.items() if name not in _VOLUME_FIELDS}
+    min_ram = metadata.get("min_ram", "")
+    image = Image("", call.context.project, ImageStatus.ACTIVE, utcnow(), properties=properties)
+    return _checked(call, replace(image, min_ram=int(min_ram) if min_ram.isdecimal() else 0), flavor)
+
+
+def _checked(call: Call, image: Image, flavor: Flavor) -> Image:
     image = replace(image, properties=effective_properties(flavor, image.properties))
     for name, value in image.properties.items():
         if name.startswith(("hw_", "os_", "img_")) and not value.isprintable():
             raise Invalid(f"Property {name}={value!a} of image {image.id} has a control character: remove it.")
     for name in BOOT_FILES:
         if other := image.properties.get(name):
-            _active(call, other, f"{name} of image {image.id}")
+            active_image(call, other, f"{name} of image {image.id}")
     return image
 
 
-def _active(call: Call, image_id: str, field: str) -> Image:
+def active_image(call: Call, image_id: str, field: str) -> Image:
     try:
         image = call.services.image_catalog.get(call.context, image_id)
     except NotFound:

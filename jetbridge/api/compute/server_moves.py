@@ -59,7 +59,9 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
         raise Invalid(
             f"When resizing, instances must change flavor: server {server.uuid} has flavor {new.name} already."
         )
-    if new.root_gb == 0:
+    if old.volume_backed:
+        new = replace(new, volume_backed=True)
+    elif new.root_gb == 0:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
         new = replace(new, image_gb=old.root_disk_gb)
     for disk, has, gets in (
@@ -70,8 +72,9 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
             raise Invalid(
                 f"Flavor {new.name} would shrink the {disk} disk from {has} to {gets} GiB. Choose one with at least {has} GiB."
             )
-    with suppress(NotFound):
-        check_size(new, call.services.image_catalog.get(call.context, str(server.image_ref)))
+    if server.image_ref:
+        with suppress(NotFound):
+            check_size(new, call.services.image_catalog.get(call.context, server.image_ref))
     accepted = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
     if mode := wanted.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))

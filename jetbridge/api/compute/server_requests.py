@@ -11,7 +11,20 @@ from typing import Annotated, Any, Literal
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
 
 from jetbridge import limits
-from jetbridge.api.fields import Body, Description, HostName, Hostname, IpAddress, Line, Metadata, Name, Tag, Text, Uuid
+from jetbridge.api.fields import (
+    Body,
+    Description,
+    HostName,
+    Hostname,
+    IpAddress,
+    Line,
+    Metadata,
+    Name,
+    Positive,
+    Tag,
+    Text,
+    Uuid,
+)
 from jetbridge.api.fields import _no_boolean as no_boolean
 from jetbridge.api.microversions import Version, check_request
 from jetbridge.db.servers import Changes
@@ -19,6 +32,7 @@ from jetbridge.errors import Invalid
 
 MAX_SERVERS = limits.SERVERS.maximum
 MAX_TAGS = limits.SERVER_TAGS.maximum
+SERVER_VOLUMES = limits.Limit("volumes per server", 64)
 NETWORKS_SINCE = 37
 UNHELD_HINTS: Mapping[str, str] = {
     "query": "no filter honours it",
@@ -56,6 +70,10 @@ def _empty_is_false(value: Any) -> Any:
     return False if value in ("", None) else value
 
 
+def _empty_is_none(value: Any) -> Any:
+    return None if value == "" else value
+
+
 UserData = Annotated[str, StringConstraints(max_length=limits.USER_DATA.maximum), AfterValidator(_user_data)]
 FlavorRef = Annotated[
     Text,
@@ -78,13 +96,28 @@ class NetworkItem(Body):
 
 
 class BlockDevice(Body):
-    """Only one mapping exists: the boot disk, on the host, from the image."""
+    """A volume, or the boot disk on the host from the image. The guest names its disks, whatever ``device_name`` says."""
 
-    source_type: Text
-    destination_type: Text = "local"
+    source_type: Literal["image", "volume", "snapshot", "blank"]
+    destination_type: Literal["local", "volume"] | None = None
     uuid: Uuid | None = None
-    boot_index: Annotated[int | None, BeforeValidator(no_boolean)] = None
-    delete_on_termination: bool = True
+    boot_index: Annotated[int | None, BeforeValidator(no_boolean), BeforeValidator(_empty_is_none)] = None
+    delete_on_termination: bool | None = None
+    volume_size: Annotated[Positive | None, BeforeValidator(_empty_is_none)] = None
+    volume_type: Name | None = None
+    device_name: Line | None = None
+    device_type: Literal["disk"] | None = None
+    disk_bus: Line | None = None
+    guest_format: None = None
+    tag: Tag | None = None
+
+    @property
+    def destination(self) -> str:
+        return self.destination_type or ("volume" if self.source_type in ("volume", "snapshot") else "local")
+
+    @property
+    def boots(self) -> bool:
+        return self.boot_index == 0
 
 
 def _access_ip(kind: type[IPv4Address | IPv6Address]) -> AfterValidator:
@@ -117,7 +150,7 @@ class NewServer(AccessFields):
     name: Name
     flavorRef: FlavorRef
     imageRef: ImageRef = ""
-    block_device_mapping_v2: tuple[BlockDevice, ...] | None = None
+    block_device_mapping_v2: Annotated[tuple[BlockDevice, ...] | None, BeforeValidator(SERVER_VOLUMES.check)] = None
     networks: Annotated[
         Literal["none", "auto"] | tuple[NetworkItem, ...] | None, BeforeValidator(limits.NICS.check)
     ] = None
@@ -175,6 +208,7 @@ def check_new_server(new: NewServer, version: Version) -> None:
             check_request("network", network.model_fields_set, version)
             _check_network(network)
     low, high = counts(new)
+    _check_mappings(new.block_device_mapping_v2 or (), high, version)
     if low > high:
         raise Invalid(f"min_count must be <= max_count: min_count is {low}, max_count {high}.")
     if high > 1 and isinstance(new.networks, tuple) and any(network.port for network in new.networks):
@@ -212,34 +246,55 @@ def counts(new: NewServer) -> tuple[int, int]:
     return low, new.max_count or low
 
 
-def image_id(new: NewServer) -> str:
-    """Return the id of the boot image. Raises ``Invalid`` for any mapping but a boot disk from an image."""
-    devices = new.block_device_mapping_v2
-    if not devices:
-        if not new.imageRef:
-            raise Invalid("Invalid imageRef provided: '' boots nothing. Give the id of an image.")
-        return new.imageRef
-    if len(devices) > 1:
-        raise Invalid(
-            f"Invalid block_device_mapping_v2: {len(devices)} mappings, but only the boot disk from an image exists."
-            " Leave the others out."
-        )
-    device = devices[0]
-    wanted: Mapping[str, tuple[Any, ...]] = {
-        "source_type": ("image",),
-        "destination_type": ("local",),
-        "boot_index": (0, None),
-        "delete_on_termination": (True,),
-    }
-    for name, values in wanted.items():
-        value = getattr(device, name)
-        if value not in values:
-            raise Invalid(f"Invalid block_device_mapping_v2: {name}={value!r} is not supported: use {values[0]!r}.")
-    if device.uuid is None:
-        raise Invalid("Invalid block_device_mapping_v2: uuid is missing: give the image's id.")
-    if new.imageRef and device.uuid != new.imageRef:
-        raise Invalid(
-            f"Invalid block_device_mapping_v2: uuid={device.uuid!r} differs from imageRef={new.imageRef!r}: name the"
-            " same image."
-        )
-    return device.uuid
+def image_id(new: NewServer) -> str | None:
+    """Return the ID of the boot image, or None for a server that boots from a volume. Raises ``Invalid``."""
+    devices = new.block_device_mapping_v2 or ()
+    roots = [each for each in devices if each.boots or each.destination == "local"]
+    for device in devices:
+        _check_mapping(device)
+    if len(roots) > 1:
+        raise _invalid(f"{len(roots)} mappings are boot disks. Give one of them boot_index=0, and the others -1")
+    if not roots and not new.imageRef:
+        raise Invalid("Invalid imageRef provided: '' boots nothing. Give the id of an image, or a boot volume.")
+    if roots and new.imageRef and roots[0].uuid != new.imageRef:
+        raise _invalid(f"uuid={roots[0].uuid!r} differs from imageRef={new.imageRef!r}: name one boot disk")
+    return new.imageRef if not roots else roots[0].uuid if roots[0].destination == "local" else None
+
+
+def _check_mapping(device: BlockDevice) -> None:
+    if device.destination == "local":
+        allowed: Mapping[str, tuple[Any, ...]] = {
+            "source_type": ("image",),
+            "boot_index": (0, None),
+            "delete_on_termination": (True, None),
+            **dict.fromkeys(("volume_size", "volume_type", "disk_bus", "tag"), (None,)),
+        }
+        for name, values in allowed.items():
+            if (value := getattr(device, name)) not in values:
+                raise _invalid(
+                    f"{name}={value!r} is not supported for a local disk, which the flavor and the image define."
+                    " Use destination_type='volume'"
+                )
+    elif device.source_type in ("image", "blank") and device.volume_size is None:
+        raise _invalid(f"source_type={device.source_type!r} with destination_type='volume' needs volume_size, in GiB")
+    elif device.source_type == "volume" and device.volume_type is not None:
+        raise _invalid(f"volume_type={device.volume_type!r} applies only to a new volume. Leave it out")
+    elif device.source_type == "blank" and (device.boots or device.uuid):
+        raise _invalid("a volume with source_type='blank' cannot boot and has no uuid. Use boot_index=-1")
+    if device.uuid is None and device.source_type != "blank":
+        raise _invalid(f"uuid is missing: give the {device.source_type}'s id")
+
+
+def _check_mappings(devices: tuple[BlockDevice, ...], servers: int, version: Version) -> None:
+    for device in devices:
+        check_request("block-device", device.model_fields_set, version)
+    existing = [each.uuid for each in devices if each.source_type == "volume"]
+    if existing and servers > 1:
+        raise _invalid(f"{servers} servers cannot share volume {existing[0]}. Create one server")
+    for name, values in (("volume", existing), ("tag", [each.tag for each in devices if each.tag])):
+        if repeated := [value for value in values if values.count(value) > 1]:
+            raise _invalid(f"{name} {repeated[0]} is named twice. Name each once")
+
+
+def _invalid(problem: str) -> Invalid:
+    return Invalid(f"Invalid block_device_mapping_v2: {problem}.")

@@ -175,7 +175,10 @@ def _full(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
         "OS-EXT-STS:task_state": server.task_state,
         "OS-EXT-STS:vm_state": server.vm_state,
         "OS-EXT-STS:power_state": int(server.power_state),
-        "os-extended-volumes:volumes_attached": [],
+        "os-extended-volumes:volumes_attached": [
+            call.shape("server-volume", {"id": each.volume_id, "delete_on_termination": each.delete_on_termination})
+            for each in server.listed_volumes
+        ],
         "OS-EXT-SRV-ATTR:host": server.host,
         "OS-EXT-SRV-ATTR:hypervisor_hostname": server.node,
         "OS-EXT-SRV-ATTR:instance_name": server.domain_name,
@@ -185,7 +188,7 @@ def _full(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
         "OS-EXT-SRV-ATTR:hostname@all": server.hostname,
         "OS-EXT-SRV-ATTR:kernel_id": properties.get("kernel_id", ""),
         "OS-EXT-SRV-ATTR:ramdisk_id": properties.get("ramdisk_id", ""),
-        "OS-EXT-SRV-ATTR:root_device_name": "/dev/vda",
+        "OS-EXT-SRV-ATTR:root_device_name": next((each.device for each in server.volumes if each.boots), "/dev/vda"),
         "OS-EXT-SRV-ATTR:user_data": server.user_data,
         "locked": server.locked,
         "locked_reason": server.locked_reason,

@@ -30,6 +30,11 @@ from jetbridge.placement.groups import groups_of, pci_groups
 from jetbridge.placement.host_traits import with_host_traits
 from jetbridge.steps import workflows
 
+_NEED_ROOT_DISK = {
+    "snapshot": "an image cannot hold. Use `openstack volume snapshot create --force`",
+    "rebuild": "a rebuild would erase. Create a new server instead",
+}
+
 
 def subject(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]:
     """Return the server and its request spec, if its state allows the workflow."""
@@ -77,6 +82,8 @@ def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
     if kind != "snapshot":
         refuse_locked(call, server)
     WORKFLOWS[kind].transition.check(server)
+    if server.flavor.volume_backed and kind in _NEED_ROOT_DISK:
+        raise Invalid(f"Instance {server.uuid} boots from a volume, which {_NEED_ROOT_DISK[kind]}.")
     if server.host is None:
         return
     if kind != "shelve":

@@ -51,7 +51,7 @@ logger = logging.getLogger(__name__)
 UNPLUG_SECONDS = 20.0
 """The timeout for a guest to release a hot-unplugged device."""
 
-_POLL_SECONDS = 0.2  # the agent receives no libvirt event for an unplug
+POLL_SECONDS = 0.2  # the agent receives no libvirt event for an unplug
 
 
 @dataclass(frozen=True)
@@ -77,7 +77,7 @@ def _unplug(work: NicContext) -> None:
                 device=f"{work.nic.vnic_type} NIC {work.nic.mac}",
                 reason=f"the guest did not release it within {UNPLUG_SECONDS:g} s",
             )
-        time.sleep(_POLL_SECONDS)
+        time.sleep(POLL_SECONDS)
     _detach_device(
         work, defined=True
     )  # last, so that a guest that refuses the unplug still has the NIC after a restart

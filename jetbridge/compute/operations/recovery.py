@@ -17,7 +17,7 @@ def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Shut down and undefine the guest that still uses the folder, so that its disks and devices are free."""
     folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
     _unused(host, folder, owner)
-    if host.connection.disks.paths(folder).root_disk is None:
+    if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in job.server.volumes):
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
     if (info := lost_disks.guest_on(host, owner, folder)) is not None:
         if info.state == "paused":

@@ -6,7 +6,19 @@ from collections.abc import Callable, Mapping
 from functools import partial
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import build, delete, guest, interface, move, power, rebuild, recovery, shelve, turns
+from jetbridge.compute.operations import (
+    build,
+    delete,
+    guest,
+    interface,
+    move,
+    power,
+    rebuild,
+    recovery,
+    shelve,
+    turns,
+    volumes,
+)
 from jetbridge.compute.reporting.outdated import Renew
 from jetbridge.steps.runner import Job, Runner
 
@@ -33,6 +45,10 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "plug": interface.plug,
         "unplug": interface.unplug,
         "free-port": interface.free_ports,
+        "plug-volume": volumes.plug,
+        "unplug-volume": volumes.unplug,
+        "grow-volume": volumes.grow,
+        "remove-guest": partial(volumes.remove_guest, waits=waits),
         "reserve": move.reserve,
         "shut-down": partial(guest.shut_down, waits=waits),
         "copy-disks": move.copy_disks,

@@ -15,30 +15,39 @@ from jetbridge.steps.runner import Job
 def check_space(host: AgentHost, job: Job) -> None:
     """Check for space before the guest is stopped, so that a shelve that cannot succeed leaves it running."""
     ownership.require_folder(host, job.server)
-    space.require(host, space.SNAPSHOT, space.snapshot_bytes(host, job.server.folder, live=False))
+    if not job.server.flavor.volume_backed:
+        space.require(host, space.SNAPSHOT, space.snapshot_bytes(host, job.server.folder, live=False))
 
 
 def upload(host: AgentHost, job: Job) -> None:
     image_id, server = str(job.details.image_id), job.server
+    if server.flavor.volume_backed:  # there is no image, so the firmware state is stored under the server's UUID
+        _save_firmware(host, job, server.uuid)
+        return
     if host.image_files.has_data(job.context, image_id):
         if not job.details.upload_started:
             raise Conflict(f"Image {image_id} already has data that this operation did not upload. Retry the action")
         return
     ownership.require_folder(host, server)
     if job.operation.kind == "shelve":
-        files = host.connection.firmware.files(server.folder)
-        job.commit(lambda conn: shelved_firmware.save(conn, image_id, server.uuid, files))
+        _save_firmware(host, job, image_id)
     job.commit(upload_started=True)
     disks.snapshot(
         host, job.context, server, server.folder, image_id, guest.progress_of(host, job), claim=job.details.source
     )
 
 
+def _save_firmware(host: AgentHost, job: Job, key: str) -> None:
+    files = host.connection.firmware.files(job.server.folder)
+    job.commit(lambda conn: shelved_firmware.save(conn, key, job.server.uuid, files))
+
+
 def download(host: AgentHost, job: Job) -> None:
     """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards."""
     server = job.target.server
     guest.create_disks(host, job, replace(server, image_ref=job.details.image_id or server.shelved_image))
-    disks.flatten(host, job.context, server, server.folder)
+    if not server.flavor.volume_backed:
+        disks.flatten(host, job.context, server, server.folder)
     with host.database.read() as conn:
-        files = shelved_firmware.load(conn, str(job.details.image_id or server.shelved_image))
+        files = shelved_firmware.load(conn, job.details.image_id or server.shelved_image or server.uuid)
     host.connection.firmware.put(server.folder, files)

@@ -9,7 +9,7 @@ from uuid import uuid4
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
 from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, compute_nodes, consumers, servers
+from jetbridge.db import claims, compute_nodes, consumers, servers, shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, WaitsForDevices
 from jetbridge.image.snapshots import Snapshots, describe
@@ -100,6 +100,8 @@ class MoveSteps:
     def create_image(self, job: Job) -> None:
         """Create the image for a shelved disk. It is protected, because it will be the only copy."""
         server, image_id = job.server, job.details.uuid
+        if server.flavor.volume_backed:
+            return
         job.commit(lambda conn: servers.update(conn, server.uuid, shelved_image=image_id), image_id=image_id)
         image = describe(image_id, f"{server.display_name}-shelved", server, job.source.spec.image_properties, {})
         self.snapshots.create(job.context, replace(image, protected=True))
@@ -138,6 +140,8 @@ class MoveSteps:
         details, server = job.details, job.server
         if details.attempts or job.current is None:
             self.allocate(job)
+        if server.flavor.volume_backed and server.host is not None:
+            job.commit(lambda conn: shelved_firmware.delete(conn, server.uuid))
         if job.operation.kind == "recovery":
             self._finish_recovery(job)
         elif job.operation.kind == "snapshot" and details.error is not None:

@@ -1,4 +1,4 @@
-"""Filters that place a server relative to other servers."""
+"""Filters that place a server relative to other servers, and to its volumes."""
 
 from __future__ import annotations
 
@@ -54,3 +54,20 @@ class SameHostFilter(_HintFilter):
 class DifferentHostFilter(_HintFilter):
     hint, together = DIFFERENT_HOST_HINT, False
     reason = Reason("hint.different_host", "the host has a server from the different_host hint")
+
+
+class VolumeHostFilter(SubsetFilter):
+    """Keeps a server on the host that holds its local volumes."""
+
+    def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
+        for host, volume in spec.constraints.volume_hosts.items():
+            if host != state.host and volume is None:
+                return Reason("volume.host", "the snapshot for the server's new volume is on another host")
+            if host != state.host:
+                text = f"the server's local volume {volume} is on another host and cannot move"
+                return Reason("volume.host", text, hint="detach the volume to let the server use another host")
+        return None
+
+    def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
+        hosts = spec.constraints.volume_hosts
+        return self.check_named(fleet, spec, hosts) if hosts else {}

@@ -119,10 +119,11 @@ def prefilters(settings: Settings) -> list[HostFilter]:
 def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
     """Return the prefilters, the implied filters, the enabled filters and ``DeviceFilter``, in that order.
 
-    An implied filter acts only on an explicit demand of a flavor, image or hint. It runs even if it is not listed, so
+    An implied filter acts only on an explicit demand of a flavor, image, hint or volume. It runs even if it is not listed, so
     that the demand is never ignored.
     """
     implied: list[HostFilter] = [
+        affinity.VolumeHostFilter(),
         aggregate.AggregateInstanceExtraSpecsFilter(unscoped=False),
         hypervisor.ComputeCapabilitiesFilter(unscoped=False),
         hypervisor.ImagePropertiesFilter(),

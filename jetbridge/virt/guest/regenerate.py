@@ -8,6 +8,7 @@ from __future__ import annotations
 from copy import deepcopy
 
 from jetbridge.virt.guest import mapping
+from jetbridge.virt.guest.volumes import volume_of
 from jetbridge.virt.xml import Element
 
 _PCI_CONTROLLERS = "controller[@type='pci']"
@@ -41,7 +42,7 @@ def _keep_disk_buses(new: Element, old: Element) -> None:
     by_file = {source.get("file"): disk for disk in old.findall("disk") for source in disk.findall("source[@file]")}
     for disk in new.findall("disk"):
         for source in disk.findall("source"):
-            if (previous := by_file.get(source.get("file"))) is not None:
+            if (previous := by_file.get(source.get("file"))) is not None and volume_of(disk) is None:
                 for tag in ("target", "address"):
                     _replace(disk, tag, previous.findall(tag))
     if not new.findall("disk/target[@bus='scsi']"):

@@ -174,7 +174,7 @@ def test_networks_by_microversion(cloud: Cloud) -> None:
         ({"adminPass": 1}, "adminPass"),
         ({"OS-DCF:diskConfig": "SOMETIMES"}, "OS-DCF:diskConfig"),
         ({"block_device_mapping": []}, "'block_device_mapping'"),
-        ({"block_device_mapping_v2": [{"source_type": "volume", "uuid": IMAGE}]}, "source_type='volume'"),
+        ({"block_device_mapping_v2": [{"source_type": "volume", "uuid": IMAGE}]}, "could not be found"),
         (
             {"block_device_mapping_v2": [{"source_type": "image", "destination_type": "volume", "uuid": IMAGE}]},
             "destination_type='volume'",
@@ -188,7 +188,7 @@ def test_networks_by_microversion(cloud: Cloud) -> None:
         ({"block_device_mapping_v2": [{"source_type": "image", "uuid": IMAGE}] * 2}, "2 mappings"),
         (
             {"block_device_mapping_v2": [{"source_type": "image", "uuid": IMAGE, "volume_size": 1}]},
-            "'volume_size'",
+            "volume_size=1",
         ),
     ],
 )

@@ -1,0 +1,131 @@
+"""Resolves the volumes that a request gives a server, as the caller, and chooses their places in the guest."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import count
+
+from jetbridge.api.call import Call
+from jetbridge.api.compute.server_images import active_image
+from jetbridge.api.compute.server_requests import BlockDevice as Mapped
+from jetbridge.db import compute_nodes
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Invalid, NotFound
+from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.model.block_device import BlockDevice, drive_letters
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.volume import NewVolume, Volume, VolumeStatus, image_metadata, require_fit
+
+_FIELD = "Invalid block_device_mapping_v2"
+_ROOT_NAMES = {"virtio": "/dev/vda", "ide": "/dev/hda"}
+
+
+@dataclass(frozen=True)
+class RequestedVolume:
+    """An existing volume, or the ``source`` of a new one. ``host`` holds a local volume or snapshot."""
+
+    mapping: Mapped
+    source: NewVolume | None = None
+    host: str | None = None
+    image_metadata: Mapping[str, str] = field(default_factory=dict)
+
+
+def resolve(call: Call, mappings: Sequence[Mapped]) -> tuple[RequestedVolume, ...]:
+    """Check the mappings whose destination is a volume. Raises ``Invalid``."""
+    try:
+        return tuple(_resolve(call, each) for each in mappings if each.destination == "volume")
+    except NotFound as error:
+        raise Invalid(f"{_FIELD}: {error.message}") from None
+
+
+def _resolve(call: Call, mapping: Mapped) -> RequestedVolume:
+    uuid, volumes = str(mapping.uuid), call.services.volumes
+    new = NewVolume("", mapping.volume_size or 0, volume_type=mapping.volume_type)
+    if mapping.source_type == "volume":
+        volume = attachable(volumes.get(call.context, uuid))
+        if mapping.boots and not volume.bootable:
+            raise Invalid(f"{_FIELD}: volume {uuid} is not bootable. If it is, run `openstack volume set --bootable`.")
+        if mapping.volume_size not in (None, volume.size_gb):
+            raise Invalid(f"{_FIELD}: volume_size={mapping.volume_size}, but volume {uuid} has {volume.size_gb} GiB.")
+        return RequestedVolume(mapping, None, volume.host, volume.image_metadata)
+    if mapping.source_type == "snapshot":
+        snapshot = volumes.snapshot(call.context, uuid)
+        if snapshot.status != VolumeStatus.AVAILABLE:
+            raise Invalid(f"{_FIELD}: snapshot {uuid} is {snapshot.status}. Wait until it is available.")
+        if 0 < new.size_gb < snapshot.size_gb:
+            raise Invalid(f"{_FIELD}: volume_size={new.size_gb}, but snapshot {uuid} needs {snapshot.size_gb} GiB.")
+        new = replace(new, snapshot_id=uuid, size_gb=new.size_gb or snapshot.size_gb)
+        return RequestedVolume(mapping, new, snapshot.host, snapshot.image_metadata)
+    if mapping.source_type == "image":
+        image = active_image(call, uuid, "uuid in block_device_mapping_v2")
+        require_fit(image, new.size_gb)
+        new = replace(new, image_id=uuid, image_metadata=image_metadata(image))
+    return RequestedVolume(mapping, new, None, new.image_metadata)
+
+
+def attachable(volume: Volume) -> Volume:
+    """Return the volume. Raises ``Invalid`` unless a server can take it now."""
+    for feature in ("multiattach", "encrypted"):
+        if getattr(volume, feature):
+            raise Invalid(f"Invalid volume: {volume.id} is {feature}, which is not supported. Use another volume type.")
+    if volume.status != VolumeStatus.AVAILABLE:
+        raise Invalid(f"Invalid volume: the status of volume {volume.id} is {volume.status}. It must be available.")
+    return volume
+
+
+def new_devices(
+    conn: Connection,
+    requested: Sequence[RequestedVolume],
+    flavor: Flavor,
+    settings: GuestSettings,
+    new_id: Callable[[], str],
+) -> tuple[BlockDevice, ...]:
+    """Return the rows of one new server. Raises ``Invalid``."""
+    devices: list[BlockDevice] = []
+    for each in requested:
+        uuid, mapping, bus = new_id(), each.mapping, "scsi"
+        if mapping.boots:
+            bus = settings.text("hw_disk_bus", "virtio")
+            place = BlockDevice(uuid, None, _ROOT_NAMES.get(bus, "/dev/sda"), None)
+        else:
+            place = data_device(uuid, flavor, settings, devices)
+        if mapping.disk_bus not in (None, bus):
+            fix = "Set hw_disk_bus in its image metadata" if mapping.boots else "Leave it out"
+            raise Invalid(f"{_FIELD}: disk_bus={mapping.disk_bus!r}, but this volume is attached by {bus}. {fix}.")
+        devices.append(
+            replace(
+                place,
+                volume_id=None if each.source else mapping.uuid,
+                source=replace(each.source, key=uuid) if each.source else None,
+                delete_on_termination=bool(mapping.delete_on_termination),
+                tag=mapping.tag,
+                compute_node_id=node_of(conn, each.host),
+            )
+        )
+    require_one_host(devices, None)
+    return tuple(devices)
+
+
+def data_device(uuid: str, flavor: Flavor, settings: GuestSettings, others: Sequence[BlockDevice]) -> BlockDevice:
+    """Return a row in the first free slot, with the name that Linux is likely to give the disk."""
+    slot = next(number for number in count() if number not in {each.slot for each in others})
+    own_disks = 1 + bool(flavor.ephemeral_gb) + bool(flavor.swap_mb)
+    before = 0 if settings.text("hw_disk_bus", "virtio") == "virtio" else own_disks
+    return BlockDevice(uuid, None, f"/dev/sd{drive_letters(before + slot)}", slot)
+
+
+def node_of(conn: Connection, host: str | None) -> int | None:
+    return None if host is None else compute_nodes.of_host(conn, host).id
+
+
+def require_one_host(devices: Sequence[BlockDevice], server_node: int | None) -> None:
+    """Raise ``Invalid`` unless the server and all its local volumes are on one host."""
+    local = [each for each in devices if each.compute_node_id is not None]
+    for device in local:
+        if device.compute_node_id != (server_node or local[0].compute_node_id):
+            subject = f"volume {device.volume_id}" if device.volume_id else "a snapshot"
+            raise Invalid(
+                f"Invalid volume: {subject} is on another host than the server or its other volumes, and local volumes"
+                " do not move. Create a server with the volume (--block-device): it is placed on the volume's host."
+            )

@@ -1,0 +1,216 @@
+"""``os-volume_attachments``: routes that list, attach, update and detach a server's volumes."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query, Response
+from pydantic import StringConstraints
+
+from jetbridge.api import fields
+from jetbridge.api.agents import SOURCE, send_operations
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.block_devices import attachable, data_device, node_of, require_one_host
+from jetbridge.api.compute.overdue import refuse_overdue
+from jetbridge.api.compute.server_requests import SERVER_VOLUMES
+from jetbridge.api.compute.server_workflows import require_up
+from jetbridge.api.compute.servers import find, refuse_locked
+from jetbridge.api.host_names import hiding
+from jetbridge.api.microversions import check_request
+from jetbridge.api.policy import needs
+from jetbridge.db import block_devices, operations, request_specs, servers
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid, NotFound
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.block_device import BlockDevice, BlockDeviceState
+from jetbridge.model.operation import IN_PROGRESS, Operation
+from jetbridge.model.server import Server
+from jetbridge.model.workflow import EXTEND_VOLUME, Details
+from jetbridge.rpc.wire import decode_error
+from jetbridge.steps import workflows
+
+router = APIRouter(tags=["servers"])
+
+WAIT_SECONDS = 50.0
+"""How long a response waits for the operation, which continues afterwards. Clients and proxies give up at 60 s."""
+_PATH, _RULE = "/servers/{server_id}/os-volume_attachments", "os_compute_api:os-volumes-attachments"
+DeviceName = Annotated[str, StringConstraints(max_length=255, pattern=r"^/dev/x?[a-z]?d?[a-z]+[0-9]*$")]
+
+
+class NewAttachment(fields.Body):
+    """As with Nova's libvirt driver, ``device`` is only a wish: the guest names its disks."""
+
+    volumeId: fields.Uuid
+    device: DeviceName | None = None
+    tag: fields.Tag | None = None
+    delete_on_termination: bool = False
+
+
+class AttachVolume(fields.Body):
+    volumeAttachment: NewAttachment
+
+
+class ChangedAttachment(NewAttachment):
+    id: fields.Uuid | None = None
+    serverId: fields.Uuid | None = None
+
+
+class UpdateAttachment(fields.Body):
+    volumeAttachment: ChangedAttachment
+
+
+def _full(server: Server, device: BlockDevice) -> dict[str, Any]:
+    return {
+        "id": device.volume_id,
+        "serverId": server.uuid,
+        "volumeId": device.volume_id,
+        "device": device.device,
+        "tag": device.tag,
+        "delete_on_termination": device.delete_on_termination,
+    }
+
+
+def _view(call: Call, server: Server, device: BlockDevice) -> dict[str, Any]:
+    attachment = device.attachments.get(server.compute_node_id) or device.attachments.get(None)
+    ids = {"attachment_id": attachment.id if attachment else None, "bdm_uuid": device.uuid}
+    return call.shape("volume-attachment", _full(server, device) | ids)
+
+
+@router.get(_PATH, dependencies=[needs(f"{_RULE}:index")])
+def index(
+    server_id: str,
+    call: ComputeCall,
+    limit: Annotated[int, Query(ge=0, le=fields.MAX_INT)] = 0,
+    offset: Annotated[int, Query(ge=0, le=fields.MAX_INT)] = 0,
+) -> dict[str, Any]:
+    server = find(call, server_id)
+    shown = server.listed_volumes[offset:][: limit or None]
+    return {"volumeAttachments": [_view(call, server, each) for each in shown]}
+
+
+@router.get(f"{_PATH}/{{volume_id}}", dependencies=[needs(f"{_RULE}:show")])
+def show(server_id: str, volume_id: str, call: ComputeCall) -> dict[str, Any]:
+    server = find(call, server_id)
+    return {"volumeAttachment": _view(call, server, _device(server, volume_id))}
+
+
+@router.post(_PATH, dependencies=[needs(f"{_RULE}:create")])
+def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, Any]:
+    """Attach a volume to a running, paused, stopped or shelved server. The response waits until the guest has it."""
+    wanted = body.volumeAttachment
+    check_request("volume-attachment", wanted.model_fields_set, call.version)
+    find(call, server_id)  # an unknown server is reported before an unknown volume
+    volume = attachable(call.services.volumes.get(call.context, wanted.volumeId))
+    uuid = call.services.new_id()
+
+    def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
+        server = _changeable(call, conn, server_id)
+        refuse_overdue(call, conn, server)
+        SERVER_VOLUMES.check((*server.volumes, wanted))
+        settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
+        device = replace(
+            data_device(uuid, server.flavor, settings, server.volumes),
+            volume_id=volume.id,
+            state=BlockDeviceState.ATTACHING,
+            delete_on_termination=wanted.delete_on_termination,
+            tag=wanted.tag,
+            compute_node_id=node_of(conn, volume.host),
+        )
+        require_one_host((*server.attached_volumes, device), server.compute_node_id)
+        block_devices.add(conn, server.uuid, [device])
+        return server, device, workflows.begin(conn, call.context, server, "attach-volume", volume=uuid)
+
+    server, device, operation = call.services.database.write(write)
+    _run(call, server, operation)
+    return {"volumeAttachment": call.shape("volume-attached", _full(server, device))}
+
+
+@router.put(f"{_PATH}/{{volume_id}}", status_code=202, dependencies=[needs(f"{_RULE}:update")])
+def update(server_id: str, volume_id: str, body: UpdateAttachment, call: ComputeCall) -> Response:
+    """Set whether the volume is deleted with the server."""
+    wanted = body.volumeAttachment
+    check_request("volume-attachment-update", wanted.model_fields_set, call.version)
+
+    def write(conn: Connection) -> None:
+        server = find(call, server_id, conn)
+        refuse_locked(call, server)
+        device = _device(server, volume_id)
+        if wanted.volumeId != volume_id:
+            raise Invalid(
+                f"Invalid volumeId={wanted.volumeId!r}: swapping volumes is not supported."
+                " Detach the old volume and attach the new one."
+            )
+        shown = _full(server, device)
+        for name in sorted(wanted.model_fields_set - {"delete_on_termination"}):
+            if (value := getattr(wanted, name)) != shown[name]:
+                raise Invalid(f"Invalid {name}={value!r}: it is {shown[name]!r} and cannot change. Leave it out.")
+        if "delete_on_termination" in wanted.model_fields_set:
+            changed = replace(device, delete_on_termination=wanted.delete_on_termination)
+            block_devices.save(conn, changed, "delete_on_termination")
+
+    call.services.database.write(write)
+    return Response(status_code=202)
+
+
+@router.delete(f"{_PATH}/{{volume_id}}", status_code=202, dependencies=[needs(f"{_RULE}:delete")])
+def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
+    """Detach a volume. The response waits until the guest has released it."""
+
+    def write(conn: Connection) -> tuple[Server, Operation]:
+        server = _changeable(call, conn, server_id)
+        device = _device(server, volume_id)
+        if device.boots:
+            raise Invalid(f"Cannot detach a root device volume: server {server.uuid} boots from volume {volume_id}.")
+        for each in operations.unfinished(conn, instance_uuid=server.uuid):
+            if each.details.get("volume") == device.uuid:
+                raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
+        return server, workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
+
+    _run(call, *call.services.database.write(write))
+    return Response(status_code=202)
+
+
+def extended(call: Call, server: Server, volume_id: str | None) -> bool:
+    """Handle the event ``volume-extended``. Return False if the server does not have the volume."""
+    device = next((each for each in server.attached_volumes if volume_id and each.volume_id == volume_id), None)
+    if device is None:
+        return False
+    size = call.services.volumes.get(None, str(volume_id)).size_gb
+
+    def write(conn: Connection) -> Operation:
+        current = servers.get(conn, server.uuid)
+        return workflows.begin(conn, call.context, current, EXTEND_VOLUME, volume=device.uuid, volume_gb=size)
+
+    workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
+    return True
+
+
+def _changeable(call: Call, conn: Connection, server_id: str) -> Server:
+    server = find(call, server_id, conn)
+    refuse_locked(call, server)
+    if server.host is not None:
+        require_up(call, conn, server, server.host)
+    return server
+
+
+def _device(server: Server, volume_id: str) -> BlockDevice:
+    for device in server.listed_volumes:
+        if device.volume_id == volume_id:
+            return device
+    raise NotFound(f"Instance {server.uuid} is not attached to volume {volume_id}. See `openstack server volume list`.")
+
+
+def _run(call: Call, server: Server, operation: Operation) -> None:
+    """Send the operation and wait for it. Raises its error."""
+    send_operations(call, [operation])
+    start = time.monotonic()
+    while operation.state in IN_PROGRESS and (waited := time.monotonic() - start) < WAIT_SECONDS:
+        time.sleep(min(0.02 + waited / 4, 0.5))
+        with call.services.database.read() as conn:
+            operation = operations.get(conn, operation.id)
+    details = Details(**operation.details)
+    if details.error is not None:
+        with hiding(call.context, server.host):
+            raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})

@@ -1,0 +1,102 @@
+"""The host's steps that add a volume to a guest, remove it, and tell the guest its new size."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+
+from jetbridge.compute import ownership, volumes
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import power
+from jetbridge.compute.operations.interface import POLL_SECONDS, UNPLUG_SECONDS
+from jetbridge.db import block_devices, operations
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, HypervisorError
+from jetbridge.model.block_device import BlockDevice, BlockDeviceState
+from jetbridge.model.operation import IN_PROGRESS
+from jetbridge.model.space import GIB
+from jetbridge.steps.runner import Job
+from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
+
+
+def plug(host: AgentHost, job: Job) -> None:
+    """Add the volume to the guest and its definition. A missing domain gets it when it is defined again."""
+    device, claim, info = _device(job), job.current, power.info_of(host, job.server)
+    assert device is not None
+    assert claim is not None
+    volumes.require_exclusive(host, job.server.uuid, [device])
+    volume = volumes.guest_volume(host, claim, device)
+    if info is not None and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
+        _detach(host, job, info.name, device, defined=True)  # a detach may have stopped halfway
+        for element in hot_plug_xml(xml, volume):
+            _attach(host, job, info.name, element)
+    attached = replace(device, state=BlockDeviceState.ATTACHED)
+    job.commit(lambda conn: block_devices.save(conn, attached, "state"))
+
+
+def _attach(host: AgentHost, job: Job, domain: str, xml: str) -> None:
+    try:
+        with host.hypervisor_span(job.context, "attach_device", job.server.uuid, domain=domain):
+            host.connection.attach_device(domain, xml)
+    except HypervisorError as error:
+        if "No more available PCI slots" not in error.message:
+            raise
+        raise Conflict(
+            f"The guest of server {job.server.uuid} has no free PCI port for its first volume."
+            " Stop the server, attach the volume and start it again."
+        ) from error
+
+
+def unplug(host: AgentHost, job: Job) -> None:
+    """Remove the volume from the guest. It stays attached unless libvirt confirms that QEMU has closed it."""
+    device, info = _device(job), power.info_of(host, job.server)
+    if device is None:  # an earlier request has detached it
+        return
+    if info is not None:
+        _detach(host, job, info.name, device, defined=False)
+        deadline = time.monotonic() + UNPLUG_SECONDS
+        while device.volume_id in volumes_of(host.connection.domain_xml(info.name)):  # a live detach returns early
+            if time.monotonic() > deadline:
+                raise Conflict(
+                    f"The guest did not release volume {device.volume_id} within {UNPLUG_SECONDS:g} s."
+                    " Retry, or stop the server first."
+                )
+            time.sleep(POLL_SECONDS)
+        _detach(host, job, info.name, device, defined=True)
+    job.commit(lambda conn: block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS))
+
+
+def _detach(host: AgentHost, job: Job, domain: str, device: BlockDevice, *, defined: bool) -> None:
+    if disk := volumes_of(host.connection.domain_xml(domain, defined=defined)).get(str(device.volume_id)):
+        with host.hypervisor_span(job.context, "detach_device", job.server.uuid, domain=domain):
+            host.connection.detach_device(domain, disk, defined=defined)
+
+
+def grow(host: AgentHost, job: Job) -> None:
+    """Tell a running guest the volume's new size. A stopped guest sees it when it starts."""
+    device, info = _device(job), power.info_of(host, job.server)
+    if device is not None and info is not None and info.state in RUNNING:
+        with host.hypervisor_span(job.context, "resize_volume", job.server.uuid, domain=info.name):
+            host.connection.resize_volume(info.name, str(device.volume_id), job.details.volume_gb * GIB)
+
+
+def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Begin a delete by removing the guest, so that the volumes are free by the time the server disappears."""
+    uuid = job.server.uuid
+    with waits.ignoring(job.server.domain_name):
+        ownership.destroy_domain(host, job.context, uuid)
+        ownership.undefine_domain(host, job.context, uuid)
+
+    def release(conn: Connection) -> None:
+        server, _ = job.check(conn)
+        others = [each for each in operations.unfinished(conn, instance_uuid=uuid) if each.id != job.operation.id]
+        if server is not None and not any(each.state in IN_PROGRESS for each in others):  # a move has another guest
+            for device in server.volumes:
+                block_devices.save(conn, device.terminated(), *BlockDevice.RELEASE_FIELDS)
+
+    job.database.write(release)
+
+
+def _device(job: Job) -> BlockDevice | None:
+    return next((each for each in job.server.volumes if each.uuid == job.details.volume), None)

@@ -1,0 +1,69 @@
+"""Gives a guest its volumes, and compares the volumes in the host's domains with the database."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+
+from jetbridge.compute import volume_files
+from jetbridge.compute.devices.base import AuditFinding, HostView
+from jetbridge.compute.host import AgentHost
+from jetbridge.errors import Conflict, DomainNotFound
+from jetbridge.model.block_device import BlockDevice
+from jetbridge.model.claim import Claim
+from jetbridge.model.volume import LOCAL
+from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest.volumes import GuestVolume, volumes_of
+
+
+def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVolume:
+    connection = device.connection_on(claim.compute_node_id)
+    if connection is None:
+        raise Conflict(
+            f"Volume {device.volume_id} is not connected to the server's host. Detach it and attach it again"
+        )
+    path = volume_files.path_of(host, connection.volume_id) if connection.kind == LOCAL else None
+    return GuestVolume(connection, device.slot, path)
+
+
+def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[BlockDevice]) -> None:
+    """Raise ``Conflict`` if another guest of this host has one of the volumes, as after a restore of the database."""
+    wanted = {device.volume_id for device in devices}
+    for info, held in _volumes_by_domain(host) if wanted else ():
+        if info.uuid != server_uuid and (shared := held & wanted):
+            raise Conflict(
+                f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
+            )
+
+
+def guests_with(host: AgentHost, volume_id: str) -> list[DomainInfo]:
+    """Return the domains that run or are defined with the volume, whatever the database says."""
+    return [info for info, held in _volumes_by_domain(host) if volume_id in held]
+
+
+def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]:
+    for info in host.connection.domains():
+        with suppress(DomainNotFound):
+            forms = (True,) if info.state == "shutoff" else (True, False)
+            yield (
+                info,
+                {each for form in forms for each in volumes_of(host.connection.domain_xml(info.name, defined=form))},
+            )
+
+
+def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
+    found = []
+    for info, held in _volumes_by_domain(host):
+        server = view.servers.get(info.uuid)
+        if info.uuid in view.busy or (server is None and info.uuid in view.claimants):
+            continue
+        recorded = {str(device.volume_id) for device in server.attached_volumes} if server else set()
+        reboot = f"`openstack server reboot --hard {info.uuid}`"
+        for volume in sorted(held - recorded):
+            fix = f"Keep it with `openstack server add volume {info.uuid} {volume}`, or remove it with {reboot}"
+            text = f"has volume {volume}, which the database does not attach to it"
+            found.append(AuditFinding("domains", info.name, f"{text}. {fix}" if server else text))
+        for volume in sorted(recorded - held) if server and not server.stale_definition else ():
+            fix = f"Add it with {reboot}, or run `openstack server remove volume {info.uuid} {volume}`"
+            found.append(AuditFinding("domains", info.name, f"lacks its volume {volume}. {fix}"))
+    return found

@@ -1,0 +1,107 @@
+"""The conductor's steps for volumes. Only the conductor calls the Block Storage service; hosts read what it stores."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from functools import partial
+
+from jetbridge.conductor.attachments import Attachments, Situation, settle
+from jetbridge.db import operations
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import Conflict
+from jetbridge.model.block_device import BlockDevice, BlockDeviceState
+from jetbridge.model.volume import Volume, VolumeStatus
+from jetbridge.steps.runner import Interrupted, Job
+from jetbridge.volume.volumes import Volumes
+
+Later = Callable[[str, float, Callable[[], None]], None]
+"""Runs a piece of work once, after some seconds."""
+
+CREATE_SECONDS = 6 * 3600
+"""How long a build waits for its new volumes."""
+_POLL_SECONDS = (0.1, 5.0)
+
+
+@dataclass(frozen=True)
+class VolumeSteps:
+    volumes: Volumes
+    later: Later
+
+    def reserve(self, job: Job) -> None:
+        """Reserve the existing volumes of a new server, which may have to wait for a host."""
+        for device in job.server.attached_volumes:
+            if device.volume_id is not None:
+                self._attachments(job).reserve(device, None)
+
+    def create(self, job: Job) -> None:
+        """Create a new server's volumes for the host that it has claimed. The step runs again until they are ready."""
+        job.notes["failure"] = "aborted"
+        created = [self._create(job, device) for device in job.server.attached_volumes if device.source]
+        if failed := next((each for each in created if each.status.startswith(VolumeStatus.ERROR)), None):
+            raise Conflict(f"Volume {failed.id} could not be created: {failed.fault or 'its status is error'}")
+        unready = [each for each in created if each.status in (VolumeStatus.CREATING, "downloading")]
+        waited = (utcnow() - min(each.created_at or job.server.created_at for each in created)).total_seconds()
+        if unready and waited > CREATE_SECONDS:
+            raise Conflict(f"Volume {unready[0].id} is still {unready[0].status} after {CREATE_SECONDS // 3600} hours")
+        del job.notes["failure"]
+        if unready:  # waiting here would hold a worker for as long as an image is copied
+            job.database.write(partial(job.complete, again=True))
+            pause = min(max(waited / 4, _POLL_SECONDS[0]), _POLL_SECONDS[1])
+            self.later(f"volumes of operation {job.operation.id}", pause, partial(_wake, job))
+
+    def _create(self, job: Job, device: BlockDevice) -> Volume:
+        if device.volume_id is not None:
+            return self.volumes.get(job.context, device.volume_id)
+        assert device.source is not None
+        if (claim := job.current) is None:
+            raise Interrupted  # the server was deleted
+        volume = self.volumes.create(job.context, replace(device.source, host=claim.host))
+        device = replace(device, volume_id=volume.id, compute_node_id=claim.compute_node_id if volume.host else None)
+        self._attachments(job).save(device, "volume_id", "compute_node_id")
+        return volume
+
+    def connect(self, job: Job) -> None:
+        """Connect the volumes to the host that is about to get them. An attach concerns only its own volume."""
+        job.notes["failure"] = "aborted"
+        attachments, claim = self._attachments(job), job.claims.get(job.details.target) or job.current
+        for device in _devices(job, job.server.volumes):
+            if device.state is BlockDeviceState.RELEASED:
+                continue
+            if claim is None:  # the server is shelved
+                device = attachments.reserve(device, None)
+                attachments.save(replace(device, state=BlockDeviceState.ATTACHED), "state")
+                continue
+            device = attachments.connect(device, claim)
+            if device.state is BlockDeviceState.ATTACHED:
+                self.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
+            if job.operation.kind == "build":  # it has no last step that would settle them
+                attachments.keep(device, {claim.compute_node_id})
+        del job.notes["failure"]
+
+    def release(self, job: Job) -> None:
+        """Free the volume of a shelved server, which has no guest to unplug it from."""
+        for device in _devices(job, job.server.volumes):
+            self._attachments(job).save(device.detached(), *BlockDevice.RELEASE_FIELDS)
+
+    def settle(self, job: Job) -> None:
+        """Delete the attachments that the operation has left over, and free the volumes that no guest has."""
+        with job.database.read() as conn:
+            now = Situation.read(conn, job.server.uuid, job.operation.id)
+        # Beside another operation, only a row that belongs to this one is safe to change.
+        if not now.busy or job.details.volume:
+            devices = _devices(job, now.server.volumes)
+            settle(self._attachments(job), now, devices, build_failed=job.operation.kind == "build")
+
+    def _attachments(self, job: Job) -> Attachments:
+        return Attachments(self.volumes, job.context, job.server.uuid, job.commit)
+
+
+def _devices(job: Job, devices: tuple[BlockDevice, ...]) -> list[BlockDevice]:
+    return [each for each in devices if job.details.volume in (None, each.uuid)]
+
+
+def _wake(job: Job) -> None:
+    with job.database.read() as conn:
+        operation = operations.get(conn, job.operation.id)
+    job.runner.send(job.context, operation)
