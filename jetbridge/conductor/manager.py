@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property, partial
 
 from jetbridge.accelerator.bindings import ServerBindings
@@ -50,6 +51,8 @@ class Conductor:
     def volumes(self) -> Volumes:
         return volumes_for(self.database, self.bus, self.settings)
 
+    started_at: datetime = field(default_factory=utcnow, kw_only=True)
+
     @cached_property
     def _runner(self) -> Runner:
         build = BuildSteps(self.settings, self.placement, self.bindings)
@@ -91,7 +94,7 @@ class Conductor:
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)
         orphans.delete_arqs(database, self.bindings)
-        orphans.delete_images(database, self.snapshots)
+        orphans.delete_images(database, self.snapshots, self.started_at)
         orphans.release_ports(database, self.ports)
         attachments.settle_idle_servers(database, self.volumes)
         orphans.delete_allocations(database, self.placement)

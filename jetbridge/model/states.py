@@ -69,6 +69,7 @@ HARD_REBOOT = Transition(
 PAUSE = Transition("pause", (_V.ACTIVE,), _T.PAUSING)
 UNPAUSE = Transition("unpause", (_V.PAUSED,), _T.UNPAUSING)
 SNAPSHOT = Transition("createImage", (*_SETTLED, _V.PAUSED), _T.IMAGE_SNAPSHOT)
+EXPORT = Transition("export", SNAPSHOT.vm_states, _T.IMAGE_SNAPSHOT)
 REBUILD = Transition("rebuild", (*_SETTLED, _V.ERROR), _T.REBUILDING)
 SHELVE = Transition("shelve", (*_SETTLED, _V.PAUSED), _T.SHELVING)
 # A server in ERROR still holds its devices.

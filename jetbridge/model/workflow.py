@@ -126,6 +126,8 @@ class Details:
     grace_seconds: float | None = None  # replaces the guest's shutdown timeout
     volume: str | None = None  # the UUID of the block device that is being attached, detached or extended
     volume_gb: int = 0
+    export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
+    imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -307,6 +309,7 @@ _SHELVE = {
     **CLEANUP,
 }
 _SNAPSHOT = {"upload": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
+_EXPORT = {"send-export": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
 _REBUILD = {
     "create-disks": _step(_S, "swap-disks", on_error=RELEASE, if_down=RELEASE),
     "swap-disks": _step(_S, "spawn", on_error="swap-back", if_down=RELEASE, fenced=True),
@@ -390,6 +393,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "shelve": _long(states.SHELVE, _SHELVE),
     "unshelve": _long(states.UNSHELVE, _UNSHELVE),
     "snapshot": _long(states.SNAPSHOT, _SNAPSHOT),
+    "export": _long(states.EXPORT, _EXPORT),
     "recovery": _long(states.RECOVER, _RECOVER),
     "rebuild": _long(states.REBUILD, _REBUILD),
     # A drain belongs to a host and has no server. It starts a migration for each of the host's servers.

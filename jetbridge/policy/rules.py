@@ -133,6 +133,7 @@ IDENTITY: Mapping[str, str] = {
 JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
+    **_each("jetbridge:servers:", MEMBER, "export", "import"),
     "jetbridge:servers:extend": MEMBER,
     "jetbridge:servers:release": MEMBER,
     "jetbridge:servers:extend:beyond_max": ADMIN,

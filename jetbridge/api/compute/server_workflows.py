@@ -47,6 +47,11 @@ def subject(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]
 
 
 def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Response:
+    begin(call, loaded, kind, spec, **details)
+    return Response(status_code=202)
+
+
+def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Operation:
     """``spec`` was derived from ``loaded``, so the server must not have changed since."""
 
     def write(conn: Connection) -> Operation:
@@ -57,8 +62,9 @@ def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
 
-    workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
-    return Response(status_code=202)
+    operation = call.services.database.write(write)
+    workflows.announce(call.services.bus, call.context, operation, SOURCE)
+    return operation
 
 
 def _admit(call: Call, conn: Connection, server: Server, kind: str, spec: RequestSpec) -> RequestSpec:
@@ -79,7 +85,7 @@ def _admit(call: Call, conn: Connection, server: Server, kind: str, spec: Reques
 
 
 def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
-    if kind != "snapshot":
+    if kind not in ("snapshot", "export"):
         refuse_locked(call, server)
     WORKFLOWS[kind].transition.check(server)
     if server.flavor.volume_backed and kind in _NEED_ROOT_DISK:

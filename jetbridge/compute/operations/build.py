@@ -11,6 +11,7 @@ from functools import partial
 from jetbridge.compute import claims, domain, ownership, quarantine
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import export
 from jetbridge.compute.reporting.outdated import Renew, refresh_excludes_selection
 from jetbridge.errors import (
     BuildAborted,
@@ -59,6 +60,7 @@ def prepare(host: AgentHost, job: Job) -> None:
             server = ownership.reserve_name(host, context, job.server)
         with job.part("root-disk"):
             domain.make_root_disk(host, context, server)
+            export.restore(host, job, server)
         with job.part("config-drive"):
             domain.make_config_drive(host, context, server)
         with job.part("define"):

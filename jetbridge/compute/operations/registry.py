@@ -9,6 +9,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import (
     build,
     delete,
+    export,
     guest,
     interface,
     move,
@@ -62,6 +63,7 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "drop-disk": recovery.drop_disk,
         "check-space": shelve.check_space,
         "upload": shelve.upload,
+        "send-export": export.send,
         "download": shelve.download,
         "create-disks": rebuild.create_disks,
         "swap-disks": partial(rebuild.swap_disks, waits=waits),
