@@ -42,6 +42,3 @@ def unneeded(conn: Connection) -> list[str]:
     imported = sa.and_(_t.image_id == _t.instance_uuid, instances.c.vm_state != VmState.BUILDING.value)
     query = sa.select(_t.image_id).join(instances, instances.c.uuid == _t.instance_uuid)
     return list(conn.scalars(query.where(sa.or_(instances.c.deleted != 0, imported)).distinct()))
-
-
-images_of_deleted_servers = unneeded

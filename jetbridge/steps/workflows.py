@@ -83,7 +83,7 @@ def begin(
 
 
 def begin_builds(
-    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, binds_arqs: bool, may_wait: bool = False
+    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, may_wait: bool = False, **details: Any
 ) -> list[Operation]:
     """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does.
 
@@ -92,10 +92,10 @@ def begin_builds(
     for server in created:
         consumers.note(conn, server.uuid)
     if may_wait:
-        return [begin(conn, context, each, "build", binds_arqs=binds_arqs) for each in created]
-    followers = [begin(conn, context, each, "build", step=FOLLOW, binds_arqs=binds_arqs) for each in created[1:]]
+        return [begin(conn, context, each, "build", **details) for each in created]
+    followers = [begin(conn, context, each, "build", step=FOLLOW, **details) for each in created[1:]]
     ids = [each.id for each in followers]
-    return [begin(conn, context, created[0], "build", followers=ids, binds_arqs=binds_arqs), *followers]
+    return [begin(conn, context, created[0], "build", followers=ids, **details), *followers]
 
 
 def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, moves: list[dict[str, Any]]) -> Operation:

@@ -6,7 +6,7 @@ Device requests are built once, so the request spec, the instance and the device
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -89,6 +89,7 @@ class Plan:
     reservation_id: str
     now: datetime
     volumes: tuple[block_devices.RequestedVolume, ...] = ()
+    imported: dict[str, str] | None = None
 
 
 def plan(call: Call, body: CreateServer) -> Plan:
@@ -148,9 +149,12 @@ def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Seque
     return traits.union(trait for trait, is_needed in needed.items() if is_needed)
 
 
-def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operation]]:
+def create(
+    call: Call, planned: Plan, record: Callable[[Connection, Server], None] = lambda conn, server: None
+) -> tuple[tuple[Server, ...], list[Operation]]:
     """Store as many servers as the quota allows, with their queued builds, in one transaction and in launch order.
 
+    ``record`` stores the caller's own rows for each server.
     Raises ``Invalid`` for an undefined alias, ``Forbidden`` if the image contradicts the flavor, and ``OverQuota``.
     """
     quotas = call.services.quotas
@@ -166,8 +170,15 @@ def create(call: Call, planned: Plan) -> tuple[tuple[Server, ...], list[Operatio
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         stored = tuple(_store(call, conn, planned, *draft) for draft in drafts)
+        for server in stored:
+            record(conn, server)
         return stored, workflows.begin_builds(
-            conn, call.context, stored, binds_arqs=bool(requested_profiles(sample)), may_wait=may_wait
+            conn,
+            call.context,
+            stored,
+            imported=planned.imported,
+            binds_arqs=bool(requested_profiles(sample)),
+            may_wait=may_wait,
         )
 
     created, builds = call.services.database.write(write)
