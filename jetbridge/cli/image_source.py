@@ -1,0 +1,99 @@
+"""Turns the FILE or URL of ``jetbridge image add`` into a verified, uncompressed local file."""
+
+from __future__ import annotations
+
+import bz2
+import gzip
+import hashlib
+import lzma
+import os
+import tempfile
+import zlib
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import httpx
+
+from jetbridge import limits
+from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.transfer import shown
+
+ALGORITHMS = {64: "sha256", 128: "sha512"}
+_COMPRESSED: dict[bytes, Callable[..., Any]] = {b"\xfd7zXZ\0": lzma.open, b"\x1f\x8b": gzip.open, b"BZh": bz2.open}
+_CHUNK = 1 << 20
+_SECONDS = 60
+
+
+def is_url(source: str) -> bool:
+    return source.lower().startswith(("http://", "https://"))
+
+
+def chunks_of(path: Path, opener: Callable[..., Any] = open) -> Iterator[bytes]:
+    with opener(path, "rb") as file:
+        yield from iter(partial(file.read, _CHUNK), b"")
+
+
+@contextmanager
+def local_image(source: str, checksum: str | None) -> Iterator[Path]:
+    """``checksum`` is that of the file as it is published. Raises ``CliError``."""
+    if checksum is not None and len(checksum) not in ALGORITHMS:
+        raise CliError(f"--checksum {checksum!r} is not a SHA-256 or SHA-512 in hexadecimal digits", USAGE)
+    if not is_url(source) and not Path(source).is_file():
+        raise CliError(f"{source} is neither a file nor an http or https URL", NOT_FOUND)
+    # /tmp is often in memory.
+    parent = os.environ.get("TMPDIR") or ("/var/tmp" if os.access("/var/tmp", os.W_OK) else None)
+    try:
+        with tempfile.TemporaryDirectory(prefix="jetbridge-image-", dir=parent) as folder:
+            path = _download(source, Path(folder, "download")) if is_url(source) else Path(source)
+            if checksum:
+                _verify(path, source, checksum.lower())
+            yield _unpacked(path, source, Path(folder, "unpacked"))
+    except OSError as error:
+        raise CliError(f"cannot read or store {source}: {error}. TMPDIR names the folder for downloads") from None
+
+
+def _download(url: str, target: Path) -> Path:
+    try:
+        headers = {"Accept-Encoding": "identity"}
+        with httpx.stream("GET", url, headers=headers, follow_redirects=True, timeout=_SECONDS) as response:
+            if response.status_code != 200:
+                raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
+            length = response.headers.get("content-length", "")
+            return _store(shown("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target)
+    except (httpx.HTTPError, httpx.InvalidURL) as error:
+        raise CliError(f"cannot download {url}: {error}") from None
+
+
+def _verify(path: Path, source: str, checksum: str) -> None:
+    digest = hashlib.new(ALGORITHMS[len(checksum)])
+    for chunk in shown("Verifying", path.stat().st_size, chunks_of(path)):
+        digest.update(chunk)
+    if digest.hexdigest() != checksum:
+        raise CliError(f"nothing was uploaded: the {digest.name} of {source} is {digest.hexdigest()}, not {checksum}")
+
+
+def _unpacked(path: Path, source: str, target: Path) -> Path:
+    start = next(chunks_of(path), b"")
+    if not (opener := next((each for magic, each in _COMPRESSED.items() if start.startswith(magic)), None)):
+        return path
+    try:
+        return _store(shown("Unpacking", None, chunks_of(path, opener)), target)
+    except (EOFError, lzma.LZMAError, zlib.error, gzip.BadGzipFile) as error:
+        raise CliError(f"cannot unpack {source}: {error}. Download it again") from None
+
+
+def _store(chunks: Iterable[bytes], target: Path) -> Path:
+    """Write a sparse file, because raw images are mostly zeros."""
+    with target.open("wb") as file:
+        for chunk in chunks:
+            if chunk == bytes(len(chunk)):
+                file.seek(len(chunk), os.SEEK_CUR)
+            else:
+                file.write(chunk)
+            if file.tell() > limits.IMAGE_BYTES.maximum:
+                raise CliError(f"the image is larger than the limit of {limits.IMAGE_BYTES.maximum} bytes")
+        file.truncate()
+    return target

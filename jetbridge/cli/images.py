@@ -1,0 +1,126 @@
+"""jetbridge image: adds an image from a file or a URL."""
+
+from __future__ import annotations
+
+import enum
+import re
+from contextlib import suppress
+from pathlib import Path, PurePosixPath
+from typing import Annotated, Any
+from urllib.parse import unquote, urlsplit
+
+import typer
+
+from jetbridge.cli.client import Client, connect
+from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.output import print_json, warn
+
+image = typer.Typer(no_args_is_help=True, help="Add images. `openstack image` lists, changes and deletes them.")
+
+_IMAGES = "/image/v2/images"
+
+
+class Format(enum.StrEnum):
+    QCOW2 = "qcow2"
+    RAW = "raw"
+    ISO = "iso"
+
+
+class Firmware(enum.StrEnum):
+    BIOS = "bios"
+    UEFI = "uefi"
+
+
+@image.command()
+def add(
+    source: Annotated[str, typer.Argument(metavar="FILE|URL", help="A disk image. It may be packed by xz, gzip or bzip2.")],
+    name: Annotated[str | None, typer.Option("--name", help="The image's name.", show_default="the file's")] = None,
+    public: Annotated[bool, typer.Option("--public", help="Let every project use it. Needs the role admin.")] = False,
+    checksum: Annotated[
+        str | None, typer.Option("--checksum", help="The file's published SHA-256 or SHA-512.", show_default=False)
+    ] = None,
+    disk_format: Annotated[
+        Format | None, typer.Option("--format", help="qcow2, raw or iso.", metavar="FORMAT", show_default="detected")
+    ] = None,
+    firmware: Annotated[
+        Firmware | None, typer.Option("--firmware", help="bios or uefi.", show_default="uefi if bios cannot boot it")
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Upload an image, and detect its format and whether it needs UEFI. This computer downloads a URL.
+
+    [bold]Examples[/bold]
+
+      jetbridge image add https://cloud.debian.org/images/cloud/trixie/latest/debian-13-generic-amd64.qcow2 --public
+
+      jetbridge image add disk.raw.xz --name training
+    """
+    from jetbridge.cli.image_source import is_url, local_image
+    from jetbridge.image.firmware import PROPERTY, firmware_of
+
+    file_name = PurePosixPath(unquote(urlsplit(source).path) if is_url(source) else source).name
+    name = name or re.sub(r"(\.(qcow2|img|raw|iso))?(\.(xz|gz|bz2))?$", "", file_name) or "image"
+    client = connect(url, state_dir, user, password)
+    _refuse_taken(client, name)
+    # Create the record first, so that a refusal comes before the download.
+    new = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
+    path = f"{_IMAGES}/{client.post(_IMAGES, new)['id']}"
+    try:
+        with local_image(source, checksum) as file:
+            found = disk_format.value if disk_format else _format_of(file, source)
+            needed = firmware.value if firmware else firmware_of(file, found)
+            properties = {PROPERTY: needed} if firmware or needed == "uefi" else {}
+            _upload(client, path, file, {"disk_format": found, **properties})
+    except BaseException:
+        with suppress(CliError):
+            client.send("DELETE", path, {})
+        raise
+    added = client.get(path)
+    if needed is None:
+        warn(f"could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property {PROPERTY}=uefi {added['id']}")
+    if as_json:
+        print_json(added)
+    else:
+        typer.echo(f"added image {name}: {found}, boots with {(needed or 'bios').upper()}, id {added['id']}")
+
+
+def _refuse_taken(client: Client, name: str) -> None:
+    """`openstack server create --image NAME` fails once two images have the name."""
+    try:
+        same = client.get(_IMAGES, name=name)["images"]
+    except CliError as error:
+        if error.code == NOT_FOUND and "Glance" in error.message:
+            raise CliError("this service's images are in Glance: use `openstack image create`", USAGE) from None
+        raise
+    if same:
+        raise CliError(f"an image named {name!r} exists already ({same[0]['id']}). Give another --name")
+
+
+def _format_of(file: Path, source: str) -> str:
+    from jetbridge.image.formats import detect
+
+    found = detect(file)
+    if found is None:
+        raise CliError(
+            f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page or an archive."
+            " If it is a raw disk, add --format raw"
+        )
+    if found not in tuple(Format):
+        raise CliError(f"{source} is a {found} image. Convert it with `qemu-img convert -O qcow2 IN OUT`, and add that")
+    return found
+
+
+def _upload(client: Client, path: str, file: Path, fields: dict[str, Any]) -> None:
+    from jetbridge.cli.image_source import chunks_of
+    from jetbridge.cli.transfer import shown
+
+    patch = [{"op": "add", "path": f"/{key}", "value": value} for key, value in fields.items()]
+    client.send("PATCH", path, {}, patch, {"Content-Type": "application/openstack-images-v2.1-json-patch"})
+    size = file.stat().st_size
+    headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size)}
+    client.send("PUT", f"{path}/file", {}, headers=headers, content=shown("Uploading", size, chunks_of(file)))

@@ -1,0 +1,158 @@
+"""jetbridge uninstall: undoes ``jetbridge init``."""
+
+from __future__ import annotations
+
+import os
+import sys
+from contextlib import closing, redirect_stdout
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.init import SYSTEM
+from jetbridge.cli.output import cell, print_json, warn
+from jetbridge.cli.prompts import confirm
+from jetbridge.errors import JetbridgeError
+from jetbridge.reasons import some
+
+if TYPE_CHECKING:
+    from jetbridge.install.guests import Guest
+    from jetbridge.install.removal import Installation
+
+
+def uninstall(
+    purge: Annotated[
+        bool, typer.Option("--purge", help="Also delete the guests, their disks, all data and the configuration.")
+    ] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Purge without asking.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Do not refuse while a server has an operation.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print the result as JSON.")] = False,
+    root: Annotated[Path, typer.Option("--root", help="The folder that `init --root` wrote to.")] = SYSTEM,
+) -> None:
+    """Stop the service and remove its systemd units. Guests keep running, and all data stays.
+
+    `virsh` can then start the guests, and `jetbridge init` brings the service back.
+    --purge asks first, and deletes only what is provably Jetbridge's.
+
+    [bold]Examples[/bold]
+
+      sudo jetbridge uninstall
+
+      sudo jetbridge uninstall --purge --dry-run
+    """
+    from jetbridge.install.removal import Installation
+
+    if root.resolve() == SYSTEM and os.geteuid():
+        raise CliError("uninstalling needs root. Use sudo")
+    try:
+        installation = Installation(root.resolve())
+        with redirect_stdout(sys.stderr if as_json else sys.stdout):
+            result = _purge(installation, yes, dry_run) if purge else _keep_data(installation, force, dry_run)
+    except OSError as error:
+        raise CliError(f"uninstalling failed: {error}. Correct this and repeat the command") from None
+    if as_json:
+        print_json({"units": [str(unit) for unit in installation.units], **result, "dry_run": dry_run})
+
+
+def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[str, Any]:
+    owned = installation.owned()
+    if owned.busy and installation.units and not force:
+        raise CliError(
+            f"nothing was removed: an operation is running on {cell(some(owned.busy, 5))}, and a guest might be left"
+            " unable to start. Retry when it has ended, or add --force"
+        )
+    try:
+        guests, _ = installation.guests()
+    except JetbridgeError as error:
+        warn(f"cannot list the guests: {error.message}")
+        guests = []
+    _show_units(installation)
+    for guest in guests:
+        typer.echo(f"keep   {_describe(guest)}")
+    for name in owned.shelved:
+        typer.echo(f"keep   shelved server {cell(name)}: it has no libvirt domain, and only Jetbridge can start it")
+    purposes = {
+        installation.state: "the database and the guests' disks",
+        installation.images: "images, which the guests' disks are based on",
+        installation.volumes: "volumes",
+        installation.config: "configuration, users and certificates",
+    }
+    kept = {path: purpose for path, purpose in purposes.items() if path.exists()}
+    kept |= dict.fromkeys(installation.separate_units(), "init did not write this unit")
+    for path, purpose in kept.items():
+        typer.echo(f"keep   {path}: {purpose}")
+    if not (installation.units or kept):
+        typer.echo("Nothing to do.")
+    elif not dry_run:
+        installation.remove_units()
+        typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
+        typer.echo("`jetbridge init` brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
+    return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
+
+
+def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, Any]:
+    from jetbridge.install.plan import ACCOUNT
+
+    plan, shelved = installation.plan_purge(), installation.owned().shelved
+    _show_units(installation)
+    for guest in plan.guests:
+        typer.echo(f"delete {_describe(guest)}")
+    for name in shelved:
+        typer.echo(f"delete shelved server {cell(name)}")
+    for path in plan.paths:
+        typer.echo(f"delete {cell(path)}")
+    if with_account := installation.can_remove_account(plan.kept):
+        typer.echo(f"delete the system user {ACCOUNT}")
+    for path, reason in plan.kept.items():
+        typer.echo(f"keep   {cell(path)}: {reason}")
+    for vgpu in (each for guest in plan.guests for each in guest.vgpus):
+        typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
+    if not (installation.units or plan.guests or plan.paths or with_account):
+        typer.echo("Nothing to do.")
+    elif not dry_run:
+        confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
+        installation.remove_units()
+        _delete(installation, plan.guests, with_account)
+        typer.echo("\nDone. The program itself is still installed.")
+    deleted, kept = ([str(path) for path in paths] for paths in (plan.paths, plan.kept))
+    return {"guests": _views(plan.guests), "shelved": shelved, "deleted": deleted, "kept": kept}
+
+
+def _delete(installation: Installation, confirmed: list[Guest], with_account: bool) -> None:
+    from jetbridge.install.guests import remove_guest
+    from jetbridge.install.removal import remove_account
+    from jetbridge.service.statedir import StateDir
+
+    lock = StateDir(installation.state)
+    if installation.state.exists():
+        lock.take()  # fails while a service that was started by hand uses the folder
+    try:
+        plan = installation.plan_purge()  # the service ran until a moment ago
+        if not {guest.uuid for guest in plan.guests} <= {guest.uuid for guest in confirmed}:
+            raise CliError("the service is stopped, but nothing was deleted: a guest is new. Repeat the command")
+        if plan.guests:
+            with closing(installation.connect()) as connection:
+                for guest in plan.guests:
+                    typer.echo(f"deleting {guest.domain}")
+                    remove_guest(connection, guest)
+        installation.delete(plan.paths)
+    finally:
+        lock.release()
+    if with_account and not plan.kept:
+        remove_account()
+
+
+def _show_units(installation: Installation) -> None:
+    for unit in installation.units:
+        typer.echo(f"remove {unit}, after stopping it")
+
+
+def _describe(guest: Guest) -> str:
+    return f"guest {cell(guest.server)}: libvirt domain {guest.domain}, {guest.state}"
+
+
+def _views(guests: list[Guest]) -> list[dict[str, str]]:
+    return [{"name": each.server, "id": each.uuid, "domain": each.domain, "state": each.state} for each in guests]

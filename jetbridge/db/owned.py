@@ -1,0 +1,42 @@
+"""Reads which files a stopped installation has recorded as its own. The schema may be of any release."""
+
+from __future__ import annotations
+
+import sqlite3
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path
+
+from jetbridge.errors import DatabaseUnusable
+
+
+@dataclass(frozen=True)
+class Owned:
+    """IDs. ``shelved`` holds the names of servers whose only disk is an image, and ``busy`` of those with a task."""
+
+    images: tuple[str, ...] = ()
+    volumes: tuple[str, ...] = ()
+    shelved: tuple[str, ...] = ()
+    busy: tuple[str, ...] = ()
+
+
+def read_owned(path: Path) -> Owned:
+    """Raises ``DatabaseUnusable``."""
+    if not path.is_file():
+        return Owned()
+    try:
+        with closing(sqlite3.connect(path)) as conn:
+            tables = {name for (name,) in conn.execute("SELECT name FROM sqlite_master")}
+
+            def values(column: str, table: str, condition: str = "1") -> tuple[str, ...]:
+                rows = conn.execute(f"SELECT {column} FROM {table} WHERE {condition}") if table in tables else ()
+                return tuple(value for (value,) in rows)
+
+            return Owned(
+                values("id", "images"),
+                values("id", "volumes"),
+                values("display_name", "instances", "deleted = 0 AND vm_state = 'shelved_offloaded'"),
+                values("display_name", "instances", "deleted = 0 AND task_state IS NOT NULL AND host IS NOT NULL"),
+            )
+    except sqlite3.Error as error:
+        raise DatabaseUnusable(url=path, reason=error) from error

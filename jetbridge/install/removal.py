@@ -1,0 +1,168 @@
+"""Finds what an installation consists of, and removes it for ``jetbridge uninstall``."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import subprocess
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path, PosixPath
+
+from jetbridge.config.load import read_settings
+from jetbridge.config.settings import Settings
+from jetbridge.db.owned import Owned, read_owned
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.install import machine
+from jetbridge.install.guests import Guest, find_guests
+from jetbridge.install.plan import ACCOUNT, CONFIG, KEPT_UNITS, STATE, UNITS
+from jetbridge.install.shipped import shipped_files
+from jetbridge.service.statedir import DATABASE_NOTE
+from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+
+UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service")
+_UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_STATE_FILE = re.compile(
+    r"(jetbridge|placement)\.(sqlite3(-wal|-shm|-journal)?|log(\.\d+)?)"
+    r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|host-name\.[0-9a-f]{8}"
+)
+_CONFIG_FILE = re.compile(
+    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper)?\.service)"
+    r"(\.\d{8}-\d{6}(-\d+)?\.bak)?"
+)
+
+
+@dataclass(frozen=True)
+class Purge:
+    """``paths`` are in the order of deletion: the records that prove ownership go last, so a purge can be repeated."""
+
+    guests: list[Guest]
+    paths: list[Path]
+    kept: dict[Path, str]
+
+
+class Installation:
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self.config = root / CONFIG.parent
+        installed = machine.installed_state(root)
+        self.state = root / (installed.relative_to("/") if installed else STATE)
+        self.settings = read_settings([root / CONFIG]).settings if (root / CONFIG).exists() else Settings()
+        self.folders = GuestFolders(PosixPath(self.state / "instances"), "localhost")
+        self.images = self.settings.image_dir or self.state / "images"
+        self.volumes = self.settings.volume_dir or self.state / "volumes"
+
+    @cached_property
+    def units(self) -> list[Path]:
+        """The units that ``init`` wrote. A unit of the same name that runs another program is not ours."""
+        ours = re.compile(r"^ExecStart=.*jetbridge\"? (up|helper)\b", re.MULTILINE)
+        paths = (self.root / UNITS / name for name in UNIT_NAMES)
+        return [path for path in paths if path.is_file() and ours.search(path.read_text(errors="replace"))]
+
+    def separate_units(self) -> list[Path]:
+        paths = (self.root / UNITS / name for name in shipped_files() if name not in UNIT_NAMES)
+        return [path for path in paths if path.exists()]
+
+    def owned(self) -> Owned:
+        return read_owned(self.state / "jetbridge.sqlite3")
+
+    def connect(self) -> LibvirtConnection:
+        return LibvirtConnection(self.settings.connection_uri, "localhost", self.state)
+
+    def guests(self) -> tuple[list[Guest], dict[Path, str]]:
+        """See ``find_guests``. Raises ``HypervisorError`` if libvirt is needed and does not answer."""
+        if not any(_entries(folder) for folder in (self.folders.root, self.images, self.volumes)):
+            return [], {}
+        with closing(self.connect()) as connection:
+            return find_guests(connection)
+
+    def remove_units(self) -> None:
+        """Keep the units beside the configuration: they name the state folder and the address, for a later ``init``."""
+        controls_systemd = self.units and self.root == Path("/") and machine.has_systemd()
+        if controls_systemd:
+            machine.systemctl("disable", "--now", *(unit.name for unit in self.units))
+        for unit in self.units:
+            (self.root / KEPT_UNITS).mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(unit, self.root / KEPT_UNITS / unit.name)
+            unit.unlink()
+        if controls_systemd:
+            machine.systemctl("daemon-reload")
+
+    def plan_purge(self) -> Purge:
+        """Raises ``Conflict`` if other machines or services may use the data."""
+        if self.settings.database_connection or (self.state / DATABASE_NOTE).exists() or self.separate_units():
+            raise Conflict(
+                "Nothing was removed: this installation has its own [database]connection or separate services, so other"
+                " hosts may use its data. Delete its servers through the API, and uninstall without --purge."
+            )
+        guests, foreign = self.guests()
+        kept: dict[Path, str] = {}
+        paths = []
+        for path in self._our_paths():
+            real = path.resolve()
+            if user := next((name for file, name in foreign.items() if file.is_relative_to(real)), None):
+                kept[path] = f"the libvirt domain {user} uses it"
+            elif path.is_mount() or (path.is_dir() and any(each.is_mount() for each in path.rglob("*"))):
+                kept[path] = "a file system is mounted there"
+            else:
+                paths.append(path)
+        known = {*paths, *kept, *self._folders()}
+        others = (entry for folder in self._folders() for entry in _entries(folder) if entry not in known)
+        kept |= {entry: "nothing shows that it is Jetbridge's" for entry in others if entry.name != "lost+found"}
+        return Purge(guests, paths, kept)
+
+    def _folders(self) -> list[Path]:
+        """Return the folders that hold our files, the inner ones first."""
+        inner = (self.folders.root, self.images, self.volumes, self.config / "tls", self.root / KEPT_UNITS)
+        return [*inner, self.state, self.config]
+
+    def _our_paths(self) -> Iterator[Path]:
+        owned = self.owned()
+        owners = self.folders.owners()
+        yield from (self.folders.path(name) for name, owner in owners.items() if re.fullmatch(_UUID, owner or ""))
+        yield from _existing([self.folders.root / IMAGE_CACHE, *(self.images / image for image in owned.images)])
+        yield from _existing(self.volumes / f"{volume}.{kind}" for volume in owned.volumes for kind in ("raw", "json"))
+        if self.settings.volume_dir is None:
+            yield from _existing([self.volumes / ".folder-id"])
+        yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")
+        yield from (self.root / UNITS).glob("jetbridge.service.????????-??????*.bak")
+        yield from (each for each in _entries(self.state) if _STATE_FILE.fullmatch(each.name))
+        files = (each for folder in (self.config / "tls", self.config, self.root / KEPT_UNITS) for each in _entries(folder))
+        yield from (each for each in files if _CONFIG_FILE.fullmatch(str(each.relative_to(self.config))))
+
+    def delete(self, paths: Iterable[Path]) -> None:
+        """Delete the paths, then the folders that are empty. A folder that an option names is the operator's."""
+        for path in paths:
+            if path.is_dir() and not path.is_symlink():
+                shutil.rmtree(path)
+            else:
+                path.unlink(missing_ok=True)
+        for folder in self._folders():
+            if folder not in (self.settings.image_dir, self.settings.volume_dir):
+                with suppress(OSError):
+                    folder.rmdir()
+
+    def can_remove_account(self, kept: Mapping[Path, str]) -> bool:
+        """Whether the user is as ``init`` creates it, and owns nothing that stays. Its ID could otherwise be reused."""
+        account = machine.find_account() if self.root == Path("/") else None
+        if account is None or (account.pw_dir, account.pw_shell) != (str(self.state), machine.NO_LOGIN):
+            return False
+        configured = filter(None, (self.settings.image_dir, self.settings.volume_dir))
+        return not kept and not self.state.is_mount() and not _existing(configured)
+
+
+def remove_account() -> None:
+    done = subprocess.run(["/usr/sbin/userdel", ACCOUNT], capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise JetbridgeError(f"Could not remove the system user {ACCOUNT}: {done.stderr.strip()}")
+
+
+def _entries(folder: Path) -> list[Path]:
+    return sorted(folder.iterdir()) if folder.is_dir() else []
+
+
+def _existing(paths: Iterable[Path]) -> list[Path]:
+    return [path for path in paths if path.exists()]

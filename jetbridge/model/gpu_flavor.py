@@ -1,0 +1,28 @@
+"""Sizes the flavor for one GPU, so that a host can run one server on each of its GPUs at once."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from jetbridge.model.flavor import Flavor
+
+ALIAS_KEY = "pci_passthrough:alias"
+_HOST_SHARE = 0.2
+_MAX_VCPUS, _MAX_MEMORY_GB, _MAX_DISK_GB = 16, 128, 100
+
+
+@dataclass(frozen=True)
+class HostSize:
+    cpus: int
+    memory_gb: int
+    disk_gb: int
+
+
+def gpu_flavor(alias: str, *hosts: tuple[HostSize, int]) -> Flavor:
+    """``hosts`` have a size and a number of GPUs. The flavor fits the smallest share."""
+
+    def share(field: str, limit: int) -> int:
+        return max(1, min(limit, *(int(getattr(size, field) * (1 - _HOST_SHARE) / gpus) for size, gpus in hosts)))
+
+    sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
+    return Flavor(0, f"gpu.{alias}", f"gpu.{alias}", *sizes, extra_specs={ALIAS_KEY: f"{alias}:1"})

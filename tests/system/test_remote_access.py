@@ -1,0 +1,158 @@
+"""From `init --listen` to a colleague's clouds.yaml, with the commands that the manual names."""
+
+import io
+import json
+import shlex
+import socket
+import subprocess
+import sys
+import tarfile
+from types import SimpleNamespace
+
+import pytest
+import yaml
+
+from jetbridge.cli.client import connect
+from jetbridge.cli.main import run
+from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
+from tests.system.clients import openstack_client
+from tests.system.cloud import Cloud, fleet, gpu, host
+
+pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
+
+ADDRESS = "127.0.0.2"
+MINE = "# my clouds\nclouds:\n    work:  # do not touch\n        auth: {auth_url: 'https://work.example/v3'}\n"
+
+
+@pytest.fixture(scope="module")
+def machine(tmp_path_factory):
+    """An existing installation that was opened to other computers, and runs its unit's command."""
+    root = tmp_path_factory.mktemp("machine")
+    with socket.create_server((ADDRESS, 0)) as probe:
+        port = probe.getsockname()[1]
+    assert run(["init", "--root", str(root), "--yes", "--port", str(port)]) == 0
+    assert run(["init", "--root", str(root), "--yes", "--listen", ADDRESS]) == 0
+    unit = (root / "etc/systemd/system/jetbridge.service").read_text()
+    words = shlex.split(next(line for line in unit.splitlines() if line.startswith("ExecStart=")))[1:]
+    words = [f"{root}{word}" if word.startswith("/") else word for word in words]
+    cloud = Cloud(root)
+    cloud.write_fleet(fleet(host("gpu1", [gpu(0x10)])))
+    command = [sys.executable, "-m", "jetbridge.cli.main", *words, "--fleet", cloud.fleet_file, "--placement-port=0"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as service:
+        try:
+            url = next(line for line in service.stdout if line.startswith("ready ")).split()[1]
+            cloud.state = root / STATE
+            yield SimpleNamespace(root=root, url=url, cloud=cloud)
+        finally:
+            service.terminate()
+
+
+@pytest.fixture
+def clouds(tmp_path, monkeypatch):
+    """The clouds.yaml of a laptop."""
+    for name in ("OS_CLOUD", "OS_CLIENT_CONFIG_FILE", "OS_CACERT"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    (tmp_path / "openstack").mkdir()
+    (tmp_path / "openstack/clouds.yaml").write_text(MINE)
+    return tmp_path / "openstack/clouds.yaml"
+
+
+@pytest.fixture
+def jetbridge(clouds, monkeypatch, capsys):
+    def command(*words, typed="", code=0):
+        monkeypatch.setattr(sys, "stdin", io.StringIO(typed))
+        result, output = run([*map(str, words)]), capsys.readouterr()
+        assert result == code, output
+        return output.err if code else output.out
+
+    return command
+
+
+@pytest.fixture
+def as_root(machine, jetbridge):
+    return lambda *words, **more: jetbridge("user", *words, "--config-file", machine.root / CONFIG, **more).strip()
+
+
+def entries(clouds):
+    return yaml.safe_load(clouds.read_text())["clouds"]
+
+
+def test_an_invited_member_works_with_both_clients_and_changes_the_password(machine, clouds, jetbridge, as_root):
+    invitation = as_root("add", "ann", "--project", "research", "--invite")
+    assert invitation.startswith(f"https://{ADDRESS}:")
+    assert "logged in as ann of project research" in jetbridge("login", invitation)
+    assert (clouds.read_text().startswith(MINE), clouds.stat().st_mode & 0o077) == (True, 0)
+    assert "add --user" in jetbridge("login", invitation, code=3)
+    assert "needs the role admin" in jetbridge("user", "list", code=1)
+    assert "also in" in jetbridge("user", "passwd", typed="second\n")
+    with openstack_client(machine.cloud, clouds) as openstack:
+        assert all(machine.url in str(service["Endpoints"]) for service in openstack.json("catalog", "list"))
+        image = openstack.json("image", "list")[0]["ID"]
+        openstack.ok("server", "create", "--flavor", "small", "--image", image, "--network", "default", "vm")
+        machine.cloud.until(lambda: "active" in jetbridge("servers").lower(), "the server runs")
+        url = openstack.json("console", "url", "show", "--serial", "vm")["url"]
+        assert url.startswith(machine.url.replace("https", "wss"))
+        openstack.ok("user", "password", "set", "--original-password", "second", "--password", "third")
+    assert "refused the credentials" in jetbridge("servers", code=1)
+    assert "refused the password" in jetbridge("login", machine.url, typed="wrong\n", code=1)
+    jetbridge("login", machine.url, typed="third\n")
+    assert ("vm" in jetbridge("servers"), list(entries(clouds))) == (True, ["work", "jetbridge"])
+    as_root("remove", "ann")
+    assert "refused the credentials" in jetbridge("servers", code=1)
+
+
+def test_an_admin_manages_users_from_the_laptop(clouds, jetbridge, as_root):
+    invitation = as_root("add", "boss", "--role", "admin", "--invite")
+    jetbridge("login", invitation, "--password-stdin", typed="chosen\n")
+    assert entries(clouds)["jetbridge"]["auth"]["password"] == "chosen"
+    jetbridge("user", "add", "cem", "--invite")
+    assert "invited" in jetbridge("user", "list")
+    assert "project lab as reader" in jetbridge("user", "set", "cem", "--project", "lab", "--role", "reader")
+    second = json.loads(jetbridge("login", jetbridge("user", "invite", "cem"), "--json"))
+    assert (second["cloud"], entries(clouds)["jetbridge"]["auth"]["username"]) == ("jetbridge-2", "boss")
+    jetbridge("user", "passwd", "cem", typed="reset\n")
+    jetbridge("login", invitation, "--user", "cem", "--cloud", "other", typed="reset\n")
+    jetbridge("user", "remove", "cem")
+    assert "cem" not in as_root("list")
+
+
+def test_a_failed_login_does_not_use_up_the_invitation(clouds, jetbridge, as_root):
+    invitation = as_root("add", "dora", "--invite")
+    assert "was not sent" in jetbridge("login", invitation[:-52] + "a" * 52, code=1)
+    assert "TLS to" in jetbridge("login", invitation[:-53], code=4)
+    assert "not a whole invitation" in jetbridge("login", invitation[:-3], code=1)
+    assert clouds.read_text() == MINE
+    clouds.write_text("clouds: [")
+    assert "not valid YAML" in jetbridge("login", invitation, code=1)
+    clouds.unlink()
+    jetbridge("login", invitation)
+    assert connect(None, None).trust().cert_store_stats()["x509"] == 1
+
+
+def test_local_clients_keep_working(machine, jetbridge, monkeypatch):
+    with openstack_client(machine.cloud, machine.root / CLOUDS) as openstack:
+        assert "small" in openstack.ok("flavor", "list")
+    monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", str(machine.root / CLOUDS))
+    monkeypatch.setenv("OS_CLOUD", "jetbridge")
+    assert "gpu1" in jetbridge("hosts")
+
+
+def test_a_backup_has_the_authority_and_the_users_but_no_invitation(machine, jetbridge, as_root, tmp_path):
+    as_root("add", "emil", "--invite")
+    jetbridge("backup", tmp_path / "backup.tar.gz", "--state-dir", machine.root / STATE)
+    with tarfile.open(tmp_path / "backup.tar.gz") as archive:
+        assert str(machine.root / TLS / "ca.key").lstrip("/") in archive.getnames()
+        (tmp_path / "jetbridge.sqlite3").write_bytes(archive.extractfile("jetbridge.sqlite3").read())
+    users = json.loads(as_root("list", "--json", "--state-dir", tmp_path))
+    assert [user["invitation_expires_at"] for user in users if user["name"] == "emil"] == [None]
+
+
+def test_the_client_commands_need_no_libvirt(clouds, as_root):
+    program = "import sys; sys.modules['libvirt'] = None; from jetbridge.cli.main import run\n"
+    program += "sys.exit(run(['login', sys.argv[1]]) or run(['servers']) or run(['user', 'passwd']))"
+    environment = {"XDG_CONFIG_HOME": str(clouds.parents[1]), "HOME": str(clouds.parents[1]), "PATH": ""}
+    command = [sys.executable, "-c", program, as_root("add", "finn", "--invite")]
+    subprocess.run(command, env=environment, input=b"new\n", check=True)
+    assert entries(clouds)["jetbridge"]["auth"]["password"] == "new"
