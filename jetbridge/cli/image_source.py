@@ -62,7 +62,9 @@ def _download(url: str, target: Path) -> Path:
             if response.status_code != 200:
                 raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
             length = response.headers.get("content-length", "")
-            return _store(shown("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target)
+            return _store(
+                shown("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target
+            )
     except (httpx.HTTPError, httpx.InvalidURL) as error:
         raise CliError(f"cannot download {url}: {error}") from None
 

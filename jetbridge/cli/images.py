@@ -34,7 +34,9 @@ class Firmware(enum.StrEnum):
 
 @image.command()
 def add(
-    source: Annotated[str, typer.Argument(metavar="FILE|URL", help="A disk image. It may be packed by xz, gzip or bzip2.")],
+    source: Annotated[
+        str, typer.Argument(metavar="FILE|URL", help="A disk image. It may be packed by xz, gzip or bzip2.")
+    ],
     name: Annotated[str | None, typer.Option("--name", help="The image's name.", show_default="the file's")] = None,
     public: Annotated[bool, typer.Option("--public", help="Let every project use it. Needs the role admin.")] = False,
     checksum: Annotated[
@@ -82,7 +84,9 @@ def add(
         raise
     added = client.get(path)
     if needed is None:
-        warn(f"could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property {PROPERTY}=uefi {added['id']}")
+        warn(
+            f"could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property {PROPERTY}=uefi {added['id']}"
+        )
     if as_json:
         print_json(added)
     else:

@@ -215,13 +215,17 @@ def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
 
     unused = is_unused(state)
     typer.echo(
-        f"create {state}, with these flavors:" if unused else f"keep   {state}: it is in use. To add flavors, run:"
+        f"create {state}, with these flavors:"
+        if unused
+        else f"keep   {state}: it is in use. `jetbridge flavor generate` adds flavors for GPUs"
     )
+    if not unused:
+        return ()
     for flavor in flavors:
         properties = "".join(f" --property {key}={value}" for key, value in flavor.extra_specs.items())
         sizes = f"--vcpus {flavor.vcpus} --ram {flavor.memory_mb} --disk {flavor.root_gb}"
-        typer.echo(f"       {'' if unused else 'openstack flavor create '}{flavor.name} {sizes}{properties}")
-    return flavors if unused else ()
+        typer.echo(f"       {flavor.name} {sizes}{properties}")
+    return flavors
 
 
 def _check_programs(dry_run: bool) -> None:

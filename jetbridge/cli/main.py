@@ -17,12 +17,15 @@ from jetbridge.cli import (
     disks,
     doctor,
     export,
+    flavors,
     fleet,
     helper,
+    images,
     init,
     inventory,
     journey,
     lint,
+    login,
     nova,
     queue,
     quota,
@@ -33,6 +36,7 @@ from jetbridge.cli import (
     shares,
     status,
     tunnels,
+    uninstall,
     up,
     usage,
     users,
@@ -110,6 +114,10 @@ app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
 app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
+app.command(rich_help_panel=_RUN)(uninstall.uninstall)
+app.command(rich_help_panel=_RUN)(login.login)
+app.add_typer(images.image, name="image", rich_help_panel=_RUN)
+app.add_typer(flavors.flavor, name="flavor", rich_help_panel=_RUN)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)
 app.command(rich_help_panel=_RUN)(backup.restore)

@@ -216,6 +216,13 @@ def _read_back(conn: Connection, fresh: Sequence[PciDevice]) -> list[PciDevice]:
     return [replace(device, id=ids[device.compute_node_id, device.address]) for device in fresh]
 
 
+def models(conn: Connection) -> list[tuple[str, str, str]]:
+    """Return the vendor ID, product ID and PCI class of each model in the fleet."""
+    query = sa.select(_t.vendor_id, _t.product_id, sa.func.max(_t.extra_info)).where(_t.deleted == 0)
+    rows = conn.execute(query.group_by(_t.vendor_id, _t.product_id))
+    return [(vendor, product, decoded(extra).get("class", "")) for vendor, product, extra in rows]
+
+
 def listing(
     conn: Connection,
     *,

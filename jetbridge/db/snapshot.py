@@ -24,7 +24,8 @@ def snapshot(source: Path, target: Path) -> str | None:
             tables = {name for (name,) in copy.execute("SELECT name FROM sqlite_master")}
             if auth_tokens.name in tables:
                 copy.execute(str(auth_tokens.delete()))
-            if users.name in tables:  # a restore must not make a used invitation valid again
+            # A restore must not make a used invitation valid again. Placement's database has another table `users`.
+            if {auth_tokens.name, users.name} <= tables:
                 copy.execute(f"UPDATE {users.name} SET invitation = NULL, invitation_expires = NULL")
             copy.commit()
             copy.execute("VACUUM")  # free pages may hold erased data

@@ -60,6 +60,14 @@ def inspect(path: Path, disk_format: str) -> Inspected:
     return Inspected(int(inspector.virtual_size))
 
 
+def detect(path: Path) -> str | None:
+    """Return the file's format. Any data is a valid raw image, so only a file with a boot sector counts as one."""
+    if others := sorted({str(inspector) for inspector in _inspectors(path)} - {"raw", "gpt"}):
+        return others[0]
+    with path.open("rb") as source:
+        return "raw" if source.read(512)[510:] == b"\x55\xaa" else None
+
+
 def _inspectors(path: Path) -> list[Any]:
     with path.open("rb") as source:
         wrapper = format_inspector.InspectWrapper(source)

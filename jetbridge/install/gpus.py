@@ -9,10 +9,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.gpu_flavor import HostSize as HostSize
+from jetbridge.model.gpu_flavor import gpu_flavor
 from jetbridge.virt.scan import ScannedFunction, Suggestion
-
-_HOST_SHARE = 0.2
-_MAX_VCPUS, _MAX_MEMORY_GB, _MAX_DISK_GB = 16, 128, 100
 
 
 @dataclass(frozen=True)
@@ -24,13 +23,6 @@ class Gpu:
     lines: Suggestion
     objection: str | None
     notes: tuple[str, ...] = ()
-
-
-@dataclass(frozen=True)
-class HostSize:
-    cpus: int
-    memory_gb: int
-    disk_gb: int
 
 
 def find_gpus(functions: Sequence[ScannedFunction]) -> list[Gpu]:
@@ -50,18 +42,6 @@ def find_gpus(functions: Sequence[ScannedFunction]) -> list[Gpu]:
 def propose_flavors(gpus: Sequence[Gpu], host: HostSize) -> list[Flavor]:
     """Return a small flavor, and one per GPU model. The host can run one server on each GPU at once."""
     offered = [gpu for gpu in gpus if gpu.objection is None]
-
-    def share(total: int, limit: int) -> int:
-        return max(1, min(limit, int(total * (1 - _HOST_SHARE) / len(offered))))
-
-    flavors = [Flavor(0, "small", "small", vcpus=1, memory_mb=1024, root_gb=5)]
-    for alias in dict.fromkeys(gpu.lines.alias_name for gpu in offered):
-        sizes = (
-            share(host.cpus, _MAX_VCPUS),
-            share(host.memory_gb, _MAX_MEMORY_GB) * 1024,
-            share(host.disk_gb, _MAX_DISK_GB),
-        )
-        flavors.append(
-            Flavor(0, f"gpu.{alias}", f"gpu.{alias}", *sizes, extra_specs={"pci_passthrough:alias": f"{alias}:1"})
-        )
-    return flavors
+    aliases = dict.fromkeys(gpu.lines.alias_name for gpu in offered)
+    small = Flavor(0, "small", "small", vcpus=1, memory_mb=1024, root_gb=5)
+    return [small, *(gpu_flavor(alias, (host, len(offered))) for alias in aliases)]

@@ -21,12 +21,13 @@ from jetbridge.db import flavors as flavor_rows
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.install.gpus import HostSize
-from jetbridge.install.plan import ACCOUNT, UNITS, PlannedFile
+from jetbridge.install.plan import ACCOUNT, KEPT_UNITS, UNITS, PlannedFile
 from jetbridge.install.shipped import program
 from jetbridge.model.flavor import Flavor
 from jetbridge.service.statedir import StateDir, make_state_dir
 from jetbridge.virt.folders import closed_folder
 
+NO_LOGIN = "/usr/sbin/nologin"
 _GIB = 1024**3
 _HIDDEN_FROM_UNITS = ("/home", "/root", "/tmp", "/var/tmp")
 # The units hide these folders or make them read-only, and AppArmor refuses guest files in most of them.
@@ -73,11 +74,12 @@ def obstacles() -> Iterator[str]:
 
 
 def installed_state(root: Path) -> Path | None:
-    """Return the state folder in the installed unit, or None if there is none."""
-    with suppress(OSError, ValueError):
-        unit = (root / UNITS / "jetbridge.service").read_text(encoding="utf-8")
-        if option := re.search(r"^ExecStart=.* --state-dir[ =](.+)", unit, re.MULTILINE):
-            return Path(shlex.split(option[1])[0].replace("%%", "%"))
+    """Return the state folder in the installed or uninstalled unit, or None if there is none."""
+    for folder in (UNITS, KEPT_UNITS):
+        with suppress(OSError, ValueError):
+            unit = (root / folder / "jetbridge.service").read_text(encoding="utf-8")
+            if option := re.search(r"^ExecStart=.* --state-dir[ =](.+)", unit, re.MULTILINE):
+                return Path(shlex.split(option[1])[0].replace("%%", "%"))
     return None
 
 
@@ -106,7 +108,7 @@ def find_account() -> pwd.struct_passwd | None:
 
 
 def create_account(home: Path) -> pwd.struct_passwd:
-    options = ("--system", "--user-group", "--groups=libvirt", f"--home-dir={home}", "--shell=/usr/sbin/nologin")
+    options = ("--system", "--user-group", "--groups=libvirt", f"--home-dir={home}", f"--shell={NO_LOGIN}")
     done = subprocess.run(["/usr/sbin/useradd", *options, ACCOUNT], capture_output=True, text=True, check=False)
     if done.returncode:
         raise JetbridgeError(f"Could not create the system user {ACCOUNT}: {done.stderr.strip()}")

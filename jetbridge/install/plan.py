@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 import textwrap
 from collections.abc import Iterator, Sequence
@@ -20,9 +21,12 @@ CONFIG = Path("etc/jetbridge/jetbridge.conf")
 USERS = CONFIG.with_name("users")
 CLOUDS = CONFIG.with_name("clouds.yaml")
 TLS = CONFIG.with_name("tls")
+KEPT_UNITS = CONFIG.with_name("units")
+"""Where `jetbridge uninstall` leaves the units."""
 STATE = Path("var/lib/jetbridge")
 UNITS = Path("etc/systemd/system")
 
+_OPTIONS = re.compile(r"(?<= up )--listen \S+ --port \d+")
 _CONFIGURATION = """\
 # After a change, run `jetbridge lint {config}` and `systemctl restart jetbridge`.
 # Guests keep running during a restart.
@@ -72,6 +76,8 @@ def plan_files(
         "project_domain_name": "Default",
     }
     service = shipped_text("jetbridge.service", state).replace("--port 8774", f"--port {port}")
+    if (kept := root / KEPT_UNITS / "jetbridge.service").exists() and (options := _OPTIONS.search(kept.read_text())):
+        service = _OPTIONS.sub(lambda _: options[0], service)  # the clients still use this address
     helper = "jetbridge-helper.service"
     return [
         PlannedFile(root / CONFIG, configuration, 0o640, "the configuration"),

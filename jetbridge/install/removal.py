@@ -130,7 +130,9 @@ class Installation:
         yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")
         yield from (self.root / UNITS).glob("jetbridge.service.????????-??????*.bak")
         yield from (each for each in _entries(self.state) if _STATE_FILE.fullmatch(each.name))
-        files = (each for folder in (self.config / "tls", self.config, self.root / KEPT_UNITS) for each in _entries(folder))
+        files = (
+            each for folder in (self.config / "tls", self.config, self.root / KEPT_UNITS) for each in _entries(folder)
+        )
         yield from (each for each in files if _CONFIG_FILE.fullmatch(str(each.relative_to(self.config))))
 
     def delete(self, paths: Iterable[Path]) -> None:

@@ -53,7 +53,11 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
     requested = (part for flavor in existing for part in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
     served = {part.partition(":")[0].strip() for part in requested}
     names = {flavor.name for flavor in existing}
-    if not (aliases := [each for name, each in services.aliases.items() if name not in served and f"gpu.{name}" not in names]):
+    if not (
+        aliases := [
+            each for name, each in services.aliases.items() if name not in served and f"gpu.{name}" not in names
+        ]
+    ):
         return
     models = {
         (vendor, product)
@@ -80,7 +84,13 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
 def _view(found: list[Flavor]) -> dict[str, Any]:
     return {
         "flavors": [
-            {"name": each.name, "vcpus": each.vcpus, "ram": each.memory_mb, "disk": each.root_gb, "extra_specs": dict(each.extra_specs)}
+            {
+                "name": each.name,
+                "vcpus": each.vcpus,
+                "ram": each.memory_mb,
+                "disk": each.root_gb,
+                "extra_specs": dict(each.extra_specs),
+            }
             for each in found
         ]
     }
