@@ -61,6 +61,16 @@ class Client:
                 f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
             ) from None
 
+    @property
+    def uses_proxy(self) -> bool:
+        """Whether the environment's proxy applies. It cannot reach this machine's loopback."""
+        return urlsplit(self.base).hostname not in _LOCAL
+
+    def websocket_tls(self) -> ssl.SSLContext | None:
+        import httpx
+
+        return httpx.create_ssl_context(self.trust()) if self.base.startswith("https:") else None
+
     def log_in(self, keystone_url: str | None = None) -> None:
         assert self.login is not None
         (token, base), self.login = self.login(keystone_url), None
@@ -78,7 +88,7 @@ class Client:
             base_url=self.base,
             auth=(self.user, self.password or "") if self.user else None,
             timeout=self.seconds,
-            trust_env=parts.hostname not in _LOCAL,  # a proxy can't reach this machine's loopback
+            trust_env=self.uses_proxy,
             verify=parts.scheme != "http" and self.trust(),  # certificates take a while to load
         )
 

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from jetbridge.compute import firmware, ownership, store
+from jetbridge.compute import firmware, ownership, shares, store
 from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction, Plans, Shares, having
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.holders import known_guests
@@ -47,6 +47,7 @@ def reserve(
     Raises ``ClaimLost`` or ``ComputeResourcesUnavailable`` if it does not fit, and ``BuildAborted`` if the server of a
     current claim no longer waits for a host.
     """
+    shares.check_claim(host, wanted)
     planned = {driver.kind: driver.plan(context, wanted, selection) for driver in having(Plans, host.drivers)}
     uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.setting import MAX_INT, integer, listed, settings_of
+from jetbridge.config.setting import MAX_INT, flag, integer, listed, settings_of
 
 
 class _Network(types.String):
@@ -84,6 +84,24 @@ class LimitOptions:
     properties_per_flavor: int = _objects("properties_per_flavor", 1024, "extra specs of a flavor.")
     projects_per_flavor: int = _objects("projects_per_flavor", 10_000, "projects with access to a private flavor.")
     properties_per_aggregate: int = _objects("properties_per_aggregate", 10_000, "properties of a host aggregate.")
+    max_tunnels_per_server: int = integer(
+        "[consoleauth]max_tunnels_per_server",
+        64,
+        "Open tunnel connections to one server, per API process.",
+        maximum=MAX_INT,
+    )
+    max_tunnels_per_user: int = integer(
+        "[consoleauth]max_tunnels_per_user",
+        128,
+        "Open tunnel connections of one user, per API process.",
+        maximum=MAX_INT,
+    )
+    anti_spoofing: bool = flag(
+        "[libvirt]anti_spoofing",
+        True,
+        "Hold guests on libvirt's DHCP networks to their own MAC and IPv4 address. It applies at a guest's next hard reboot. `openstack port set --disable-port-security` exempts one port.",
+        of_agents=True,
+    )
 
 
 SETTINGS = settings_of(LimitOptions)

@@ -15,6 +15,7 @@ from jetbridge.config.process_options import ProcessOptions
 from jetbridge.config.queue_options import QueueOptions
 from jetbridge.config.reservation_options import ReservationOptions
 from jetbridge.config.scheduler_options import SchedulerOptions
+from jetbridge.config.share_options import ShareOptions
 from jetbridge.config.storage_options import StorageOptions
 from jetbridge.config.volume_options import VolumeOptions
 from jetbridge.errors import JetbridgeError
@@ -47,6 +48,7 @@ class Settings(
     origins: Mapping[tuple[str, str], str] = field(
         default_factory=dict
     )  # the file of each (group, option), for messages
+    shares: Mapping[str, ShareOptions] = field(default_factory=dict)  # the [share_NAME] sections
 
 
 @contextmanager

@@ -74,6 +74,7 @@ def host_state(
         installed=installed,
         inventories=inventories,
         networks=network_names,
+        shares=node.shares,
         devices_known=node.probe_error is None,
         uuid=node.uuid,
         reported=node.reported,

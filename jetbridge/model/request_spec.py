@@ -9,6 +9,7 @@ from jetbridge.model.constraints import UNCONSTRAINED, Constraints
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.server import Footprint
+from jetbridge.model.share import requested_shares
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
 
@@ -50,6 +51,11 @@ class RequestSpec:
     port_profiles: Mapping[str, str] = field(default_factory=dict)
     constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision
     omitted: Omitted | None = None
+
+    @property
+    def required_shares(self) -> frozenset[str]:
+        """The shares that the host must offer. One that no host offers any more must not block a move or unshelve."""
+        return frozenset(requested_shares(self.hints)) - self.constraints.withdrawn_shares
 
     @property
     def footprint(self) -> Footprint:
