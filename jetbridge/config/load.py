@@ -23,6 +23,7 @@ from jetbridge.config.process_options import QUEUE_SETTINGS
 from jetbridge.config.references import References
 from jetbridge.config.setting import Setting, parse_value
 from jetbridge.config.settings import Settings
+from jetbridge.config.share_options import share_errors
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.findings import ERROR, WARNING, Finding
 
@@ -91,6 +92,9 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
             location = assigned[f"[neutron_physnet_{name}]numa_nodes".lower()][1][-1].location
             cause = f"section [neutron_physnet_{name}] has no effect: {name} is not in [neutron]physnets"
             findings.append(Finding("config.unused-section", WARNING, location, cause, "add it there"))
+    for name, cause, fix in share_errors(settings.shares):
+        location = next(entry.location for file in files for entry in file if entry.section == f"share_{name}")
+        findings.append(Finding("config.value", ERROR, location, cause, fix))
     if settings.keystone_authtoken_auth_url and settings.auth_strategy != "keystone":
         location = assigned["[keystone_authtoken]auth_url"][1][-1].location
         result = ", so every caller is an administrator" if settings.auth_strategy == "none" else ""

@@ -1,4 +1,4 @@
-"""Defines the dynamic sections, one per vGPU type or physical network."""
+"""Defines the dynamic sections, one per vGPU type, physical network or share."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from typing import Any
 from oslo_config import types
 
 from jetbridge.config.neutron_options import NODES, node_list
-from jetbridge.config.setting import Setting, flag, integer, listed, setting_of, text
+from jetbridge.config.setting import Setting, flag, integer, listed, setting_of, settings_of, text
 from jetbridge.config.settings import Settings
+from jetbridge.config.share_options import ShareOptions
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
 
 MDEV, PHYSNET = "mdev_TYPE", "neutron_physnet_PHYSNET"
+SHARE = "share_NAME"
 
 
 class ResourceClass(types.String):
@@ -66,7 +68,7 @@ _PHYSNET_SETTINGS = (Setting(PHYSNET, "numa_nodes", node_list(_NODES_HELP), NODE
 
 @dataclass(frozen=True)
 class Family:
-    """A family of sections, one per vGPU type or physical network.
+    """A family of sections, one per vGPU type, physical network or share.
 
     ``group`` is the section name with an upper-case placeholder, such as ``mdev_TYPE``. The ``Settings`` field
     ``field`` maps each placeholder value to its options. ``blank`` holds the defaults, and ``old_prefix`` is the
@@ -75,7 +77,7 @@ class Family:
 
     group: str
     field: str
-    blank: TypeOptions | PhysnetOptions
+    blank: TypeOptions | PhysnetOptions | ShareOptions
     settings: tuple[Setting, ...]
     old_prefix: str | None = None
 
@@ -95,6 +97,7 @@ class Family:
 FAMILIES = (
     Family(MDEV, "mdev_types", TypeOptions(), _MDEV_SETTINGS, "vgpu_"),
     Family(PHYSNET, "neutron_physnet_sections", PhysnetOptions(), _PHYSNET_SETTINGS),
+    Family(SHARE, "shares", ShareOptions(), settings_of(ShareOptions)),
 )
 
 

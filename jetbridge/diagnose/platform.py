@@ -41,6 +41,8 @@ def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> d
     if folders:
         results["Guest folder"] = _guest_folder(machine, folders)
         results["Free space"] = check_space(machine, folders)
+    if machine.settings.shares:
+        results["Shares"] = _shares(machine, probe)
     if probe.paused:
         cause = f"the disk is full and has paused these guests: {some(probe.paused)}"
         fix = (
@@ -54,6 +56,17 @@ def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> d
 def unchecked(machine: Machine, what: str, fix: str) -> str:
     machine.report("host.unchecked", INFO, machine.name, f"{NOT_CHECKED}: {what}", fix)
     return NOT_CHECKED
+
+
+def _shares(machine: Machine, probe: Probe) -> str:
+    for name, problem in probe.share_problems.items():
+        cause, _, fix = problem.partition(". ")
+        cause = f"share {name} at {machine.settings.shares[name].path} is unusable: {cause}"
+        machine.report("host.share", ERROR, machine.locate(f"share_{name}", "path"), cause, fix[:1].lower() + fix[1:])
+    return some(
+        [f"{name} ({'writable' if each.writable else 'read-only'})" for name, each in machine.settings.shares.items()],
+        10,
+    )
 
 
 def _iommu(machine: Machine, files: HostFiles) -> str:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from jetbridge.config.settings import Settings
@@ -27,11 +28,13 @@ class Probe:
     domain_capabilities: str | None = None
     error: str | None = None
     paused: tuple[str, ...] = ()
+    share_problems: Mapping[str, str] = field(default_factory=dict)
 
 
 def probe_through(connection: HypervisorConnection, files: HostFiles, settings: Settings) -> Probe:
     version = capabilities = guests = None
     paused: tuple[str, ...] = ()
+    shares = connection.shares.problems({name: str(share.path) for name, share in settings.shares.items()})
     try:
         version, capabilities = connection.version(), connection.capabilities()
         guests = connection.domain_capabilities(settings.virt_type)
@@ -39,8 +42,10 @@ def probe_through(connection: HypervisorConnection, files: HostFiles, settings: 
         documents = connection.node_devices()
         check_complete(documents, files, host=connection.host)
     except JetbridgeError as error:
-        return Probe(Hardware(host_documents(files), files, capabilities), version, guests, error.message, paused)
-    return Probe(Hardware(documents, files, capabilities), version, guests, paused=paused)
+        return Probe(
+            Hardware(host_documents(files), files, capabilities), version, guests, error.message, paused, shares
+        )
+    return Probe(Hardware(documents, files, capabilities), version, guests, paused=paused, share_problems=shares)
 
 
 def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:

@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 from lxml import etree
 
-from jetbridge.config.named_sections import FAMILIES
+from jetbridge.config.named_sections import FAMILIES, SHARE
 from jetbridge.config.options import SETTINGS
 from jetbridge.config.setting import default_of
 from jetbridge.config.settings import Settings
@@ -97,7 +97,7 @@ def _config(settings: Settings) -> dict[str, dict[str, Any]]:
     for setting in SETTINGS:
         if _OPTIONS.fullmatch(setting.label) and (value := getattr(settings, setting.field)) != default_of(setting):
             config.setdefault(setting.group, {})[setting.name] = value
-    for family in FAMILIES:
+    for family in (each for each in FAMILIES if each.group != SHARE):  # shares name private folders and projects
         for suffix, section in getattr(settings, family.field).items():
             config[family.prefix + suffix] = {name: value for name, value in asdict(section).items() if value}
     return config

@@ -182,6 +182,7 @@ def request_key(spec: RequestSpec) -> Hashable:
         spec.availability_zone,
         frozenset(hint for hint in spec.hints.items() if hint[0] not in AFFINITY_HINTS),
         spec.networks,
+        (spec.project_id, spec.required_shares) if spec.required_shares else None,
         spec.constraints.device_classes,
     )
 

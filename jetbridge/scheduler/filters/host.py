@@ -5,6 +5,7 @@ from __future__ import annotations
 from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.share import usable
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
 
@@ -46,6 +47,9 @@ class ResourceFilter:
                     hint="define the network or bridge on the host, or use one that it has",
                 )
             )
+        if spec.hints and (missing := sorted(spec.required_shares - usable(state.shares, spec.project_id).keys())):
+            text = f"the host does not offer the share {', '.join(missing)} to the project"
+            reasons.append(Reason("share", text, hint="an admin declares each share in the configuration of each host"))
         return merged(reasons) if reasons else None
 
 

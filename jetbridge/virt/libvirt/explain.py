@@ -7,6 +7,7 @@ from pathlib import Path
 
 from jetbridge.virt.apparmor import Denial
 from jetbridge.virt.folders import closed_folder
+from jetbridge.virt.libvirt import anti_spoofing
 
 
 def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] = (), uuid: str = "") -> str:
@@ -16,6 +17,8 @@ def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] 
     if "Permission denied" in text and (folder := closed_folder(state_dir / "x")) is not None:
         fix = f"{folder} is not accessible to QEMU's user: `chmod o+x {folder}`, or use another --state-dir"
         return _joined(text, [fix])
+    if any(word in text for word in ("nwfilter", "ebtables", "NWFilter")):
+        return _joined(text, [anti_spoofing.FIX])
     # A file that virt-aa-helper could not read is the cause of the guest's own denial, so it comes first.
     named = [each for each in denials if each.path in text and (each.in_profile_writer or each.concerns(uuid))]
     if denial := min(named, key=lambda each: not each.in_profile_writer, default=None):

@@ -113,6 +113,7 @@ def bind_port(
     check_binding(port, host.name)
     if port.fixed_ips != nic.fixed_ips:
         host.database.write(lambda conn: interfaces.set_automatic_ips(conn, nic.id, port.fixed_ips))
+    addresses.require_own_mac(host, server.uuid, replace(nic, mac=port.mac))
     addresses.assign(host, replace(nic, port_id=port.id, mac=port.mac, fixed_ips=port.fixed_ips))
     logger.info(
         "Port %s (%s) is bound to server %s on host %s%s",
@@ -237,7 +238,8 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
             # Projects name their Neutron networks, so the name must not select a bridge of the host.
             raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
         case VnicType.NORMAL:
-            return replace(described, network=_network(host, server, nic))
+            network = _network(host, server, nic)
+            return replace(described, network=network, only_address=addresses.only_address(host, nic, port))
         case VnicType.MACVTAP:
             assert function is not None
             return replace(described, path=_interface(host, nic, function.address))
