@@ -344,6 +344,10 @@ def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep]) -> W
     return Workflow(transition, steps, RELEASE, result=_settled_result, long=True)
 
 
+def _of_volume(step: str) -> Workflow:
+    return Workflow(states.CREATE, {step: _step(_S, on_error="fail-volume"), "fail-volume": _step(_S)}, long=True)
+
+
 def _settled_result(server: Server, failed: bool) -> states.Transition:
     return states.to_state(states.settled(server, failed=failed))
 
@@ -396,6 +400,10 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "export": _long(states.EXPORT, _EXPORT),
     "recovery": _long(states.RECOVER, _RECOVER),
     "rebuild": _long(states.REBUILD, _REBUILD),
+    # These belong to a local volume or snapshot, and have no server. They wait for a host that is down.
+    "volume-create": _of_volume("create-volume-file"),
+    "volume-extend": _of_volume("extend-volume-file"),
+    "volume-delete": Workflow(states.DELETE, {"delete-volume-file": _step(_S)}, long=True),
     # A drain belongs to a host and has no server. It starts a migration for each of the host's servers.
     "drain": Workflow(states.MIGRATE, {"move-servers": _step(_C)}),
 }

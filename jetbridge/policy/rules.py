@@ -116,6 +116,17 @@ NETWORK: Mapping[str, str] = {
     **_each("", ADMIN, "create_port:tenant_id", "create_port:binding:profile", "get_port:binding:host_id"),
 }
 
+VOLUME: Mapping[str, str] = {
+    **_each("volume:", READER, "get", "get_all", "get_snapshot", "get_all_snapshots"),
+    **_each("volume:", MEMBER, "create", "update", "delete", "extend", "update_volume_metadata"),
+    **_each("volume:", MEMBER, "create_snapshot", "update_snapshot", "delete_snapshot"),
+    **_each("volume_extension:", MEMBER, "volume_image_metadata:set", "volume_image_metadata:remove"),
+    **_each("volume_extension:", READER, "type_get_all", "quotas:show"),
+    **_each("volume_extension:", ADMIN, "quotas:update", "quotas:delete", "volume_host_attribute"),
+    **_each("volume_extension:", ADMIN, "volume_admin_actions:force_delete", "snapshot_admin_actions:force_delete"),
+    "limits_extension:used_limits": READER,
+}
+
 ACCELERATOR: Mapping[str, str] = {
     **_each("cyborg:device_profile:", ADMIN, "create", "delete"),
     **_each("cyborg:device:", ANYONE, "get_all", "get_one"),
@@ -147,4 +158,4 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:servers:", ADMIN, "show:host", "xml", "journey"),
 }
 
-RULES: Mapping[str, str] = {**BASE, **COMPUTE, **IMAGE, **NETWORK, **ACCELERATOR, **IDENTITY, **JETBRIDGE}
+RULES: Mapping[str, str] = {**BASE, **COMPUTE, **IMAGE, **NETWORK, **VOLUME, **ACCELERATOR, **IDENTITY, **JETBRIDGE}

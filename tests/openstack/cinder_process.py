@@ -1,5 +1,6 @@
 """Runs the released Cinder's API, scheduler and volume service in one process, with its own environment's Python."""
 
+# ruff: noqa: E402
 # isort: off
 from cinder import monkey_patch
 

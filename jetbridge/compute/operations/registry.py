@@ -18,6 +18,7 @@ from jetbridge.compute.operations import (
     recovery,
     shelve,
     turns,
+    volume_file,
     volumes,
 )
 from jetbridge.compute.reporting.outdated import Renew
@@ -72,6 +73,10 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "halt": guest.halt,
         "restore": guest.spawn,
         "clean": guest.clean,
+        "create-volume-file": volume_file.create,
+        "extend-volume-file": volume_file.extend,
+        "delete-volume-file": volume_file.delete,
+        "fail-volume": volume_file.record_failure,
     }
     bound = {name: partial(step, host) for name, step in steps.items()}
     return Runner(
