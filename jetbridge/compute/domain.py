@@ -10,12 +10,12 @@ from contextlib import ExitStack
 from dataclasses import replace
 from itertools import count
 
-from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, space, store, volumes
+from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, shares, space, store, volumes
 from jetbridge.compute.devices.base import Connects, DeviceDriver, FollowsPower, having
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
-from jetbridge.db import aggregates, interfaces, servers
+from jetbridge.db import aggregates, interfaces, request_specs, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
 from jetbridge.errors import BuildAborted, Conflict, Forbidden, HypervisorError, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
@@ -23,6 +23,7 @@ from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Footprint, Server
+from jetbridge.model.share import requested_shares
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -82,12 +83,17 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         return
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
+        share_names = requested_shares(request_specs.get(conn, server.uuid).hints)
         server = replace(server, availability_zone=aggregates.zones(conn, [host.name]).get(host.name))
         # port binding may have changed the NICs
         server = replace(server, networks=interfaces.of_server(conn, server.uuid))
     networks = {nic.network_id: host.ports.network(nic.network_id) for nic in server.networks if host.neutron}
     files = config_drive_files(
-        server, public_key=key["public_key"] if key else None, random_seed=host.random(512), networks=networks
+        server,
+        public_key=key["public_key"] if key else None,
+        random_seed=host.random(512),
+        networks=networks,
+        shares=share_names,
     )
     with host.hypervisor_span(context, "create_config_drive", server.uuid):
         host.connection.create_config_drive(server.folder, files)
@@ -116,6 +122,7 @@ def define_domain(
     _provide_scratch_disks(host, claim)
     verify_devices(context, claim, drivers)
     devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
+    devices += GuestDevices(filesystems=shares.filesystems(host, claim))
     xml = domain_xml(host, context, claim, devices)
     if previous:
         xml = keep_devices(xml, previous)
@@ -166,7 +173,8 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
     if claim.spec.footprint is Footprint.DISKS_ONLY:
         raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
-    if ran_before and drivers:
+    shares.before_start(host, context, claim)
+    if ran_before and (drivers or requested_shares(claim.spec.hints)):
         _follow_device_changes(host, context, claim, drivers)
     if ran_before:
         firmware.unpark(host, claim)
@@ -196,9 +204,12 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _follow_device_changes(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices were replaced or renumbered. Its old addresses may be another server's now."""
+    """Redefine a domain whose devices or shares have changed. Its old PCI addresses may be another server's now."""
     info = host.connection.domain_by_uuid(claim.server.uuid)
-    if info is None or host.functions_of(claim).keys() <= devices_of(host, [info]).keys():
+    if info is None:
+        return
+    same_devices = host.functions_of(claim).keys() <= devices_of(host, [info]).keys()
+    if same_devices and not shares.is_outdated(host, claim, info.name):
         return
     ownership.require_folder(host, claim.server)
     for driver in drivers:

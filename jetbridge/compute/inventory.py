@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from jetbridge.accelerator.ownership import check_one_owner
+from jetbridge.compute import shares
 from jetbridge.compute.devices.base import Discovers, Scan, having
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
@@ -149,6 +150,7 @@ def _empty_node(host: AgentHost) -> ComputeNode:
         reserved_memory_mb=settings.reserved_host_memory_mb,
         reserved_disk_gb=-(-settings.reserved_host_disk_mb // 1024),
         host_ip="127.0.0.1",
+        shares=shares.offered(settings),
     )
 
 
@@ -161,6 +163,7 @@ def _node_to_store(conn: Connection, probe: Probe, stored: ComputeNode | None) -
     return replace(
         described,
         uuid=stored.uuid,
+        shares=probe.node.shares,
         reported=stored.reported,
         id=stored.id,
         generation=stored.generation,

@@ -13,7 +13,7 @@ from functools import partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, block_devices, consumers, providers, server_groups, servers
+from jetbridge.db import aggregates, block_devices, consumers, providers, server_groups, servers, shares
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -22,6 +22,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import SAME_HOST_HINT
+from jetbridge.model.share import requested_shares
 from jetbridge.model.verdict import Selection
 from jetbridge.placement.client import PlacementClient
 from jetbridge.reasons import Reason
@@ -82,6 +83,8 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
         found = replace(found, volume_hosts=hosts)
     if settings.limit_tenants_to_placement_aggregate:
         found = replace(found, project_has_aggregate=aggregates.names_project(conn, spec.project_id))
+    if names := requested_shares(spec.hints):
+        found = replace(found, withdrawn_shares=frozenset(names - shares.of_project(conn, spec.project_id).keys()))
     return replace(spec, constraints=found)
 
 

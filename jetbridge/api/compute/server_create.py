@@ -30,6 +30,7 @@ from jetbridge.api.compute.server_requests import (
     counts,
     image_id,
 )
+from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.db import compute_nodes, keypairs, request_specs, servers
 from jetbridge.db import ports as port_rows
@@ -44,6 +45,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
+from jetbridge.model.share import requested_shares
 from jetbridge.model.waiting import check_hint, wait_seconds
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
@@ -102,6 +104,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         flavor = requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
         check_hint(flavor, hints)
+        check_shares(conn, call.context.project, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
     image_ref, volumes = image_id(new), block_devices.resolve(call, new.block_device_mapping_v2 or ())
@@ -249,6 +252,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         key_name=new.key_name,
         user_data=new.user_data,
         config_drive=new.config_drive
+        or bool(requested_shares(planned.hints))
         or planned.image.properties.get("img_config_drive") == "mandatory"
         or any(not subnet.dhcp for nic in planned.nics for subnet in nic.network.subnets),
         access_ip_v4=new.accessIPv4,
