@@ -46,7 +46,7 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
                 domain.name,
                 domain.uuid,
                 root.findtext("metadata/{*}server/{*}name") or domain.name,
-                domain.state.name.lower(),
+                domain.state,
                 tuple((a.get("network", ""), b.get("address", "")) for a, b in nics if a is not None and b is not None),
                 tuple(each.get("uuid", "") for each in vgpus),
             )

@@ -1,0 +1,132 @@
+"""jetbridge uninstall below a folder, with libvirt's in-memory driver. tests/stock runs it under systemd."""
+
+import json
+import shutil
+import sqlite3
+import subprocess
+import uuid
+from contextlib import closing
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.db import images
+from jetbridge.db.clock import utcnow
+from jetbridge.db.engine import Database
+from jetbridge.install.plan import CONFIG, UNITS
+from jetbridge.model.image import Image, ImageStatus
+from jetbridge.service.statedir import StateDir
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+
+pytest.importorskip("libvirt")
+pytestmark = pytest.mark.slow
+
+URI = "test:///default"
+DOMAIN = """<domain type='test'><name>{name}</name><uuid>{uuid}</uuid><memory>1024</memory><os><type>hvm</type></os>
+<devices><disk type='file'><source file='{disk}'/><target dev='vda'/></disk></devices></domain>"""
+
+
+class Machine:
+    def __init__(self, root, capsys):
+        self.root, self.state, self._capsys = root, root / "srv/gpu", capsys
+        self.run("init", "--yes", "--state-dir", "/srv/gpu", "--listen", "127.0.0.2", "--port", "9000")
+        config = root / CONFIG
+        config.write_text(config.read_text().replace("[libvirt]", f"[libvirt]\nconnection_uri = {URI}"))
+        self.libvirt = LibvirtConnection(URI, "node", self.state)
+        self.image, self.server = self.add_image(), str(uuid.uuid4())
+        self.libvirt.folders.create("instance-00000001", self.server)
+        self.define("instance-00000001", self.state / "instances/instance-00000001/disk", self.server)
+        self.libvirt.start_domain("instance-00000001")
+
+    def run(self, *words, code=0):
+        result, output = run([*words, "--root", str(self.root)]), self._capsys.readouterr()
+        assert result == code, output
+        return output.err if code else output.out
+
+    def add_image(self):
+        image = Image(id=str(uuid.uuid4()), name="base", owner="admin", status=ImageStatus.ACTIVE, created_at=utcnow())
+        with closing(Database(StateDir(self.state).database_url)) as database:
+            database.write(lambda conn: images.insert(conn, image))
+        (path := self.state / "images" / image.id).write_bytes(bytes(512))
+        return path
+
+    def define(self, name, disk, domain_uuid=None):
+        subprocess.run(["qemu-img", "create", "-qf", "qcow2", "-F", "raw", "-b", self.image, disk], check=True)
+        self.libvirt.define_domain(DOMAIN.format(name=name, uuid=domain_uuid or uuid.uuid4(), disk=disk))
+
+    def domains(self):
+        return {each.name: each.state for each in self.libvirt.domains() if each.name != "test"}
+
+    def files(self):
+        return {path for path in self.root.rglob("*") if path.is_file()}
+
+
+@pytest.fixture
+def machine(tmp_path, capsys):
+    machine = Machine(tmp_path, capsys)
+    yield machine
+    for name in machine.domains():
+        machine.libvirt.destroy_domain(name)
+        machine.libvirt.undefine_domain(name)
+    machine.libvirt.close()
+
+
+def test_it_removes_only_the_units_and_init_brings_them_back(machine):
+    units = {path: path.read_text() for path in (machine.root / UNITS).iterdir()}
+    before = machine.files()
+    assert "keep   guest instance-00000001" in machine.run("uninstall", "--dry-run")
+    assert "Add --yes" in machine.run("uninstall", "--purge", code=2)
+    assert machine.files() == before
+    result = json.loads(machine.run("uninstall", "--json"))
+    assert ([guest["id"] for guest in result["guests"]], str(machine.state) in result["kept"]) == (
+        [machine.server],
+        True,
+    )
+    assert (before - machine.files(), machine.domains()) == (set(units), {"instance-00000001": "running"})
+    machine.run("init", "--yes")
+    assert {path: path.read_text() for path in units} == units
+
+
+def test_a_purge_after_an_uninstall_leaves_nothing(machine):
+    machine.run("init", "--yes", "--listen", "127.0.0.3")
+    machine.run("uninstall")
+    machine.run("uninstall", "--purge", "--yes")
+    assert (machine.files(), machine.domains(), machine.state.exists()) == (set(), {}, False)
+    assert "Nothing to do" in machine.run("uninstall", "--purge")
+
+
+def test_a_purge_keeps_what_is_not_provably_ours_and_what_other_guests_need(machine):
+    unused = machine.add_image()
+    machine.define("clone", machine.root / "clone.qcow2")
+    (machine.state / "instances/instance-00000002").mkdir()
+    machine.define("instance-00000002", machine.state / "instances/instance-00000002/disk")
+    others = [
+        machine.state / "notes.txt",
+        machine.state / "images" / str(uuid.uuid4()),
+        machine.root / "etc/jetbridge/x",
+    ]
+    for path in others:
+        shutil.copy(unused, path)
+    assert f"keep   {machine.image}: the libvirt domain" in machine.run("uninstall", "--purge", "--yes")
+    disks = (machine.root / "clone.qcow2", machine.state / "instances/instance-00000002/disk")
+    assert machine.files() == {machine.image, *disks, *others}
+    assert sorted(machine.domains()) == ["clone", "instance-00000002"]
+
+
+def test_a_purge_is_refused_while_something_else_may_use_the_data(machine):
+    (lock := StateDir(machine.state)).take()
+    assert "used by another jetbridge" in machine.run("uninstall", "--purge", "--yes", code=1)
+    lock.release()
+    (machine.state / "database.url").write_text("postgresql://db/jetbridge\n")
+    assert "other hosts may use" in machine.run("uninstall", "--purge", "--yes", code=1)
+    assert (machine.image.exists(), list(machine.domains())) == (True, ["instance-00000001"])
+
+
+def test_it_waits_for_operations_and_names_shelved_servers(machine):
+    (machine.state / "jetbridge.sqlite3").unlink()
+    with closing(sqlite3.connect(machine.state / "jetbridge.sqlite3")) as database, database:
+        database.execute("CREATE TABLE instances (display_name, vm_state, task_state, host, deleted)")
+        rows = [("moving", "active", "resize_migrating", "node", 0), ("asleep", "shelved_offloaded", None, None, 0)]
+        database.executemany("INSERT INTO instances VALUES (?, ?, ?, ?, ?)", rows)
+    assert "operation is running on moving" in machine.run("uninstall", code=1)
+    assert "shelved server asleep" in machine.run("uninstall", "--force")

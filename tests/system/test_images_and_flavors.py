@@ -1,0 +1,116 @@
+"""jetbridge image add and jetbridge flavor generate."""
+
+import hashlib
+import json
+import lzma
+import threading
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from jetbridge.cli.main import run
+from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
+from tests.unit.image.test_firmware import ESP, as_qcow2, gpt_disk
+
+pytestmark = pytest.mark.all_in_one
+
+A100, NIC = {"vendor_id": "10de", "product_id": "20b5"}, {"vendor_id": "8086", "product_id": "1521"}
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory):
+    nic = {"address": "0000:e3:00.0", **NIC, "class": "0x020000", "driver": "vfio-pci"}
+    aliases = [
+        T4_ALIAS,
+        {"name": "a100", **A100},
+        {"name": "nic", **NIC},
+        {"name": "absent", **T4, "product_id": "2235"},
+    ]
+    content = fleet(
+        host("gpu1", [gpu(0x10), gpu(0x11), gpu(0x12), gpu(0x13, **A100), nic], disk_gb=400),
+        pci={"device_spec": [T4, A100, NIC], "alias": aliases},
+    )
+    with running(tmp_path_factory.mktemp("cloud"), content) as cloud:
+        yield cloud
+
+
+@pytest.fixture
+def jetbridge(cloud, capsys):
+    def command(*words, code=0):
+        result, output = run([*map(str, words), "--url", cloud.url]), capsys.readouterr()
+        assert result == code, output
+        return output.err if code else output.out
+
+    return command
+
+
+@pytest.fixture
+def mirror(tmp_path, monkeypatch):
+    """The URL of the test's folder."""
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+def images(cloud):
+    return cloud.client.get(f"{cloud.url}/image/v2/images").json()["images"]
+
+
+def test_a_packed_uefi_image_is_downloaded_and_boots_with_uefi(cloud, jetbridge, mirror, tmp_path):
+    (tmp_path / "os-1.0.raw.xz").write_bytes(packed := lzma.compress(gpt_disk(ESP) + bytes(1 << 20)))
+    options = ("--public", "--checksum", hashlib.sha512(packed).hexdigest(), "--json")
+    added = json.loads(jetbridge("image", "add", f"{mirror}/os-1.0.raw.xz?x=1", *options))
+    shown = [added[key] for key in ("name", "disk_format", "hw_firmware_type", "visibility", "size")]
+    assert shown == ["os-1.0", "raw", "uefi", "public", 2 << 20]
+    server = cloud.wait(cloud.boot(cloud.flavor("plain", {}), imageRef=added["id"]), "ACTIVE")["id"]
+    assert 'firmware="efi"' in jetbridge("xml", server).replace("'", '"')
+    assert "exists already" in jetbridge("image", "add", tmp_path / "os-1.0.raw.xz", code=1)
+
+
+def test_the_format_comes_from_the_content_and_the_firmware_can_be_given(jetbridge, tmp_path):
+    (tmp_path / "disk").write_bytes(gpt_disk(ESP))
+    file = as_qcow2(tmp_path / "disk").rename(tmp_path / "ubuntu.img")
+    assert "added image ubuntu: qcow2, boots with BIOS" in jetbridge("image", "add", file, "--firmware", "bios")
+
+
+def test_a_failure_leaves_no_image_and_no_download(cloud, jetbridge, mirror, tmp_path, monkeypatch):
+    (scratch := tmp_path / "scratch").mkdir()
+    monkeypatch.setenv("TMPDIR", str(scratch))
+    (tmp_path / "disk").write_bytes(gpt_disk(ESP))
+    (tmp_path / "cut.xz").write_bytes(lzma.compress(gpt_disk(ESP))[:-40])
+    before = images(cloud)
+    for words, code, text in [
+        ([f"{mirror}/missing"], 1, "answered 404"),
+        ([f"{mirror}/"], 1, "may be a web page"),
+        ([f"{mirror}/disk", "--checksum", "0" * 64], 1, "nothing was uploaded"),
+        ([f"{mirror}/cut.xz"], 1, "cannot unpack"),
+        ([tmp_path / "disk", "--format", "qcow2"], 1, "does not match its content"),
+        ([tmp_path / "missing"], 3, "neither a file nor"),
+    ]:
+        assert text in jetbridge("image", "add", *words, code=code)
+    assert (images(cloud), list(scratch.iterdir())) == (before, [])
+
+
+def test_the_service_detects_the_firmware_of_a_browsers_upload(cloud):
+    url, new = f"{cloud.url}/image/v2/images", {"name": "uploaded", "disk_format": "raw", "container_format": "bare"}
+    image = cloud.client.post(url, json=new).json()["id"]
+    detect = partial(cloud.client.post, f"{cloud.url}/jetbridge/v1/images/{image}/detect-firmware")
+    assert detect().status_code == 409
+    cloud.client.put(f"{url}/{image}/file", content=gpt_disk(ESP), headers={"Content-Type": "application/octet-stream"})
+    assert detect().json() == {"firmware": "uefi"}
+    assert cloud.client.get(f"{url}/{image}").json()["hw_firmware_type"] == "uefi"
+
+
+def test_only_a_present_gpu_without_a_flavor_gets_one(cloud, jetbridge):
+    cloud.flavor("mine", {"pci_passthrough:alias": "GPU:2"})
+    assert "gpu.a100" in jetbridge("flavor", "generate", "--dry-run")
+    expected = {"name": "gpu.a100", "vcpus": 12, "ram": 51 * 1024, "disk": 80}
+    assert json.loads(jetbridge("flavor", "generate", "--json")) == [
+        {**expected, "extra_specs": {"pci_passthrough:alias": "a100:1"}}
+    ]
+    assert json.loads(jetbridge("flavor", "generate", "--json")) == []
+    (flavor,) = (each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if each["name"] == "gpu.a100")
+    assert cloud.owned(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:13:00.0"]
