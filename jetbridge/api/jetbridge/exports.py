@@ -52,6 +52,7 @@ def router(services: ApiServices) -> APIRouter:
                 f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's"
                 " file systems. Stop the server, then export it."
             )
+        _check_volumes(server, wanted=body.volumes)
         return _view(call, server, begin(call, server, "export", export={"volumes": body.volumes}))
 
     @routes.get("/{export_id}")
@@ -70,6 +71,17 @@ def router(services: ApiServices) -> APIRouter:
         return StreamingResponse(_received(host), media_type="application/x-tar", headers=headers)
 
     return routes
+
+
+def _check_volumes(server: Server, *, wanted: bool) -> None:
+    if server.flavor.volume_backed and not wanted:
+        raise Conflict(f"The root disk of server {server.uuid} is a volume. Export it with --volumes.")
+    remote = [each.volume_id for each in server.attached_volumes if each.compute_node_id is None]
+    if wanted and remote and server.vm_state is VmState.STOPPED:
+        raise Conflict(
+            f"Volume {remote[0]} is in Cinder, and only a running guest's host can read it. Export the server while it"
+            " runs, or without --volumes."
+        )
 
 
 async def _received(host: SocketStream) -> AsyncIterator[bytes]:

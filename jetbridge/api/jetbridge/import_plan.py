@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
-from pydantic import ValidationError
+from pydantic import TypeAdapter, ValidationError
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create
 from jetbridge.api.compute.server_requests import CreateServer, check_new_server
+from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.validation import describe_validation
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
@@ -27,6 +28,7 @@ from jetbridge.model.space import GIB
 from jetbridge.network.nics import choose
 from jetbridge.network.ports import visible_networks
 
+_VOLUME_NAMES = TypeAdapter(list[Description | None])
 _GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
 """Other properties describe the original image's data, or name other images."""
 
@@ -56,6 +58,16 @@ class ImportPlan:
         found = {each.role: self.images[each.name].id for each in disks if each}
         return {str(role): image for role, image in found.items() if image != self.body.server.imageRef}
 
+    def for_create(self, call: Call) -> server_create.Plan:
+        """Return the plan of the server, once its images exist."""
+        planned = server_create.plan(call, self.body)
+        names = (each.volume.name for each in self.manifest.files if each.volume)
+        volumes = tuple(
+            replace(each, source=each.source and replace(each.source, name=name))
+            for each, name in zip(planned.volumes, names, strict=True)
+        )
+        return replace(planned, volumes=volumes, imported=self.copied)
+
 
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
@@ -79,9 +91,22 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         "hostname": None if options.name else manifest.hostname,
         "key_name": options.key_name,
         "config_drive": True,  # a new instance ID makes cloud-init configure the new NICs
+        "block_device_mapping_v2": [
+            {
+                "source_type": "image",
+                "destination_type": "volume",
+                "uuid": images[each.name].id,
+                "volume_size": each.volume.size_gb,
+                "boot_index": 0 if each.volume.boot else -1,
+                "delete_on_termination": each.volume.delete_on_termination,
+            }
+            for each in manifest.files
+            if each.volume
+        ],
     }
     try:
         body = CreateServer.model_validate({"server": server})
+        _VOLUME_NAMES.validate_python([each.volume.name or None for each in disks if each.volume])
     except ValidationError as error:
         raise Invalid(f"The export cannot be imported. {describe_validation(error.errors())}") from None
     check_new_server(body.server, call.version)

@@ -35,6 +35,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.findings import ERROR
 from jetbridge.image.snapshots import Snapshots
+from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.server import Server
 from jetbridge.quota.images import image_allowance, require_space
 
@@ -107,7 +108,7 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
         size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
         require_space(image_allowance(conn, call.context.project), size)
     for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
-        if finding["severity"] == ERROR:
+        if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor, {})):
             raise Conflict(
                 f"A server of flavor {plan.flavor.name} does not fit now: {finding['cause']}. Retry later, or choose"
                 " another flavor with --flavor and resize the server afterwards."
@@ -147,8 +148,7 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
                 raise
             except Invalid as error:
                 raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
-        planned = replace(server_create.plan(call, plan.body), imported=plan.copied)
-        (server,), builds = server_create.create(call, planned, record)
+        (server,), builds = server_create.create(call, plan.for_create(call), record)
     except Exception:
         _discard(call, store, made)
         raise

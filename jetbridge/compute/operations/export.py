@@ -6,21 +6,24 @@ from contextlib import ExitStack, nullcontext
 from itertools import product
 from typing import Literal
 
-from jetbridge.archive import ExportedFlavor, Manifest
-from jetbridge.compute import firmware, ownership, space
+from jetbridge.archive import ExportedFlavor, ExportedVolume, Manifest
+from jetbridge.compute import firmware, ownership, space, volumes
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import request_specs, shelved_firmware, time_limits
 from jetbridge.errors import Conflict
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.context import RequestContext
+from jetbridge.model.footprint import restored
+from jetbridge.model.share import requested_shares
+from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.pci.port import VnicType
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps.runner import Job
-from jetbridge.virt.exports import ExportRequest
+from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.storage import GuestFiles
 from jetbridge.virt.xml import parse_xml
 
@@ -92,7 +95,7 @@ def restore(host: AgentHost, job: Job, server: Server) -> None:
 def _request(host: AgentHost, job: Job) -> ExportRequest:
     server, flavor, info = job.server, job.server.flavor, power.info_of(host, job.server)
     with host.database.read() as conn:
-        spec = request_specs.get(conn, server.uuid)
+        spec = restored(request_specs.get(conn, server.uuid))
     settings = stored_settings(flavor, spec.image_properties)
     properties = {name: value for key, name in _FROM_FLAVOR.items() if (value := settings.text(key))}
     xml = host.connection.domain_xml(info.name) if info else "<domain/>"
@@ -116,18 +119,30 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
     )
     running = info.name if info and info.state != "shutoff" else None
     left_out = _left_out(server, spec, host.connection.disks.paths(server.folder), xml, running=running is not None)
+    sources = tuple(_volume(host, job, each) for each in server.attached_volumes)
+    if not job.details.export["volumes"]:
+        left_out += tuple(f"the volume {each.volume.name or each.id} (add --volumes)" for each in sources)
+        sources = ()
     manifest = manifest.model_copy(update={"left_out": left_out})
-    return ExportRequest(server.folder, running, manifest, "hw_tpm_version" in properties)
+    return ExportRequest(server.folder, running, manifest, "hw_tpm_version" in properties, sources)
+
+
+def _volume(host: AgentHost, job: Job, device: BlockDevice) -> VolumeSource:
+    volume = host.volumes.get(job.context, str(device.volume_id))
+    described = ExportedVolume(
+        name=volume.name, size_gb=volume.size_gb, boot=device.boots, delete_on_termination=device.delete_on_termination
+    )
+    return VolumeSource(volume.id, volumes.guest_volume(host, job.source, device).path, described)
 
 
 def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *, running: bool) -> tuple[str, ...]:
     own = {str(path) for path in vars(files).values()}
-    domain = parse_xml(xml)
+    domain, attached = parse_xml(xml), {each.volume_id for each in server.attached_volumes}
     by_hand = [
         f"the disk {target.get('dev')}, which was added to the guest by hand"
         for disk in domain.iterfind("devices/disk")
         for source, target in product(disk.iterfind("source"), disk.iterfind("target"))
-        if source.get("file") not in own
+        if source.get("file") not in own and disk.findtext("serial") not in attached
     ]
     parts = {
         "the guest's memory, and data that it has not yet written to disk": running,
@@ -138,4 +153,5 @@ def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *,
         "the ISO image in the CD-ROM drive": files.iso,
         "the kernel and ramdisk images": any(map(spec.image_properties.get, BOOT_FILES)),
     }
-    return (*(text for text, applies in parts.items() if applies), *by_hand)
+    shares = (f"the share {name}" for name in requested_shares(spec.hints))
+    return (*(text for text, applies in parts.items() if applies), *by_hand, *shares)
