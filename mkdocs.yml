@@ -30,6 +30,7 @@ nav:
       - how-to/limits.md
       - how-to/monitoring.md
       - how-to/snapshots.md
+      - how-to/export.md
       - how-to/backup.md
       - how-to/recover-a-disk.md
       - how-to/full-disk.md

@@ -188,7 +188,7 @@ class Reader:
         for line, (name, _) in zip(expected.split(b"\n"), self._digests, strict=False):
             if line not in stored:
                 raise _damaged(f"the checksum of {name} does not match")
-        if b"".join(self._take(len(_END), "its end")) != _END or any(chain([self._rest], self._chunks)):
+        if b"".join(self._take(len(_END), "its last blocks")) != _END or any(chain([self._rest], self._chunks)):
             raise _damaged("it has other data at its end")
 
     def verify(self) -> None:

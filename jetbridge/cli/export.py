@@ -124,7 +124,7 @@ def import_(
             "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=shown("Importing", size, chunks)
         )
     result = reply["import"]
-    result["status"] = _built(client, result["id"])
+    result["status"] = _built(client, result["id"], may_wait=result["may_wait"])
     if as_json:
         print_json(result)
         return
@@ -157,12 +157,17 @@ def _downloaded(client: Client, server: str, volumes: bool) -> Iterator[tuple[in
     next(None for _ in _polls() if not state()["busy"])
 
 
-def _built(client: Client, uuid: str) -> str:
+def _built(client: Client, uuid: str, *, may_wait: bool) -> str:
     """Wait for the server and return its status. If it fails, delete it and raise ``CliError``."""
     path = f"/compute/v2.1/servers/{uuid}"
+
+    def is_queued() -> bool:
+        waiting = client.get("/jetbridge/v1/queue")["queue"]
+        return any((each["server_id"], each["state"]) == (uuid, "waiting") for each in waiting)
+
     for _ in _polls():
         server = client.get(path)["server"]
-        if server["status"] != "BUILD" or server.get("jetbridge:queue"):
+        if server["status"] != "BUILD" or (may_wait and is_queued()):
             break
     if server["status"] != "ERROR":
         return str(server["status"])

@@ -53,7 +53,11 @@ def router(services: ApiServices) -> APIRouter:
                 " file systems. Stop the server, then export it."
             )
         _check_volumes(server, wanted=body.volumes)
-        return _view(call, server, begin(call, server, "export", export={"volumes": body.volumes}))
+        volumes = (services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
+        attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
+        return _view(
+            call, server, begin(call, server, "export", export={"volumes": body.volumes, "attached": attached})
+        )
 
     @routes.get("/{export_id}")
     def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:

@@ -30,14 +30,17 @@ from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
+from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import imported_images, shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.findings import ERROR
 from jetbridge.image.snapshots import Snapshots
-from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.server import Server
+from jetbridge.model.waiting import wait_seconds
+from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.images import image_allowance, require_space
+from jetbridge.quota.resources import GIGABYTES, VOLUMES
 
 logger = logging.getLogger(__name__)
 
@@ -95,6 +98,7 @@ def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_chec
         "id": server and server.uuid,
         "name": plan.body.server.name,
         "flavor": plan.flavor.name,
+        "may_wait": wait_seconds(plan.flavor) > 0,
         "networks": plan.networks,
         "volumes": [each.volume.name for each in plan.manifest.files if each.volume],
         "exported_at": plan.manifest.created_at,
@@ -107,8 +111,11 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
     with call.services.database.read() as conn:
         size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
         require_space(image_allowance(conn, call.context.project), size)
+        volumes = [each.volume.size_gb for each in plan.manifest.files if each.volume]
+        if volumes and not uses_cinder(call.services.settings):
+            volume_quotas.admit(conn, call.context.project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)})
     for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
-        if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor, {})):
+        if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor)):
             raise Conflict(
                 f"A server of flavor {plan.flavor.name} does not fit now: {finding['cause']}. Retry later, or choose"
                 " another flavor with --flavor and resize the server afterwards."

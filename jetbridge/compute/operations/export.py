@@ -13,13 +13,13 @@ from jetbridge.compute.operations import guest, power
 from jetbridge.db import request_specs, shelved_firmware, time_limits
 from jetbridge.errors import Conflict
 from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import restored
-from jetbridge.model.share import requested_shares
-from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.share import requested_shares
 from jetbridge.pci.port import VnicType
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps.runner import Job
@@ -128,11 +128,13 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
 
 
 def _volume(host: AgentHost, job: Job, device: BlockDevice) -> VolumeSource:
-    volume = host.volumes.get(job.context, str(device.volume_id))
+    volume_id = str(device.volume_id)
     described = ExportedVolume(
-        name=volume.name, size_gb=volume.size_gb, boot=device.boots, delete_on_termination=device.delete_on_termination
+        **job.details.export["attached"][volume_id],
+        boot=device.boots,
+        delete_on_termination=device.delete_on_termination,
     )
-    return VolumeSource(volume.id, volumes.guest_volume(host, job.source, device).path, described)
+    return VolumeSource(volume_id, volumes.guest_volume(host, job.source, device).path, described)
 
 
 def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *, running: bool) -> tuple[str, ...]:
