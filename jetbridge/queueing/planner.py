@@ -36,8 +36,11 @@ class Planner:
             for slot in slots:
                 self._slots.setdefault((slot.reservation.project, slot.reservation.flavor), []).append(slot)
 
-    def run(self, requests: Iterable[Request]) -> list[Request]:
-        """Start or promise the requests, and return them in order. Those with a reserved slot go first."""
+    def run(self, requests: Iterable[Request], *, every_kind: bool = False) -> list[Request]:
+        """Start or promise the requests, and return them in order. Those with a reserved slot go first.
+
+        With ``every_kind``, the first request of each kind gets a promise, however far back it is.
+        """
         ordered = in_order(self.state, requests)
         reserved = [each for each in ordered if self._enter_reserved(each)] if self._slots else []
         if done := {each.server for each in reserved}:
@@ -51,10 +54,20 @@ class Planner:
                 if self._start(request, self.length(request)):
                     continue
                 too_long[kind] = seconds
-            if limit is None or request.protected or promised < self.state.rules.depth:
+            first = limit is None and (every_kind or not self._has_rival(request))
+            if first or request.protected or promised < self.state.rules.depth:
                 promised += 1
                 self.promise(request, self.length(request))
         return reserved + ordered
+
+    def _has_rival(self, request: Request) -> bool:
+        """Return whether an earlier request has a promise of devices that this one could use."""
+        for host, demand in self.table.demands(request.shape, request.host):
+            calendar = self.calendar(request, host)
+            for booking in calendar.bookings:
+                if booking.cause is Cause.QUEUED and calendar.cards.compete(booking.demand, demand):
+                    return True
+        return False
 
     def length(self, request: Request, slot: Slot | None = None) -> float:
         """Return for how long the request would keep others from its devices."""

@@ -37,14 +37,11 @@ def _passed(planner: Planner, ordered: Sequence[Request]) -> tuple[str, ...]:
     """Return the requests that a smaller and newer one passes, if they are their project's oldest for those devices."""
     passed: dict[str, None] = {}
     waiting = [each for each in ordered if each.server not in planner.starts]
+    shapes = {each.shape for each in waiting}
     for request in (each for each in ordered if each.server in planner.starts):
         host = planner.starts[request.server].host
         demand, cards = request.shape.demands[host], cards_of(planner.table.hosts[host].pools)
-        rivals = {
-            shape
-            for shape in {each.shape for each in waiting}
-            if host in shape.demands and any(cards.taken(demand, need.pools) for need in shape.demands[host].needs)
-        }
+        rivals = {shape for shape in shapes if host in shape.demands and cards.compete(demand, shape.demands[host])}
         oldest: dict[str, Request] = {}
         for each in waiting:
             competes = each.shape in rivals and each.preemptible == request.preemptible and each.host in (None, host)
@@ -87,9 +84,10 @@ def admit(state: State, request: Request) -> Admission:
     planner = Planner(state)
     table = planner.table
     table.preemption |= request.preemptible
-    planner.run(
+    ahead = (
         each for each in state.waiting if each.server != request.server and each.preemptible <= request.preemptible
     )
+    planner.run(ahead, every_kind=True)
     for holder in own:
         if holder.host in table.hosts:
             table.vacate(holder.host, (holder.server,), 0)
@@ -144,7 +142,7 @@ def shortage(state: State, shape: Shape, only: str | None = None) -> Cause | Non
 def latest_end(state: State, server: str) -> datetime | None:
     """Return how far a server's time limit can be extended without breaking a promise or a reservation, or None for no bound."""
     planner = Planner(state)
-    planner.run(each for each in state.waiting if not each.preemptible)
+    planner.run((each for each in state.waiting if not each.preemptible), every_kind=True)
     table, bounds = planner.table, []
     for holder in state.holders:
         if holder.server != server or holder.preemptible or holder.ends is None or holder.host not in table.hosts:

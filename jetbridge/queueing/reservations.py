@@ -19,7 +19,7 @@ def grant(state: State, shape: Shape, count: int, start: datetime, end: datetime
     end of servers that have a time limit, and on preempting preemptible ones.
     """
     planner = Planner(state)
-    planner.run(each for each in state.waiting if not each.preemptible)
+    planner.run((each for each in state.waiting if not each.preemptible), every_kind=True)
     table = planner.table
     begin = max(table.seconds(start), 0)
     length = table.seconds(end) - begin + table.turnover

@@ -64,6 +64,10 @@ class Cards:
             self._taken[demand, resource] = found
         return found
 
+    def compete(self, one: Demand, other: Demand) -> bool:
+        """Return whether ``one`` could take a device that ``other`` could use."""
+        return any(self.taken(one, need.pools) for need in other.needs)
+
     def _taken_by(self, need: Need, pools: frozenset[str]) -> int:
         """The first device on a card also removes the card's other pools. Each further one costs only itself."""
         costs: list[int] = []
