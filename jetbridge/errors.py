@@ -272,6 +272,12 @@ class WaitsForDevices(NoValidHost):
     """The scheduler has put the request into the queue. Only the conductor sees this."""
 
 
+class ReservationRefused(Conflict):
+    """The reservation could not be kept. ``earliest`` in the response is the first start that could, if any."""
+
+    template = "Cannot reserve {what} from {start} for {duration}: {reason}"
+
+
 class WaitEnded(Conflict):
     """A request left the queue without devices: its time ran out, or it was cancelled."""
 

@@ -29,6 +29,7 @@ from jetbridge.cli import (
     nova,
     queue,
     quota,
+    reservations,
     scan,
     serial_console,
     servers,
@@ -112,6 +113,7 @@ app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
 app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
+app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.command(rich_help_panel=_RUN)(uninstall.uninstall)

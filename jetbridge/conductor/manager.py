@@ -24,7 +24,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import waiting, workflows
+from jetbridge.steps import reservation_ends, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -99,7 +99,12 @@ class Conductor:
         attachments.settle_idle_servers(database, self.volumes)
         orphans.delete_allocations(database, self.placement)
         if not starting:
-            deadlines.shelve_expired(database, self.bus, utcnow(), down_time)
+            self.enforce_ends()
+
+    def enforce_ends(self) -> None:
+        """Take the devices from servers whose reservation or time limit has ended."""
+        reservation_ends.release_servers(self.database, self.bus, self.settings, "conductor")
+        deadlines.shelve_expired(self.database, self.bus, utcnow(), self.settings.service_down_time)
 
     def divert(self) -> None:
         """Redirect the operations whose server is being deleted or whose host is down."""

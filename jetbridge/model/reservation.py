@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from jetbridge.errors import Invalid
 from jetbridge.model.request_spec import RequestSpec
 
 RESERVATION_HINT = "jetbridge:reservation"
@@ -44,6 +45,15 @@ class Reservation:
         if self.end <= now:
             return "cancelled" if self.cancelled else "ended"
         return "active" if self.start <= now else "scheduled"
+
+
+def check_reservation_hint(hints: Mapping[str, Sequence[str]]) -> None:
+    """Raises ``Invalid``."""
+    if RESERVATION_HINT in hints and tuple(hints[RESERVATION_HINT]) != ("none",):
+        raise Invalid(
+            f"Invalid scheduler hint {RESERVATION_HINT}: its only value is none. Leave it out to use a reservation of"
+            " the project for the server's flavor."
+        )
 
 
 def may_use_reservation(spec: RequestSpec) -> bool:

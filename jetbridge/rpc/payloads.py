@@ -99,6 +99,21 @@ class SelectMove(OneServer):
     exclude_hosts: list[str]
 
 
+class Reserve(TypedDict):
+    id: str
+    name: str
+    spec: Any
+    count: int
+    start: str  # ISO 8601, UTC
+    end: str
+    amounts: dict[str, int]  # what one server counts in quotas
+    allowances: list[dict[str, Any]]  # the fields of quota.resources.Allowance
+
+
+class ExtendTimeLimit(OneServer):
+    deadline: str  # ISO 8601, UTC
+
+
 class ReloadFleet(TypedDict):
     check_only: NotRequired[bool]
 
@@ -124,6 +139,8 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "check_image": Method(CheckImage, replies.ImageRefusals),
         "serve_queue": Method(Empty),
         "forecast_queue": Method(Empty, replies.QueueForecast),
+        "reserve": Method(Reserve, replies.Grant),
+        "extend_time_limit": Method(ExtendTimeLimit),
         "describe_filters": Method(Empty, replies.Filters),
     },
     "compute": {

@@ -64,6 +64,12 @@ class QueueForecast(TypedDict):
     waiting: list[QueuePlace]  # in the order of the queue
 
 
+class Grant(TypedDict):
+    granted: bool
+    earliest: str | None  # ISO 8601, UTC
+    reason: str
+
+
 class ImageRefusals(TypedDict):
     refusals: list[str]
 

@@ -35,6 +35,7 @@ from jetbridge.scheduler.provider_view import ProviderView
 from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
 from jetbridge.scheduler.queue.forecast import places
 from jetbridge.scheduler.queue.reader import StateReader
+from jetbridge.scheduler.queue.reservations import Reservations
 from jetbridge.scheduler.queue.service import QueueService
 from jetbridge.scheduler.queue.shapes import ShapeBuilder
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
@@ -91,6 +92,8 @@ class SchedulerManager:
         )
         self._admissions = Admissions(database, settings, self._reader)
         self.queue = QueueService(database, self._reader, self._options)
+        self._reservations = Reservations(database, settings, self._reader)
+        self.queue.on_pass.append(self._reservations.review)
         self._explainer = Explainer(database, self._snapshot.hosts)
         self._dry_runner = DryRunner(self._options, placement, self._explainer.explain)
         self._capacity = CapacityCounter(self._options, self._view)
@@ -106,6 +109,8 @@ class SchedulerManager:
             "plan_drain": self.handle_plan_drain,
             "serve_queue": lambda context, payload: self.queue.wake(),
             "forecast_queue": lambda context, payload: {"waiting": places(self._reader.read().state)},
+            "reserve": self._reservations.handle_reserve,
+            "extend_time_limit": self._reservations.handle_extend,
             "count_capacity": self.handle_count_capacity,
         }
 

@@ -24,6 +24,9 @@ from jetbridge.steps.observer import Observer
 
 logger = logging.getLogger(__name__)
 
+ENDS_SECONDS = 3.0
+"""How often time limits and the ends of reservations are checked while reservations are allowed."""
+
 
 class ConductorTasks:
     """The conductor's handlers and periodic work.
@@ -70,6 +73,9 @@ class ConductorTasks:
             retire_hosts(self._database, client)
         except JetbridgeError as error:
             logger.warning("Could not delete the providers of removed hosts from Placement; will retry: %s", error)
+
+    def enforce_ends(self) -> None:
+        self._conductor.enforce_ends()
 
     def reconcile(self, *, starting: bool = False) -> None:
         """Run one periodic pass. With ``starting``, only recover."""

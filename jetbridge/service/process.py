@@ -44,7 +44,7 @@ from jetbridge.rpc.inprocess import LAST_SECONDS
 from jetbridge.scheduler.queue.service import REVIEW, QueueService
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
 from jetbridge.service.agents import AgentResources, Agents, local_agent
-from jetbridge.service.conductor_tasks import ConductorTasks
+from jetbridge.service.conductor_tasks import ENDS_SECONDS, ConductorTasks
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
 from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
@@ -341,6 +341,8 @@ class Process:
     def _schedule_conductor_tasks(self, conductor: ConductorTasks) -> None:
         """Schedule the periodic tasks that at least one conductor must run."""
         self.ticker.add("requests", max(self.settings.update_resources_interval, 1), conductor.reconcile)
+        if self.settings.reservations_enabled:  # the next reservation may follow after only the grace and cleaning time
+            self.ticker.add("ends", ENDS_SECONDS, conductor.enforce_ends)
         self.ticker.add("purge", HOUR, self._purge, after=60)
 
     def _serve_queue(self, service: QueueService) -> None:

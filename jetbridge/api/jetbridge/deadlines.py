@@ -14,7 +14,7 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import actions, time_limits
+from jetbridge.db import actions, queue, reservations, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
@@ -57,13 +57,39 @@ def router(services: ApiServices) -> APIRouter:
         uuid, seconds = find_server(services, call.context, key).uuid, parse_duration(body.extend)
         if seconds is None:
             raise Invalid(f"Invalid extension {body.extend!r}: write {DURATION_SYNTAX}.")
-        return services.database.write(lambda conn: _extend(call, conn, uuid, seconds))
+        return _extend(call, uuid, seconds)
 
     return routes
 
 
-def _extend(call: Call, conn: Connection, uuid: str, seconds: int) -> dict[str, Any]:
-    server, context = find(call, uuid, conn), call.context  # the row lock excludes a shelve at the deadline
+def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
+    """While anything is promised, the scheduler stores the extension, because it may need the same devices."""
+    services, context = call.services, call.context
+
+    def record(conn: Connection) -> None:
+        actions.start(
+            conn, uuid, "extend_deadline", context.request_id, user_id=context.user, project_id=context.project
+        )
+        actions.finish(conn, uuid, context.request_id)
+
+    def extend(conn: Connection) -> tuple[Server, Timer, bool]:
+        server, timer = _extended(call, conn, uuid, seconds)
+        promises = services.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
+        if not promises:
+            time_limits.save(conn, uuid, timer)
+            record(conn)
+        return server, timer, promises
+
+    server, timer, promises = services.database.write(extend)
+    if promises and (deadline := timer.deadline(server.flavor)):
+        payload = {"server_uuid": uuid, "deadline": deadline.isoformat()}
+        services.bus.call(context, "scheduler", "extend_time_limit", payload, source="api")
+        services.database.write(record)
+    return _view(server, timer)
+
+
+def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Server, Timer]:
+    server = find(call, uuid, conn)  # the row lock excludes a shelve at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     if limit_seconds(server.flavor) is None:
         raise Conflict(f"{refused}: it has no time limit.")
@@ -76,10 +102,7 @@ def _extend(call: Call, conn: Connection, uuid: str, seconds: int) -> dict[str, 
     timer = timer.extended(server.flavor, seconds)
     if timer.extended_seconds > MAX_SECONDS:
         raise Invalid(f"{refused}: extensions can total at most {format_duration(MAX_SECONDS)}.")
-    time_limits.save(conn, uuid, timer)
-    actions.start(conn, uuid, "extend_deadline", context.request_id, user_id=context.user, project_id=context.project)
-    actions.finish(conn, uuid, context.request_id)
-    return _view(server, timer)
+    return server, timer
 
 
 def _view(server: Server, timer: Timer | None) -> dict[str, Any]:

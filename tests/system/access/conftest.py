@@ -1,5 +1,6 @@
 import importlib
 import pkgutil
+from dataclasses import replace
 
 import pytest
 
@@ -26,7 +27,7 @@ def world(tmp_path_factory):
         host(f"{HOST}-2", [gpu(0x10)], disk_gb=1000),
         accelerator={"device_spec": [{"vendor_id": "10de", "product_id": "20b5", "type": "GPU"}]},
     )
-    with running(folder, content, accounts.settings) as cloud:
+    with running(folder, content, replace(accounts.settings, reservations_enabled=True)) as cloud:
         cloud.client.auth = ("admin", "pw")
         cloud.flavor("small", {}, id="small")
         yield World(cloud)

@@ -1,0 +1,190 @@
+"""jetbridge reservation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime, timedelta
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+
+reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
+
+Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
+
+_PATH = "/jetbridge/v1/reservations"
+
+
+@reservation.command()
+def create(
+    duration: Annotated[str, typer.Option(help="How long, such as 90m, 8h or 2d.")],
+    flavor: Annotated[str | None, typer.Option(help="Name or id of the servers' flavor.")] = None,
+    count: Annotated[int, typer.Option(min=1, help="The number of servers.")] = 1,
+    start: Annotated[
+        str, typer.Option(help="now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00. UTC by default.")
+    ] = "now",
+    server: Annotated[
+        str | None, typer.Option(help="Instead of --flavor: an existing server, for its flavor on its own host.")
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="A name for the reservation.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Reserve the GPUs, CPUs and memory of some servers.
+
+    The reservation is granted only if it can be kept. Otherwise the error
+    names the earliest start. While it is active, the project's servers of
+    that flavor use it when they are created, started or unshelved. At its
+    end they are stopped and released, and keep their disks.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation create --flavor gpu --count 2 --start +1d --duration 8h
+
+      jetbridge reservation create --server train --start 2026-01-31T09:00Z --duration 2d
+    """
+    from jetbridge.cli.client import connect
+
+    if (flavor is None) == (server is None):
+        raise CliError("give either --flavor or --server", USAGE)
+    body = {"flavor": flavor, "server": server, "count": count, "start": _start(start), "duration": duration}
+    created = connect(url, state_dir, user, password).post(_PATH, {"reservation": {**body, "name": name}})
+    _print_one(created["reservation"], as_json)
+
+
+@reservation.command("list")
+def list_reservations(
+    ended: Annotated[bool, typer.Option("--ended", help="Also list the most recent ones that have ended.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List your project's reservations. An admin sees those of all projects.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation list
+
+      jetbridge reservation list --ended --json
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import print_json, print_table
+
+    found = connect(url, state_dir, user, password).get(_PATH, ended="true" if ended else None)
+    if as_json:
+        print_json(found["reservations"])
+        return
+    rows = [
+        (one["name"], one["flavor"]["name"], one["count"], one["start"], one["end"], _status(one), one["id"])
+        for one in found["reservations"]
+    ]
+    empty = "no reservations" if found["enabled"] else "no reservations; an admin can set [reservations]enabled=true"
+    print_table(("NAME", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
+    _warn_at_risk(found["reservations"])
+
+
+@reservation.command()
+def show(
+    key: Key,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show a reservation, its servers, and whether it is at risk.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation show workshop
+    """
+    from jetbridge.cli.client import connect, segment
+
+    _print_one(connect(url, state_dir, user, password).get(f"{_PATH}/{segment(key)}")["reservation"], as_json)
+
+
+@reservation.command()
+def delete(
+    key: Key,
+    yes: Annotated[bool, typer.Option("--yes", help="Also if servers run in it. They are stopped.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Cancel a reservation.
+
+    Servers that run in it are stopped and released, and keep their disks.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation delete workshop
+    """
+    from jetbridge.cli.client import connect, segment
+    from jetbridge.cli.output import note, print_json
+
+    client = connect(url, state_dir, user, password)
+    found = client.get(f"{_PATH}/{segment(key)}")["reservation"]
+    names = ", ".join(each["name"] for each in found["servers"])
+    if names and not yes:
+        raise CliError(f"cancelling reservation {key} stops its servers ({names}): add --yes to confirm", USAGE)
+    client.send("DELETE", f"{_PATH}/{found['id']}", {})
+    if as_json:
+        print_json({"id": found["id"], "stopping": found["servers"]})
+    elif found["status"] in ("ended", "cancelled"):
+        note(f"reservation {key} has already ended")
+    else:
+        note(f"cancelled reservation {key}" + (f"; stopping {names}" if names else ""))
+
+
+def _start(text: str) -> str:
+    """Turn a delay into a time. The API checks every other form."""
+    from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
+
+    if not text.startswith("+"):
+        return text
+    if (seconds := parse_duration(text[1:])) is None:
+        raise CliError(f"invalid --start {text!r}: after the plus sign, write {DURATION_SYNTAX}", USAGE)
+    return (datetime.now(UTC) + timedelta(seconds=seconds)).isoformat()
+
+
+def _status(view: Mapping[str, Any]) -> str:
+    return f"{view['status']}{', at risk' if view['at_risk'] else ''}"
+
+
+def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
+    from jetbridge.cli.output import print_json, print_table
+
+    if as_json:
+        print_json(view)
+        return
+    fields = {
+        **{name: view[name] for name in ("id", "name")},
+        "flavor": view["flavor"]["name"],
+        **{name: view[name] for name in ("count", "start", "end")},
+        "status": _status(view),
+        "servers": ", ".join(each["name"] for each in view["servers"]),
+        **({"hosts": ", ".join(dict.fromkeys(view["hosts"]))} if "hosts" in view else {}),
+    }
+    print_table(("FIELD", "VALUE"), fields.items(), empty="")
+    _warn_at_risk([view])
+
+
+def _warn_at_risk(views: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.output import warn
+
+    for view in views:
+        if view["at_risk"]:
+            warn(
+                f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
+                f" {view['count']} servers, because a device or host is out of service. Ask an admin."
+            )

@@ -1,0 +1,53 @@
+"""Checks a new reservation against quotas. It counts together with what its project will hold at the same time."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from jetbridge.db import reservations, servers, time_limits
+from jetbridge.db.connection import Connection
+from jetbridge.model.reservation import Reservation
+from jetbridge.quota.checks import Headroom
+from jetbridge.quota.resources import INSTANCES, Allowance, require
+
+
+def allowances_at(
+    conn: Connection, headroom: Headroom, project_id: str, user_id: str, start: datetime, own_server: str | None
+) -> list[Allowance]:
+    """Return the limits with the use of the servers that will still hold their resources at ``start``.
+
+    Servers in reservations count with those. No server counts as an instance, because a stopped one can be started in
+    the reservation.
+    """
+    gone = set(reservations.members(conn)) | ({own_server} if own_server else set())
+    for server, timer in time_limits.running(conn, project_id):
+        if timer.has_ended(server.flavor, start):
+            gone.add(server.uuid)
+    freed = {"project": Counter[str](), "user": Counter[str]()}
+    for server in servers.get_many(conn, gone & headroom.servers.keys()).values():
+        for owner in ("project", "user") if server.user_id == user_id else ("project",):
+            freed[owner].update(headroom.servers[server.uuid])
+    return [
+        replace(each, used=0 if each.resource == INSTANCES else each.used - freed[each.owner][each.resource])
+        for each in headroom.allowances
+    ]
+
+
+def require_within(
+    allowances: Iterable[Allowance], new: Reservation, count: int, others: Sequence[Reservation]
+) -> None:
+    """Check ``count`` servers of ``new`` beside the project's ``others``, at their peak. Raises ``OverQuota``."""
+    overlapping = [each for each in others if each.start < new.end and new.start < each.end]
+
+    def peak(allowance: Allowance) -> int:
+        own = [each for each in overlapping if allowance.owner == "project" or each.user == new.user]
+        totals = (
+            sum(each.count * each.amounts.get(allowance.resource, 0) for each in own if each.start <= time < each.end)
+            for time in {max(each.start, new.start) for each in own}
+        )
+        return max(totals, default=0)
+
+    require([replace(each, used=each.used + peak(each)) for each in allowances], new.amounts, count)

@@ -1,0 +1,71 @@
+"""Stops and releases the servers of reservations that have ended. They keep their disks, and are never deleted."""
+
+from __future__ import annotations
+
+import logging
+from datetime import timedelta
+from functools import partial
+from uuid import uuid4
+
+from jetbridge.config.settings import Settings
+from jetbridge.db import actions, reservations, servers, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.errors import JetbridgeError
+from jetbridge.model import states
+from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.rpc.bus import Bus
+from jetbridge.steps import turns, workflows
+
+logger = logging.getLogger(__name__)
+
+USER = "reservation"
+"""The user ID in the server's action history, which shows the owner why the server was stopped."""
+
+RETRY_AFTER = timedelta(minutes=1)
+
+
+def holds_place(server: Server) -> bool:
+    """Return whether a server that started in a reservation still has its resources, or is getting them."""
+    if server.host is None:
+        return server.task_state is not None or server.vm_state is VmState.BUILDING
+    return server.footprint is Footprint.FULL
+
+
+def release_servers(database: Database, bus: Bus, settings: Settings, source: str) -> None:
+    """Begin the releases that are due. A server that is busy, or whose host is down, is left for a later call."""
+    now = utcnow()
+    with database.read() as conn:
+        due = [uuid for uuid, end in reservations.ends(conn).items() if end <= now]
+    for uuid in due:
+        try:
+            operation = database.write(partial(_begin, uuid, settings))
+        except JetbridgeError as error:
+            logger.warning("Could not release server %s after its reservation; will retry: %s", uuid, error)
+            continue
+        if operation is not None:
+            logger.info("The reservation of server %s has ended", uuid, extra={"server": uuid})
+            workflows.announce(bus, RequestContext.from_message(operation.details["context"]), operation, source)
+
+
+def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
+    """Decide under the server's row lock, because it may have been started again, or another conductor came first."""
+    server, now = servers.get(conn, uuid, deleted_too=True), utcnow()
+    end = reservations.ends(conn, uuid).get(uuid)
+    if end is None or end > now or (server.task_state is not None and not server.deleted):
+        return None
+    if server.deleted or not holds_place(server):
+        reservations.enter(conn, uuid, None)
+        return None
+    if server.launched_at is None or server.host not in services.up(conn, now, settings.service_down_time):
+        return None
+    for action in actions.of_server(conn, uuid, limit=1):
+        if action.user_id == USER and action.message and now - (action.finish_time or now) < RETRY_AFTER:
+            return None
+    context = RequestContext(USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
+    if server.vm_state is VmState.RESIZED:
+        return workflows.proceed(conn, context, server, states.CONFIRM)
+    return turns.begin_release(conn, context, server, grace_seconds=settings.queue_grace_seconds)
