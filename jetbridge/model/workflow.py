@@ -229,6 +229,7 @@ _STOP_AND_RELEASE = {"stop-guest": _step(_S, "give-back", on_error=END, if_down=
 # A start that fails gives back what it has claimed.
 _CLAIM_AND_START = {
     "schedule": _step(_C, "claim-again", on_error=UPDATE_ALLOCATION),
+    WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),
     "claim-again": _step(_S, "spawn", on_error="schedule", if_down=UPDATE_ALLOCATION),
     "spawn": _step(_S, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
     **_GIVE_BACK,

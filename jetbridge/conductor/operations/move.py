@@ -11,7 +11,7 @@ from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, servers, shelved_firmware
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, WaitsForDevices
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
@@ -57,11 +57,11 @@ class MoveSteps:
         }
         try:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
-        except WaitsForDevices:
-            waiting.park(job, attempts=details.attempts)
-            return
-        except NoValidHost as error:
-            if job.operation.kind != "resize" or not details.spec["force_hosts"]:
+        except JetbridgeError as error:
+            if waiting.must_wait(job, error):
+                waiting.park(job, attempts=details.attempts)
+                return
+            if not isinstance(error, NoValidHost) or job.operation.kind != "resize" or not details.spec["force_hosts"]:
                 raise
             cause = "The quota does not cover devices on two hosts at once, so only the server's own host was tried."
             raise NoValidHost(f"{cause} {error.message}") from error
