@@ -22,6 +22,7 @@ nav:
       - how-to/vgpus.md
       - how-to/accelerators.md
       - how-to/sriov-ports.md
+      - how-to/volumes.md
       - how-to/resize-and-move.md
       - how-to/share-gpus.md
       - how-to/bad-devices.md

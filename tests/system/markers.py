@@ -43,7 +43,7 @@ class Markers:
     def write(self):
         """A revert discards what is written during an unconfirmed resize, so such a server keeps its old marker."""
         for server in tables_of(self._cloud).servers:
-            if server["host"] and server["launched_at"] and server["vm_state"] != "resized":
+            if server["host"] and server["launched_at"] and server["vm_state"] != "resized" and server["image_ref"]:
                 self.written[server["uuid"]] = marker = f"{server['uuid']} {next(self._numbers)}"
                 write_data(self._own_disk(server), marker)
 

@@ -91,6 +91,10 @@ def force_down(cloud, name, down=True):
 def check_agreement(cloud):
     """Check that the database, Placement and the hypervisors agree, by the invariants and by the audit."""
     check_at_rest(cloud)
+    check_audit(cloud)
+
+
+def check_audit(cloud):
     report = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()
     assert [
         each

@@ -32,7 +32,6 @@ from jetbridge.errors import Invalid
 
 MAX_SERVERS = limits.SERVERS.maximum
 MAX_TAGS = limits.SERVER_TAGS.maximum
-SERVER_VOLUMES = limits.Limit("volumes per server", 64)
 NETWORKS_SINCE = 37
 UNHELD_HINTS: Mapping[str, str] = {
     "query": "no filter honours it",
@@ -150,7 +149,9 @@ class NewServer(AccessFields):
     name: Name
     flavorRef: FlavorRef
     imageRef: ImageRef = ""
-    block_device_mapping_v2: Annotated[tuple[BlockDevice, ...] | None, BeforeValidator(SERVER_VOLUMES.check)] = None
+    block_device_mapping_v2: Annotated[tuple[BlockDevice, ...] | None, BeforeValidator(limits.SERVER_VOLUMES.check)] = (
+        None
+    )
     networks: Annotated[
         Literal["none", "auto"] | tuple[NetworkItem, ...] | None, BeforeValidator(limits.NICS.check)
     ] = None

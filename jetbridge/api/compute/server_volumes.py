@@ -9,12 +9,12 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query, Response
 from pydantic import StringConstraints
 
+from jetbridge import limits
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.block_devices import attachable, data_device, node_of, require_one_host
 from jetbridge.api.compute.overdue import refuse_overdue
-from jetbridge.api.compute.server_requests import SERVER_VOLUMES
 from jetbridge.api.compute.server_workflows import require_up
 from jetbridge.api.compute.servers import find, refuse_locked
 from jetbridge.api.host_names import hiding
@@ -108,7 +108,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
     def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
         server = _changeable(call, conn, server_id)
         refuse_overdue(call, conn, server)
-        SERVER_VOLUMES.check((*server.volumes, wanted))
+        limits.SERVER_VOLUMES.check((*server.volumes, wanted))
         settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
         device = replace(
             data_device(uuid, server.flavor, settings, server.volumes),

@@ -27,6 +27,7 @@ from jetbridge.virt.guest import (
     guest_spec,
     read_address,
 )
+from jetbridge.virt.guest.volumes import GuestVolume
 
 GPU = {"vendor_id": "10de", "product_id": "1eb8"}
 MDEVS = ("4b20d080-1b54-4048-85b3-a6a62d165c01", "4b20d080-1b54-4048-85b3-a6a62d165c02")
@@ -116,6 +117,7 @@ def translate(
     options: GuestOptions | None = None,
     vfs: tuple[PciHostdev, ...] = (),
     vgpus: tuple[MdevHostdev, ...] = (),
+    volumes: Sequence[GuestVolume] = (),
 ) -> Translation:
     return guest_spec(
         server,
@@ -125,6 +127,7 @@ def translate(
         host=HOST,
         files=files,
         options=options or GuestOptions(),
+        volumes=volumes,
     )
 
 
