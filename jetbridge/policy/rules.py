@@ -114,6 +114,7 @@ NETWORK: Mapping[str, str] = {
     **_each("", MEMBER, "create_port", "update_port", "delete_port"),
     **_each("", ADMIN, "create_network", "update_network", "delete_network", "get_network:provider:network_type"),
     **_each("", ADMIN, "create_port:tenant_id", "create_port:binding:profile", "get_port:binding:host_id"),
+    "update_port:port_security_enabled": ADMIN,
 }
 
 VOLUME: Mapping[str, str] = {
@@ -146,6 +147,9 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
     **_each("jetbridge:servers:", MEMBER, "export", "import"),
     "jetbridge:servers:extend": MEMBER,
+    "jetbridge:shares:list": READER,
+    # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
+    "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
     "jetbridge:servers:release": MEMBER,
     "jetbridge:servers:extend:beyond_max": ADMIN,
     **_each("jetbridge:", READER, "usage", "quotas:show"),

@@ -86,6 +86,10 @@ class OpenExport(OneServer):
     key: str
 
 
+class OpenTunnel(OneServer):
+    port: int
+
+
 class RunOperation(OneServer):
     operation_id: int
     kind: str
@@ -149,6 +153,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "list_consoles": Method(OneServer, replies.ConsoleKinds),
         "open_console": Method(OpenConsole, replies.ConsoleEndpoint),
         "open_export": Method(OpenExport, replies.ConsoleEndpoint),
+        "open_tunnel": Method(OpenTunnel, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),

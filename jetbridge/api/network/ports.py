@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
-from typing import Annotated, Any, Literal
+from dataclasses import replace
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Request, Response
 from fastapi.responses import JSONResponse
@@ -15,11 +16,11 @@ from jetbridge import limits
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
-from jetbridge.api.network.views import filtered, port_view
+from jetbridge.api.network.views import can_be_filtered, filtered, port_view
 from jetbridge.api.policy import needs
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Port
+from jetbridge.model.network import Network, Port
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import visible_network, visible_port
 from jetbridge.pci.port import UNBOUND_KEYS, VnicType
@@ -67,8 +68,8 @@ class PortFields(Body):
     profile: Annotated[Profile | None, Field(alias="binding:profile")] = None
     numa_affinity_policy: NumaPolicy | None = None
     device_profile: Line | None = None
+    port_security_enabled: bool = True
     # The embedded networks lack these features, so only the values that disable them are accepted.
-    port_security_enabled: Literal[False] = False
     security_groups: Annotated[tuple[Text, ...], Field(max_length=0)] = ()
     allowed_address_pairs: Annotated[tuple[Text, ...], Field(max_length=0)] = ()
 
@@ -88,14 +89,19 @@ class UpdatePort(Body):
 
 
 def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], str]) -> None:
+    def networks() -> dict[str, Network]:
+        return {network.id: network for network in embedded.networks()}
+
     @routes.get("/v2.0/ports", dependencies=[needs("get_port")])
     def index(request: Request, context: ContextOf) -> Any:
         found = embedded.ports(project_id=context.project_scope)
-        return {"ports": filtered([port_view(port, context) for port in found], request)}
+        known = networks()
+        return {"ports": filtered([port_view(port, context, known.get(port.network_id)) for port in found], request)}
 
     @routes.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])
     def show(port_id: str, context: ContextOf) -> Any:
-        return {"port": port_view(visible_port(embedded, context, port_id), context)}
+        port = visible_port(embedded, context, port_id)
+        return {"port": port_view(port, context, networks().get(port.network_id))}
 
     @routes.post("/v2.0/ports", dependencies=[needs("create_port")])
     def create(body: NewPort, context: ContextOf) -> Any:
@@ -105,10 +111,9 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         if project != context.project:
             policy.require(context, "create_port:tenant_id")
         network = visible_network(embedded, context, fields.network_id)
-        created = embedded.create_port(
-            Port(id=new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
-        )
-        return JSONResponse({"port": port_view(created, context)}, status_code=201)
+        port = Port(id=new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
+        created = embedded.create_port(replace(port, **_port_security(context, fields, port, network)))
+        return JSONResponse({"port": port_view(created, context, network)}, status_code=201)
 
     @routes.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
     def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:
@@ -119,7 +124,9 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
         if "profile" in changes:
             # Keep the keys that the host's binding wrote.
             changes["profile"] |= {name: value for name, value in port.profile.items() if name in UNBOUND_KEYS}
-        return {"port": port_view(embedded.update_port(port.id, **changes), context)}
+        network = networks().get(port.network_id)
+        changes |= _port_security(context, fields, replace(port, **changes), network)
+        return {"port": port_view(embedded.update_port(port.id, **changes), context, network)}
 
     @routes.delete("/v2.0/ports/{port_id}", dependencies=[needs("delete_port")])
     def delete(port_id: str, context: ContextOf) -> Response:
@@ -130,6 +137,20 @@ def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], s
 def _check_rights(context: RequestContext, fields: PortFields) -> None:
     if fields.profile:
         policy.require(context, "create_port:binding:profile")
+
+
+def _port_security(context: RequestContext, fields: PortFields, port: Port, network: Network | None) -> dict[str, Any]:
+    """Return the change of ``port_security``, if any. Only an admin may exempt a port from the anti-spoofing filter."""
+    wanted, applies = fields.port_security_enabled, can_be_filtered(port, network)
+    if "port_security_enabled" not in fields.model_fields_set or wanted == (applies and bool(port.port_security)):
+        return {}
+    if not applies:
+        raise Invalid(
+            "Invalid input for field/attribute port_security_enabled. Value: True. Only normal ports on libvirt networks have it: leave it out."
+        )
+    if not wanted:
+        policy.require(context, "update_port:port_security_enabled")
+    return {"port_security": wanted}
 
 
 def _values(fields: PortFields, *, complete: bool) -> dict[str, Any]:
