@@ -23,13 +23,14 @@ CASES = {
     "shelve": ("shelve", ["shelve"], "check-space", None, ("SHELVED_OFFLOADED", None)),
     "unshelve": ("unshelve", ["shelve", "unshelve"], "schedule", None, ("ACTIVE", "h2")),
     "snapshot": ("snapshot", ["createImage"], "upload", None, ("ACTIVE", "h1")),
+    "export": ("export", ["export"], "send-export", None, ("ACTIVE", "h1")),
     "rebuild": ("rebuild", ["createImage", "rebuild"], "create-disks", None, ("ACTIVE", "h1")),
     "evacuate": ("evacuation", ["createImage", "rebuild", "evacuate"], "schedule", None, ("SHUTOFF", "h2")),
     "recover": ("recovery", ["evacuate", "recover"], "free-disk", None, ("SHUTOFF", "h2")),
     "failed-unshelve": ("unshelve", ["shelve", "unshelve"], "halt", "h2", ("SHELVED_OFFLOADED", None)),
     "failed-rebuild": ("rebuild", ["rebuild"], "swap-back", "h1", ("ACTIVE", "h1")),
 }
-WITHOUT_SPARE_CLAIM = ("snapshot", "unshelve")
+WITHOUT_SPARE_CLAIM = ("snapshot", "export", "unshelve")
 
 
 def path(case):
@@ -87,6 +88,8 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     with suppress(httpx.TransportError):
         if action == "recover":
             cloud.client.post(f"{cloud.url}/jetbridge/v1/disks/{old_folder}/recover", json={"to_host": "h2"})
+        elif action == "export":
+            cloud.client.post(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/exports", json={})
         else:
             cloud.act(guest.id, action, argument(cloud, action))
     for kill_point in (KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
