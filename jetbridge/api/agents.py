@@ -24,12 +24,14 @@ def call_agent(call: Call, server: Server, method: str, payload: Payload, timeou
 
 
 def send_operations(call: Call, operations: Sequence[Operation]) -> None:
-    """Send the first of a request's operations. If its service is unreachable, cancel them all and raise."""
+    """Send a request's operations. If the first one's service is unreachable, cancel them all and raise."""
     error = workflows.announce(call.services.bus, call.context, operations[0], SOURCE)
     if error is not None:
         cancel_unsent(call, operations, error)
         with hiding(call.context, operations[0].host):
             raise error
+    for operation in operations[1:]:  # only builds that may wait do not follow the first
+        workflows.announce(call.services.bus, call.context, operation, SOURCE)
 
 
 def cancel_unsent(call: Call, operations: Sequence[Operation], error: JetbridgeError) -> None:

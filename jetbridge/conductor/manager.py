@@ -24,7 +24,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import reservation_ends, waiting, workflows
+from jetbridge.steps import preemption, reservation_ends, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -78,6 +78,7 @@ class Conductor:
             "release-volume": volumes.release,
             "free-volumes": volumes.settle,
             "settle-volumes": volumes.settle,
+            "requeue": preemption.requeue,
             "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time

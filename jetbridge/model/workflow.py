@@ -225,7 +225,12 @@ _GIVE_BACK = {
     "give-back": _step(_S, UPDATE_ALLOCATION, on_error=UPDATE_ALLOCATION, if_down=UPDATE_ALLOCATION),
     UPDATE_ALLOCATION: _step(_C, always=True),
 }
-_STOP_AND_RELEASE = {"stop-guest": _step(_S, "give-back", on_error=END, if_down=END), **_GIVE_BACK}
+_STOP_AND_RELEASE = {
+    "stop-guest": _step(_S, "give-back", on_error=END, if_down=END),
+    **_GIVE_BACK,
+    UPDATE_ALLOCATION: _step(_C, "requeue", always=True),
+    "requeue": _step(_C, when=lambda server, details: details.preempted and server.is_released),
+}
 # A start that fails gives back what it has claimed.
 _CLAIM_AND_START = {
     "schedule": _step(_C, "claim-again", on_error=UPDATE_ALLOCATION),

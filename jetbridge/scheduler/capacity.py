@@ -19,10 +19,20 @@ from jetbridge.scheduler.filters.base import ValueFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, union
 from jetbridge.scheduler.provider_view import ProviderView
-from jetbridge.scheduler.select import Outcome, SelectionOptions, select_destinations, with_fleet_facts
+from jetbridge.scheduler.select import (
+    PROMISED,
+    HostLimits,
+    Outcome,
+    Promised,
+    SelectionOptions,
+    select_destinations,
+    with_fleet_facts,
+)
 
 MAX_PER_HOST = 2**16
 MAX_CACHED = 100_000
+MAX_GUARDED = 32
+"""Each server that is checked against the promises costs a pass of the queueing policy."""
 
 Capacity = tuple[int, Outcome | None]
 """How many servers fit, and if none does, the refusal of one server."""
@@ -39,13 +49,27 @@ class CapacityCounter:
         self._counts: dict[Hashable, dict[Hashable, int]] = {}
         self._lock = threading.Lock()
 
-    def count(self, context: RequestContext, fleet: Fleet, specs: Sequence[RequestSpec]) -> list[Capacity]:
+    def count(
+        self, context: RequestContext, fleet: Fleet, specs: Sequence[RequestSpec], promised: Promised | None = None
+    ) -> list[Capacity]:
         """Count each request as if no other kind of server were started. Raises ``PlacementUnavailable``."""
         trees = self._view.current() if self._view and any(spec.groups for spec in specs) else ProviderTrees(())
         with self._lock:
             if sum(map(len, self._counts.values())) > MAX_CACHED:
                 self._counts.clear()
-            return [self._count(context, fleet, with_fleet_facts(spec, fleet), trees) for spec in specs]
+            counts = [self._count(context, fleet, with_fleet_facts(spec, fleet), trees) for spec in specs]
+            if promised is None:
+                return counts
+            return [self._unpromised(fleet, spec, count, promised) for spec, count in zip(specs, counts, strict=True)]
+
+    def _unpromised(self, fleet: Fleet, spec: RequestSpec, count: Capacity, promised: Promised) -> Capacity:
+        """Lower the count if a promise stops one of the first ``MAX_GUARDED`` servers."""
+        copies = [replace(spec, instance_uuid=str(number)) for number in range(min(count[0], MAX_GUARDED))]
+        outcome = select_destinations(None, fleet, copies, self._options, HostLimits(promised=promised), self._cache)
+        if outcome.selections is not None or all(each.filter != PROMISED for each in outcome.last_verdicts):
+            return count
+        fits = len(outcome.verdicts) - 1
+        return fits, None if fits else outcome
 
     def _count(self, context: RequestContext, fleet: Fleet, spec: RequestSpec, trees: ProviderTrees) -> Capacity:
         snapshot = PlacementSnapshot.of(self._view.client, trees, spec.groups) if self._view and spec.groups else None

@@ -16,6 +16,7 @@ from jetbridge.errors import NoValidHost, ServerNotFound, WaitsForDevices
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
+from jetbridge.model.waiting import WAIT_KEY
 from jetbridge.pci.keep import owned_by
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads, replies
@@ -130,9 +131,10 @@ class SchedulerManager:
             stored, guarded = request_specs.get_many(conn, server_uuids), self._admissions.has_promises(conn)
         if missing := [uuid for uuid in server_uuids if uuid not in stored]:
             raise ServerNotFound(server=missing[0])
-        return self._schedule(
-            Request(context, [stored[uuid] for uuid in server_uuids], HostLimits(exclude_hosts)), guarded
-        )
+        specs = [stored[uuid] for uuid in server_uuids]
+        # Recording their hosts sends the rest of a burst into the queue, instead of into a race for the same devices.
+        may_wait = any(WAIT_KEY in spec.flavor.extra_specs for spec in specs[:1])
+        return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), guarded or may_wait)
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
@@ -249,7 +251,7 @@ class SchedulerManager:
     def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:
         """Return how many more servers fit for each request spec, and the reason if none does."""
         specs = self._prepare(payload["specs"])
-        counts = self._capacity.count(context, self._snapshot.hosts(), specs)
+        counts = self._capacity.count(context, self._snapshot.hosts(), specs, self._admissions.guard(specs))
         return {
             "capacity": [
                 {"fits": fits, "reason": self._explainer.explain(refusal, [spec])[1] if refusal else None}

@@ -13,7 +13,7 @@ from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Admission, Cause
 from jetbridge.queueing.state import Request
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.queue.reader import Kind, View
+from jetbridge.scheduler.queue.reader import View
 
 QUEUED = Reason(
     "promised.queue",
@@ -35,6 +35,7 @@ class Guard:
     def __init__(self, view: View, specs: Sequence[RequestSpec]) -> None:
         self._view = view
         self._kinds = {spec.instance_uuid: kind for spec, kind in zip(specs, view.asked, strict=True)}
+        self._by_flavor = {kind.spec.flavor.flavorid: kind for kind in view.asked}
         promised = {uuid: each.compute_node_id for uuid, each in view.entries.items() if each.compute_node_id}
         hosts = {model.state.compute_node_id: name for name, model in view.models.items()}
         self._states = [view.state]  # before each server
@@ -89,7 +90,7 @@ class Guard:
         return True
 
     def _request(self, spec: RequestSpec) -> Request:
-        kind: Kind = self._kinds.get(spec.instance_uuid) or self._view.asked[0]  # a dry run copies its one spec
+        kind = self._kinds.get(spec.instance_uuid) or self._by_flavor[spec.flavor.flavorid]  # a query copies its specs
         request, now = kind.request(spec.instance_uuid, self._view.state.now), self._view.state.now
         if request.server in self._view.running and request.server not in self._in_reservation:
             request = request._replace(flavor=None)
