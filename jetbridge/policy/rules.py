@@ -146,6 +146,8 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,
     **_each("jetbridge:", ADMIN, "status", "audit", "fleet:reload"),
     **_each("jetbridge:servers:", MEMBER, "export", "import"),
+    "jetbridge:queue:list": READER,
+    "jetbridge:queue:cancel": MEMBER,
     "jetbridge:servers:extend": MEMBER,
     "jetbridge:shares:list": READER,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
