@@ -17,6 +17,8 @@ nav:
       - tutorials/simulated-fleet.md
       - tutorials/gpu-machine.md
   - How-to guides:
+      - how-to/remote-access.md
+      - how-to/images.md
       - how-to/console.md
       - how-to/consoles.md
       - how-to/vgpus.md
@@ -37,6 +39,7 @@ nav:
       - how-to/full-disk.md
       - how-to/rename-or-replace-a-host.md
       - how-to/upgrade.md
+      - how-to/uninstall.md
       - how-to/database.md
       - how-to/separate-services.md
       - how-to/rabbitmq.md

@@ -170,7 +170,7 @@ def _free_name(entries: Mapping[str, Any], wanted: str, entry: Mapping[str, Any]
         auth = _mapping(other.get("auth"))
         same_authority = "cacert" in entry and other.get("cacert") == entry["cacert"]
         same_service = same_authority or auth.get("auth_url") == entry["auth"]["auth_url"]
-        return same_service and auth.get("username") == entry["auth"]["username"]
+        return bool(same_service and auth.get("username") == entry["auth"]["username"])
 
     names = itertools.chain([wanted], (f"{wanted}-{number}" for number in itertools.count(2)))
     name = next(each for each in names if each not in entries or is_ours(_mapping(entries[each])))

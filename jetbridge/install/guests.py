@@ -23,6 +23,7 @@ class Guest:
     state: str
     nics: tuple[tuple[str, str], ...]
     vgpus: tuple[str, ...]
+    has_nvram: bool
 
 
 def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, str]]:
@@ -30,7 +31,8 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
 
     A guest is ours if it keeps its files in one of our guest folders, and that folder names its UUID as the owner.
     """
-    ours, foreign = [], {}
+    ours: list[Guest] = []
+    foreign: dict[Path, str] = {}
     for domain in connection.domains():
         documents = {connection.domain_xml(domain.name, defined=defined) for defined in (False, True)}
         folder = definition.folder_of(xml := connection.domain_xml(domain.name))
@@ -49,6 +51,7 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
                 domain.state,
                 tuple((a.get("network", ""), b.get("address", "")) for a, b in nics if a is not None and b is not None),
                 tuple(each.get("uuid", "") for each in vgpus),
+                root.find("os/nvram") is not None,
             )
         )
     return ours, foreign
@@ -72,4 +75,4 @@ def remove_guest(connection: LibvirtConnection, guest: Guest) -> None:
     connection.destroy_domain(guest.domain)
     for network, mac in guest.nics:
         connection.dhcp.release(network, mac)
-    connection.undefine_domain(guest.domain, nvram=True)
+    connection.undefine_domain(guest.domain, nvram=guest.has_nvram)

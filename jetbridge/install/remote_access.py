@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-import requests.certs
 import yaml
+from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
 from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
@@ -74,6 +74,11 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
     command, old_port = _command(unit), 8774
     if found := re.search(r" --port[ =](\d+)", command):
         old_port = int(found[1])
+    if own_url := re.search(rf"^\w+ *= *http://(127\.0\.0\.1|localhost):{old_port}/.*", config.text, re.MULTILINE):
+        raise Invalid(
+            f"{config.path} has the line `{own_url[0]}`, which would stop working, because the API will serve only HTTPS."
+            " Comment that section out first. Afterwards, give it the https address, and the authority in cafile."
+        )
     port, old_host = request.port or old_port, urlsplit(settings.api_public_endpoint or "").hostname
     reach = addresses.reach(request.listen, request.names, old_host)
     tls = _tls(root / TLS, request, reach, settings)
@@ -223,7 +228,7 @@ def _copied(folder: Path, request: Request, reach: Reach) -> _Tls:
 def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: Reach) -> str:
     """Return the first host that clients accept with this certificate. A name that the operator gave must be one."""
     in_certificate = [each for each in certificates.hosts_of(certificates.load(_read(cert))) if "*" not in each]
-    trust = ca or Path(requests.certs.where())
+    trust = ca or Path(DEFAULT_CA_BUNDLE_PATH)
     given = reach.hosts[: len(request.names)] if request.listen.strip("[]") == reach.bind else reach.hosts
     problems = {
         host: certificates.handshake_problem(cert, key, trust, host) for host in (*reach.hosts, *in_certificate)

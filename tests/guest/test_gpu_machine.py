@@ -39,7 +39,7 @@ def machine(host):
     assert re.fullmatch(r"\S+ dev virbr0 .*\n", host.run("ip route"))
     follow(machine, "export PATH", "systemctl")
     host.run("sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' /etc/jetbridge/jetbridge.conf")
-    follow(machine, "systemctl", "openstack image")
+    follow(machine, "systemctl", "jetbridge image")
     return machine
 
 
@@ -61,8 +61,8 @@ class TestDebian:
     def vm(machine):
         specs = {"hw:maxphysaddr_mode": "emulate", "hw:maxphysaddr_bits": "42"}
         flavor = machine.flavor("lab", specs, ram=1024, disk=5, ephemeral=2, swap=256)
-        machine.shell(f"ln -s {cloud_image()} debian.qcow2; export FLAVOR={flavor}")
-        follow(machine, "openstack image", "export IP")
+        machine.shell(f"ln -s {cloud_image()} debian.qcow2; export IMAGE=debian.qcow2 FLAVOR={flavor}")
+        follow(machine, "jetbridge image", "export IP")
         guest = Guest(machine, machine.compute("/servers?name=^vm$")["servers"][0]["id"])
         guest.log(CLOUD_INIT_DONE)
         follow(machine, "export IP")

@@ -92,7 +92,7 @@ class TestTutorial:
     @pytest.fixture(scope="class", autouse=True)
     @staticmethod
     def set_up(server):
-        server.follow("export PATH", "openstack image")
+        server.follow("export PATH", "jetbridge image")
 
     @pytest.fixture(autouse=True)
     def no_denial(self, server):
@@ -104,8 +104,8 @@ class TestTutorial:
 
     def test_the_commands_boot_a_guest(self, server):
         server.copy_in(server.boot_sector_image, "debian.qcow2")
-        server.shell(f"export FLAVOR=gpu.{server.gpu['pci_passthrough:alias'].removesuffix(':1')}")
-        server.follow("openstack image", "export IP")
+        server.shell(f"export IMAGE=debian.qcow2 FLAVOR=gpu.{server.gpu['pci_passthrough:alias'].removesuffix(':1')}")
+        server.follow("jetbridge image", "export IP")
         guest = Guest(server, server.compute("/servers?name=^vm$")["servers"][0]["id"])
         guest.log(BOOTED)
         server.assert_confined(guest)

@@ -89,7 +89,7 @@ class Machine:
             return ""
         for shown, real in self._mapped.items():
             command = command.replace(shown, real)
-        output = self._shell.run(command)
+        output = self._shell.run(command.replace("jetbridge init --listen", "jetbridge init --root . --listen"))
         for shown, real in self._mapped.items():
             output = output.replace(real, shown)
         return output

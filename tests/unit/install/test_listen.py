@@ -130,6 +130,13 @@ def test_a_service_without_passwords_is_not_exposed(root, init):
     assert "does not require passwords" in init("--listen", "0.0.0.0", "--yes", code=1)
 
 
+def test_an_option_that_needs_plain_http_is_named(root, init):
+    (root / CONFIG).parent.mkdir(parents=True)
+    glance = "[glance]\nendpoint_override = http://127.0.0.1:8774/image\n"
+    (root / CONFIG).write_text(f"[api]\nauth_strategy = http_basic\n{glance}")
+    assert "would stop working" in init("--listen", "0.0.0.0", "--yes", code=1)
+
+
 def test_the_outward_address_comes_first_and_a_lost_one_is_dropped():
     def interface(name, *addresses):
         info = [{"family": "inet6" if ":" in each else "inet", "local": each, "scope": "global"} for each in addresses]
