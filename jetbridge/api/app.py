@@ -42,6 +42,7 @@ from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
+from jetbridge.api.volume import routes as volume
 from jetbridge.db.tokens import StoredTokens
 from jetbridge.quota import objects
 
@@ -91,6 +92,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         identity,
         image,
         network,
+        volume,
         status,
         diagnosis,
         capacity,

@@ -61,6 +61,7 @@ def _plain(status: int, code: str, message: str) -> dict[str, Any]:
 
 SHAPES: Mapping[str, Callable[[int, str, str], dict[str, Any]]] = {
     "/compute": _compute,
+    "/volume": _compute,
     "/identity": _identity,
     "/network": _network,
     "/image": _image,

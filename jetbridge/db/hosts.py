@@ -6,7 +6,17 @@ from datetime import datetime
 
 import sqlalchemy as sa
 
-from jetbridge.db import aggregates, claims, compute_nodes, device_health, servers, services, tables
+from jetbridge.db import (
+    aggregates,
+    claims,
+    compute_nodes,
+    device_health,
+    servers,
+    services,
+    tables,
+    volume_space,
+    volumes,
+)
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.kinds import KINDS
@@ -24,13 +34,14 @@ _IN_USE = sa.select(_n.id).where(
         sa.exists().where(_i.compute_node_id == _n.id, _i.deleted == 0),
         sa.exists().where(tables.claims.c.compute_node_id == _n.id),
         sa.exists().where(_b.state == "running", _b.host == _n.host),
+        sa.exists().where(tables.volumes.c.host == _n.host),
         *(kind.in_use for kind in KINDS),
     ),
 )
 
 
 def holds_nothing(conn: Connection, node: ComputeNode) -> bool:
-    """Return whether the host has no server, operation or device in use."""
+    """Return whether the host has no server, volume, operation or device in use."""
     return conn.execute(_IN_USE, {"node": node.id}).first() is None
 
 
@@ -49,7 +60,7 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
 
     An operation that has yet to claim does not block the removal: its claim fails, and it is scheduled again.
 
-    Raises ``HostInUse``, and changes nothing, while servers are on the host.
+    Raises ``HostInUse``, and changes nothing, while servers or volumes are on the host.
     """
     try:
         node = compute_nodes.of_host(conn, host)
@@ -61,6 +72,12 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
         held |= {claim.server.uuid for claim in claims.of_node(conn, node.id) if claim.live}
     if held:
         raise HostInUse(host=host, servers=some(held, MAX_NAMED))
+    if stored := [each.id for each in volumes.listing(conn, host=host)]:
+        raise HostInUse(
+            f"Host {host} has volumes or snapshots ({some(stored, MAX_NAMED)}): delete them first. If the host is gone for"
+            " good, use `openstack volume delete --force`."
+        )
+    volume_space.save_folder(conn, host, volume_space.VolumeFolder())
     if node is not None:
         claims.forget_node(conn, node.id)
         for kind in KINDS:

@@ -120,6 +120,7 @@ def _collect(
         created=datetime.now(UTC).isoformat(timespec="seconds"),
         left_out=[
             "guest disks, NVRAM, TPM state and libvirt definitions",
+            "the data of volumes and their snapshots",
             "tokens, invitations, logs, clouds.yaml and systemd units",
         ],
     )

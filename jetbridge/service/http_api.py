@@ -74,6 +74,7 @@ def start_http_api(
         None if process.accelerators else process.settings.cyborg_endpoint_override,
         authenticator.keystone.url if authenticator.keystone else None,
         process.settings.api_ssl_ca_file,
+        volume_url=process.settings.cinder_endpoint_override,
     )
     logger.info(
         "Serving on %s, state in %s, database %s", server.base_url, process.state.path, process.database.shown_url

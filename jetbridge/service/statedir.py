@@ -201,6 +201,7 @@ def write_clouds(
     accelerator_url: str | None = None,
     keystone_url: str | None = None,
     ca_file: str | None = None,
+    volume_url: str | None = None,
 ) -> None:
     """Write a clouds.yaml without secrets. Raises ``JetbridgeError``.
 
@@ -214,6 +215,7 @@ def write_clouds(
         "image_endpoint_override": f"{base_url}/image",
         "identity_endpoint_override": f"{base_url}/identity/v3",
         "network_endpoint_override": network_url or f"{base_url}/network",
+        "block_storage_endpoint_override": volume_url or f"{base_url}/volume/v3",
         "accelerator_endpoint_override": accelerator_url or f"{base_url}/accelerator/v2",
     }
     trust = {"cacert": str(Path(ca_file).absolute())} if ca_file else {}

@@ -30,6 +30,7 @@ SERVICES = (
     ("image", "glance", "/image"),
     ("identity", "keystone", "/identity/v3"),
     ("network", "neutron", "/network"),
+    ("block-storage", "cinder", "/volume/v3"),
     ("accelerator", "cyborg", "/accelerator/v2"),
 )
 
@@ -202,6 +203,7 @@ def _services(request: Request) -> list[tuple[str, str, str]]:
     outside = {
         "image": services.settings.glance_endpoint_override if services.glance else None,
         "network": services.settings.neutron_endpoint_override,
+        "block-storage": services.settings.cinder_endpoint_override,
         "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
     }
     served = [*SERVICES, ("placement", "placement", placement.PREFIX)] if placement.is_served(services) else SERVICES

@@ -16,7 +16,8 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import quota_usage
+from jetbridge.config.volume_options import uses_cinder
+from jetbridge.db import quota_usage, volumes
 from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.db.kinds import inventories
@@ -32,12 +33,13 @@ from jetbridge.quota.resources import (
     SERVER_GROUPS,
     SERVER_RESOURCES,
     UNLIMITED,
+    VOLUME_RESOURCES,
     is_device_class,
 )
 from jetbridge.quota.usage import project_usage
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
-_NAMED = (*COMPUTE_RESOURCES, IMAGE_SIZE)
+_NAMED = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES)
 _ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
 
 
@@ -82,6 +84,7 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[st
     with services.database.read() as conn:
         used = project_usage(conn, project_id, quota_usage.device_kinds(conn)).total()
         used[IMAGE_SIZE] = images.used_mib(conn, project_id)
+        used.update(dict(zip(VOLUME_RESOURCES, volumes.usage(conn, project_id), strict=True)))
         used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
         rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
     return {"project": names.projects.get(project_id, project_id), "project_id": project_id, "quotas": rows}
@@ -99,7 +102,8 @@ def _rows(
         with suppress(Invalid):  # the alias has no single class
             aliases.setdefault(_resource(services, name), []).append(name)
     classes = sorted(filter(is_device_class, {*offered, *limits, *(used or ())}))
-    counted = {*classes, *_ALWAYS_SHOWN, SERVER_GROUPS}
+    shown = {*_ALWAYS_SHOWN, *limits, *(name for name in VOLUME_RESOURCES if used and used[name])}
+    counted = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS}
     return [
         {
             "resource": name,
@@ -109,7 +113,7 @@ def _rows(
             "aliases": aliases.get(name, []),
             "offered": name in offered or name in _NAMED,
         }
-        for name in (*classes, *(name for name in _NAMED if name in _ALWAYS_SHOWN or name in limits))
+        for name in (*classes, *(name for name in _NAMED if name in shown))
     ]
 
 
@@ -126,6 +130,8 @@ def _resource(services: ApiServices, name: str) -> str:
     """Return the resource that a name or alias stands for. Raises ``Invalid``."""
     if name in SIZES:
         raise Invalid(f"{name} cannot be limited. Use cores, ram, instances or the resource class of a device.")
+    if name in VOLUME_RESOURCES and uses_cinder(services.settings):
+        raise Invalid(f"Cinder keeps the quota for {name}. Run `openstack quota set --{name}`.")
     if name in _NAMED:
         return name
     if name in services.aliases:

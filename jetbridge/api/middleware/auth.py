@@ -63,6 +63,8 @@ _OPEN_GET = frozenset(
         "/identity",
         "/identity/v3",
         "/network",
+        "/volume",
+        "/volume/v3",
         "/placement",
         "/accelerator",
         "/accelerator/v2",

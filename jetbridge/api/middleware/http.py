@@ -26,8 +26,8 @@ BODY_LIMIT = limits.BODY_BYTES.maximum
 UPLOAD = re.compile(r"/image/v2/images/[^/]+/(file|stage)|/jetbridge/v1/imports")
 SERVER = re.compile(r"/(compute/v2\.1|jetbridge/v1)/servers/(?P<server>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(/|$)")
 COMPUTE = "/compute"
-PROJECT_IN_URL = re.compile(r"(?P<root>/compute/v2\.1)/(?P<project>[0-9a-f-]{32,36})(?P<rest>/.*|)")
-"""Older catalogs put the project's id into the compute endpoint."""
+PROJECT_IN_URL = re.compile(r"(?P<root>/compute/v2\.1|/volume/v3)/(?P<project>[0-9a-f-]{32,36})(?P<rest>/.*|)")
+"""Older catalogs put the project's id into the compute and volume endpoints."""
 _SERVICE_HEADER = SERVICE_HEADER.lower().encode()
 _COMPUTE_HEADER = COMPUTE_HEADER.lower().encode()
 _VARY = f"{SERVICE_HEADER}, {COMPUTE_HEADER}".encode()

@@ -9,7 +9,7 @@ import re
 import stat
 import threading
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
@@ -34,6 +34,7 @@ from jetbridge.virt.open_devices import DEVICE_FILE
 from jetbridge.virt.storage import BLANK, TPM_SAVED
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.sysfs_documents import pci_documents
+from jetbridge.virt.volume_folder import DEFAULT_FOLDER
 
 _DEVICE = r"/sys/bus/pci/devices/[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]"
 WRITABLE: Mapping[str, str] = {f"{_DEVICE}/nvidia/current_vgpu_type": r"[0-9]{1,9}\n?"}
@@ -78,21 +79,35 @@ def clean_device(machine: Machine, caller: Caller, *, address: str, mark: str) -
 
 
 def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:
-    """Let the caller use a file in one of its guest folders. The ACL survives libvirt's changes of owner."""
-    with _guest_file(machine, caller, path) as file:
+    """Let the caller use a file in its guest folders or volume folder. The ACL survives libvirt's changes of owner."""
+    if Path(path).is_relative_to(machine.instances):
+        pinned = _guest_file(machine, caller, path)
+    else:
+        volumes = (machine.settings().volume_dir or machine.instances.with_name(DEFAULT_FOLDER)).absolute()
+        pinned = (
+            _pinned(volumes, caller, path) if _is_below(volumes, Path(path)) else _guest_file(machine, caller, path)
+        )
+    with pinned as file:
         grant(file, {caller.uid}, os.R_OK | os.W_OK)
 
 
-@contextmanager
-def _guest_file(machine: Machine, caller: Caller, path: str) -> Iterator[Path]:
-    """Pin a regular file in one of the caller's guest folders, so that it cannot be replaced with a link."""
-    file = Path(path)
-    if ".." in file.parts or machine.instances not in file.parent.parents:
+def _is_below(root: Path, path: Path) -> bool:
+    return ".." not in path.parts and root in path.parents
+
+
+def _guest_file(machine: Machine, caller: Caller, path: str) -> AbstractContextManager[Path]:
+    if not _is_below(machine.instances, Path(path).parent) or Path(path).name == "..":
         raise Forbidden(f"{path!r} is not in a guest folder under {machine.instances}")
+    return _pinned(machine.instances, caller, path)
+
+
+@contextmanager
+def _pinned(root: Path, caller: Caller, path: str) -> Iterator[Path]:
+    """Pin a regular file in the caller's folders below ``root``, so that it cannot be replaced with a link."""
     with ExitStack() as opened:
-        current = os.open(machine.instances, os.O_PATH)
+        current = os.open(root, os.O_PATH)
         opened.callback(os.close, current)
-        for name in file.relative_to(machine.instances).parts:
+        for name in Path(path).relative_to(root).parts:
             if os.fstat(current).st_uid != caller.uid:
                 raise Forbidden(f"a folder above {path!r} does not belong to the caller")
             current = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=current)

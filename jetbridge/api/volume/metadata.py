@@ -1,0 +1,55 @@
+"""The metadata routes, which are the same for volumes and snapshots."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from fastapi import APIRouter, Response
+
+from jetbridge import limits
+from jetbridge.api.call import ContextOf
+from jetbridge.api.fields import Body, Metadata
+from jetbridge.api.policy import needs
+from jetbridge.errors import NotFound
+from jetbridge.model.context import RequestContext
+from jetbridge.volume.embedded import EmbeddedVolumes
+
+
+class MetadataBody(Body):
+    metadata: Metadata
+
+
+def add_metadata(routes: APIRouter, embedded: EmbeddedVolumes, collection: str, read: str, write: str) -> None:
+    """``read`` and ``write`` are policy rules."""
+    path, snapshot = f"/v3/{collection}/{{key}}/metadata", collection == "snapshots"
+
+    def change(context: RequestContext, key: str, to: Callable[[Mapping[str, str]], Mapping[str, str]]) -> Any:
+        changed = embedded.update(
+            context, key, lambda old: replace(old, metadata=limits.METADATA.check(to(old.metadata))), snapshot=snapshot
+        )
+        return {"metadata": changed.metadata}
+
+    @routes.get(path, dependencies=[needs(read)])
+    def index(key: str, context: ContextOf) -> Any:
+        return {"metadata": (embedded.snapshot if snapshot else embedded.get)(context, key).metadata}
+
+    @routes.post(path, dependencies=[needs(write)])
+    def merge(key: str, body: MetadataBody, context: ContextOf) -> Any:
+        return change(context, key, lambda old: {**old, **body.metadata})
+
+    @routes.put(path, dependencies=[needs(write)])
+    def replace_all(key: str, body: MetadataBody, context: ContextOf) -> Any:
+        return change(context, key, lambda old: body.metadata)
+
+    @routes.delete(f"{path}/{{name}}", dependencies=[needs(write)])
+    def delete(key: str, name: str, context: ContextOf) -> Response:
+        change(context, key, lambda old: without(old, name))
+        return Response()
+
+
+def without(items: Mapping[str, str], name: str) -> dict[str, str]:
+    if name not in items:
+        raise NotFound(noun="Metadata item", key=name)
+    return {key: value for key, value in items.items() if key != name}

@@ -1,0 +1,76 @@
+"""The routes of volume snapshots."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Request, Response
+from pydantic import Field
+
+from jetbridge.api.call import ContextOf
+from jetbridge.api.fields import Body, Json, Line
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.api.volume import views
+from jetbridge.api.volume.metadata import add_metadata
+from jetbridge.api.volume.volumes import Change
+from jetbridge.db import volumes as rows
+from jetbridge.volume.embedded import EmbeddedVolumes
+
+
+class SnapshotFields(Change):
+    volume_id: Line
+    force: bool | None = None
+
+
+class CreateSnapshot(Body):
+    snapshot: SnapshotFields
+
+
+class UpdateSnapshot(Body):
+    snapshot: Change
+
+
+class ForceDelete(Body):
+    force_delete: Annotated[Json, Field(alias="os-force_delete")]
+
+
+def add_snapshots(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolumes) -> None:
+    @routes.get("/v3/snapshots", dependencies=[needs("volume:get_all_snapshots")])
+    @routes.get("/v3/snapshots/detail", dependencies=[needs("volume:get_all_snapshots")])
+    def index(request: Request) -> Any:
+        views.check_query(request)
+        with services.database.read() as conn:
+            found = [each.as_snapshot() for each in rows.listing(conn, **views.scope(request)) if each.snapshot_of]
+        return views.page(request, "snapshots", [views.snapshot_view(request, each) for each in found])
+
+    @routes.post("/v3/snapshots", status_code=202, dependencies=[needs("volume:create_snapshot")])
+    def create(body: CreateSnapshot, request: Request, context: ContextOf) -> Any:
+        fields = body.snapshot.fields()
+        volume_id, force = fields.pop("volume_id"), bool(fields.pop("force", False))
+        snapshot = embedded.create_snapshot(context, volume_id, services.new_id(), force=force, **fields)
+        return {"snapshot": views.snapshot_view(request, snapshot)}
+
+    @routes.get("/v3/snapshots/{key}", dependencies=[needs("volume:get_snapshot")])
+    def show(key: str, request: Request, context: ContextOf) -> Any:
+        return {"snapshot": views.snapshot_view(request, embedded.snapshot(context, key))}
+
+    @routes.put("/v3/snapshots/{key}", dependencies=[needs("volume:update_snapshot")])
+    def update(key: str, body: UpdateSnapshot, request: Request, context: ContextOf) -> Any:
+        embedded.update(context, key, lambda old: replace(old, **body.snapshot.fields()), snapshot=True)
+        return show(key, request, context)
+
+    @routes.delete("/v3/snapshots/{key}", dependencies=[needs("volume:delete_snapshot")])
+    def delete(key: str, context: ContextOf) -> Response:
+        embedded.remove(context, key, snapshot=True)
+        return Response(status_code=202)
+
+    @routes.post(
+        "/v3/snapshots/{key}/action", dependencies=[needs("volume_extension:snapshot_admin_actions:force_delete")]
+    )
+    def force_delete(key: str, body: ForceDelete, context: ContextOf) -> Response:
+        embedded.remove(context, key, snapshot=True, force=True)
+        return Response(status_code=202)
+
+    add_metadata(routes, embedded, "snapshots", "volume:get_snapshot", "volume:update_snapshot")

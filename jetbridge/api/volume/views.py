@@ -1,0 +1,179 @@
+"""Cinder's JSON for volumes and snapshots, and its list parameters."""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from fastapi import Request
+
+from jetbridge.api import policy
+from jetbridge.api.host_names import without
+from jetbridge.api.paging import MAX_LIMIT
+from jetbridge.errors import Invalid
+from jetbridge.model.context import RequestContext
+from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
+from jetbridge.model.volume import AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
+
+ZONE = "nova"
+HOST_RULE = "volume_extension:volume_host_attribute"
+View = dict[str, Any]
+
+_FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "user_id", "availability_zone", "description")
+_SORT_KEYS = ("id", "name", "status", "size", "bootable", "created_at", "updated_at")
+_ALIASES = {"display_name": "name"}
+_OTHERS = ("all_tenants", "project_id", "limit", "marker", "offset", "sort", "sort_key", "sort_dir", "with_count")
+
+
+def _time(moment: datetime | None) -> str | None:
+    return moment.isoformat(timespec="microseconds") if moment else None
+
+
+def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
+    context: RequestContext = request.state.context
+    sees_hosts = policy.allowed(context, HOST_RULE)
+    return {
+        "id": item.id,
+        "name": item.name,
+        "description": item.description,
+        "status": item.status,
+        "size": item.size_gb,
+        "metadata": dict(item.metadata),
+        "user_id": item.user_id,
+        "created_at": _time(item.created_at),
+        "updated_at": _time(item.updated_at),
+        **({"fault": item.fault if sees_hosts else without({item.host}, item.fault)} if item.fault else {}),
+    }
+
+
+def volume_view(request: Request, volume: Volume) -> View:
+    sees_hosts = policy.allowed(request.state.context, HOST_RULE)
+    attachments = [
+        {
+            "id": volume.id,
+            "attachment_id": each.id,
+            "volume_id": volume.id,
+            "server_id": each.server_uuid,
+            "host_name": each.host if sees_hosts else None,
+            "device": each.device,
+            "attached_at": _time(each.attached_at),
+        }
+        for each in volume.attachments
+        if each.status == AttachmentStatus.ATTACHED
+    ]
+    return {
+        **_common(request, volume),
+        "attachments": attachments,
+        "availability_zone": ZONE,
+        "bootable": "true" if volume.bootable else "false",
+        "consistencygroup_id": None,
+        "encrypted": False,
+        "multiattach": False,
+        "replication_status": None,
+        "snapshot_id": volume.snapshot_id,
+        "source_volid": volume.source_volume_id,
+        "volume_type": VOLUME_TYPE,
+        "links": [{"rel": "self", "href": f"{str(request.base_url).rstrip('/')}/volume/v3/volumes/{volume.id}"}],
+        "os-vol-tenant-attr:tenant_id": volume.project_id,
+        **({"volume_image_metadata": dict(volume.image_metadata)} if volume.image_metadata else {}),
+        **({"os-vol-host-attr:host": volume.host} if sees_hosts else {}),
+    }
+
+
+def snapshot_view(request: Request, snapshot: VolumeSnapshot) -> View:
+    return {
+        **_common(request, snapshot),
+        "volume_id": snapshot.volume_id,
+        "os-extended-snapshot-attributes:project_id": snapshot.project_id,
+        "os-extended-snapshot-attributes:progress": "0%" if snapshot.status == VolumeStatus.CREATING else "100%",
+    }
+
+
+def type_view() -> View:
+    return {
+        "id": VOLUME_TYPE_ID,
+        "name": VOLUME_TYPE,
+        "description": "A file on one compute host",
+        "is_public": True,
+        "os-volume-type-access:is_public": True,
+        "extra_specs": {},
+        "qos_specs_id": None,
+    }
+
+
+def is_true(text: str | None) -> bool:
+    return (text or "").lower() in ("1", "true", "yes", "on")
+
+
+def scope(request: Request) -> dict[str, str]:
+    """Return the column values that select the listed projects. Only an admin can list others."""
+    context, query = request.state.context, request.query_params
+    if not context.is_admin or not (is_true(query.get("all_tenants")) or "project_id" in query):
+        return {"project_id": context.project}
+    return {"project_id": query["project_id"]} if "project_id" in query else {}
+
+
+def page(request: Request, collection: str, views: Sequence[View], fields: Sequence[str] = ()) -> View:
+    """Filter, sort and cut a list that is ordered newest first. ``fields`` shortens its items. Raises ``Invalid``."""
+    query = request.query_params
+    found = [view for view in views if _matches(view, query)]
+    for key, descending in reversed(_order(query)):
+        found.sort(key=lambda view: (view.get(key) is not None, view.get(key)), reverse=descending)
+    body: View = {"count": len(found)} if is_true(query.get("with_count")) else {}
+    if "marker" in query:
+        ids = [view["id"] for view in found]
+        if query["marker"] not in ids:
+            raise Invalid(f"Invalid marker={query['marker']!r}: give the ID of an item in this list.")
+        found = found[ids.index(query["marker"]) + 1 :]
+    found, limit = found[_number(query, "offset", 0) :], min(_number(query, "limit", 0) or MAX_LIMIT, MAX_LIMIT)
+    if len(found) > limit:
+        url = request.url.remove_query_params("offset").include_query_params(marker=found[limit - 1]["id"])
+        body[f"{collection}_links"] = [{"rel": "next", "href": str(url)}]
+    return {collection: [{key: view[key] for key in fields or view} for view in found[:limit]], **body}
+
+
+def check_query(request: Request) -> None:
+    for key in request.query_params:
+        if _ALIASES.get(key, key) not in (*_FILTERS, *_OTHERS, "metadata"):
+            raise Invalid(f"Invalid filter {key!r}: use one of {', '.join(_FILTERS)} or metadata.")
+
+
+def _matches(view: View, query: Mapping[str, str]) -> bool:
+    for given, value in query.items():
+        key = _ALIASES.get(given, given)
+        if key == "metadata":
+            if not _metadata(value).items() <= view.get("metadata", {}).items():
+                return False
+        elif key in _FILTERS and str(view.get(key)) != (value.lower() if key == "bootable" else value):
+            return False
+    return True
+
+
+def _metadata(text: str) -> dict[str, str]:
+    """Cinder's clients send a Python literal."""
+    try:
+        if isinstance(value := ast.literal_eval(text), dict):
+            return value
+    except (ValueError, TypeError, SyntaxError, MemoryError, RecursionError):
+        pass
+    raise Invalid(f"Invalid metadata={text[:100]!r}: write an object such as {{'key': 'value'}}.")
+
+
+def _order(query: Mapping[str, str]) -> list[tuple[str, bool]]:
+    text = query.get("sort") or f"{query.get('sort_key', 'created_at')}:{query.get('sort_dir', 'desc')}"
+    order = []
+    for part in text.split(",")[: len(_SORT_KEYS)]:
+        key, _, direction = part.strip().partition(":")
+        if _ALIASES.get(key, key) not in _SORT_KEYS or direction not in ("", "asc", "desc"):
+            raise Invalid(f"Invalid sort={part!r}: use one of {', '.join(_SORT_KEYS)}, with :asc or :desc.")
+        order.append((_ALIASES.get(key, key), direction != "asc"))
+    return order
+
+
+def _number(query: Mapping[str, str], name: str, default: int) -> int:
+    text = query.get(name, str(default))
+    if not (text.isascii() and text.isdigit() and len(text) < 10):
+        raise Invalid(f"Invalid {name}={text!r}: write a whole number.")
+    return int(text)

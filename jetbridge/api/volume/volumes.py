@@ -1,0 +1,216 @@
+"""The routes of volumes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Annotated, Any, Literal
+
+from fastapi import APIRouter, Request, Response
+from pydantic import Field
+
+from jetbridge import limits
+from jetbridge.api import policy
+from jetbridge.api.call import ContextOf
+from jetbridge.api.fields import Body, Description, Json, Line, Metadata, Positive
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.api.volume import views
+from jetbridge.api.volume.metadata import add_metadata, without
+from jetbridge.db import servers
+from jetbridge.db import volumes as rows
+from jetbridge.errors import Invalid, NotFound, NotSupported
+from jetbridge.model.context import RequestContext
+from jetbridge.model.volume import NewVolume, image_metadata, require_fit
+from jetbridge.volume.embedded import EmbeddedVolumes
+
+FORCE_DELETE = "volume_extension:volume_admin_actions:force_delete"
+
+
+class Hints(Body):
+    local_to_instance: Line | None = None
+
+
+class VolumeFields(Body):
+    """The fields that must be null are those that the standard clients always send."""
+
+    size: Positive | None = None
+    name: Line | None = None
+    display_name: Line | None = None
+    description: Description | None = None
+    display_description: Description | None = None
+    image: Annotated[Line | None, Field(alias="imageRef")] = None
+    snapshot_id: Line | None = None
+    source_volid: Line | None = None
+    volume_type: Line | None = None
+    availability_zone: Literal["nova"] | None = None
+    metadata: Metadata | None = None
+    multiattach: Literal[False] | None = None
+    backup_id: None = None
+    consistencygroup_id: None = None
+    group_id: None = None
+
+
+class CreateVolume(Body):
+    volume: VolumeFields
+    hints: Annotated[Hints | None, Field(alias="OS-SCH-HNT:scheduler_hints")] = None
+
+
+class Change(Body):
+    name: Line | None = None
+    display_name: Line | None = None
+    description: Description | None = None
+    display_description: Description | None = None
+    metadata: Metadata | None = None
+
+    def fields(self) -> dict[str, Any]:
+        given = {key.removeprefix("display_"): value for key, value in self.model_dump(exclude_unset=True).items()}
+        return {key: value for key, value in given.items() if value is not None or key != "metadata"}
+
+
+class UpdateVolume(Body):
+    volume: Change
+
+
+class Extend(Body):
+    new_size: Positive
+
+
+class Bootable(Body):
+    bootable: bool
+
+
+class ImageMetadata(Body):
+    metadata: Metadata
+
+
+class ImageMetadataKey(Body):
+    key: Line
+
+
+class Action(Body, extra="allow"):
+    extend: Annotated[Extend | None, Field(alias="os-extend")] = None
+    bootable: Annotated[Bootable | None, Field(alias="os-set_bootable")] = None
+    set_image: Annotated[ImageMetadata | None, Field(alias="os-set_image_metadata")] = None
+    unset_image: Annotated[ImageMetadataKey | None, Field(alias="os-unset_image_metadata")] = None
+    force_delete: Annotated[Json, Field(alias="os-force_delete")] = None
+
+
+def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolumes) -> None:
+    def listed(request: Request) -> list[views.View]:
+        views.check_query(request)
+        with services.database.read() as conn:
+            found = rows.listing(conn, **views.scope(request))
+            attachments = rows.attachments_by_volume(conn, **views.scope(request))
+        return [
+            views.volume_view(request, each.as_volume(attachments[each.id])) for each in found if not each.snapshot_of
+        ]
+
+    @routes.get("/v3/volumes", dependencies=[needs("volume:get_all")])
+    def index(request: Request) -> Any:
+        return views.page(request, "volumes", listed(request), ("id", "name", "links"))
+
+    @routes.get("/v3/volumes/detail", dependencies=[needs("volume:get_all")])
+    def detail(request: Request) -> Any:
+        return views.page(request, "volumes", listed(request))
+
+    @routes.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
+    def create(body: CreateVolume, request: Request, context: ContextOf) -> Any:
+        return {"volume": views.volume_view(request, embedded.create(context, _new_volume(services, context, body)))}
+
+    @routes.get("/v3/volumes/{key}", dependencies=[needs("volume:get")])
+    def show(key: str, request: Request, context: ContextOf) -> Any:
+        return {"volume": views.volume_view(request, embedded.get(context, key))}
+
+    @routes.put("/v3/volumes/{key}", dependencies=[needs("volume:update")])
+    def update(key: str, body: UpdateVolume, request: Request, context: ContextOf) -> Any:
+        if body.volume.metadata is not None:
+            policy.require(context, "volume:update_volume_metadata")
+        embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
+        return show(key, request, context)
+
+    @routes.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
+    def delete(key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
+        if force:
+            policy.require(context, FORCE_DELETE)
+        embedded.remove(context, key, cascade=cascade, force=force)
+        return Response(status_code=202)
+
+    @routes.post("/v3/volumes/{key}/action", dependencies=[needs("volume:update")])
+    def action(key: str, body: Action, context: ContextOf) -> Any:
+        return _act(embedded, context, key, body)
+
+    add_metadata(routes, embedded, "volumes", "volume:get", "volume:update_volume_metadata")
+
+
+def _new_volume(services: ApiServices, context: RequestContext, body: CreateVolume) -> NewVolume:
+    given = body.volume
+    if sum(map(bool, (given.image, given.snapshot_id, given.source_volid))) > 1:
+        raise Invalid("Give only one of imageRef, snapshot_id and source_volid.")
+    size = given.size
+    if size is None and given.snapshot_id:
+        size = services.volumes.snapshot(context, given.snapshot_id).size_gb
+    elif size is None and given.source_volid:
+        size = services.volumes.get(context, given.source_volid).size_gb
+    elif size is None:
+        raise Invalid("Invalid input for field/attribute volume. 'size' is a required property.")
+    try:
+        image = services.image_catalog.get(context, given.image) if given.image else None
+    except NotFound as error:
+        raise Invalid(f"Invalid imageRef: {error.message}") from None
+    if image is not None:
+        require_fit(image, size)
+    return NewVolume(
+        key=services.new_id(),
+        size_gb=size,
+        name=given.name or given.display_name,
+        description=given.description or given.display_description,
+        image_id=image.id if image else None,
+        snapshot_id=given.snapshot_id or None,
+        source_volume_id=given.source_volid or None,
+        host=_host_of(services, context, body.hints.local_to_instance if body.hints else None),
+        image_metadata=image_metadata(image) if image else {},
+        metadata=given.metadata or {},
+        volume_type=given.volume_type or None,
+    )
+
+
+def _host_of(services: ApiServices, context: RequestContext, server_uuid: str | None) -> str | None:
+    if server_uuid is None:
+        return None
+    with services.database.read() as conn:
+        host = servers.get(conn, server_uuid, project_id=context.project_scope).host
+    if host is None:
+        raise Invalid(f"The hint local_to_instance names server {server_uuid}, which is on no host. Leave it out.")
+    return host
+
+
+def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Action) -> Any:
+    embedded.get(context, key)
+    if len(body.model_fields_set) != 1:
+        raise Invalid("The request body must name exactly one action.")
+    if body.extend:
+        policy.require(context, "volume:extend")
+        embedded.extend(context, key, body.extend.new_size)
+        return Response(status_code=202)
+    if "force_delete" in body.model_fields_set and not body.model_extra:
+        policy.require(context, FORCE_DELETE)
+        embedded.remove(context, key, force=True)
+        return Response(status_code=202)
+    if flag := body.bootable:
+        embedded.update(context, key, lambda old: replace(old, bootable=flag.bootable))
+        return Response()
+    if added := body.set_image:
+        policy.require(context, "volume_extension:volume_image_metadata:set")
+        changed = embedded.update(
+            context,
+            key,
+            lambda old: replace(old, image_metadata=limits.METADATA.check({**old.image_metadata, **added.metadata})),
+        )
+        return {"metadata": changed.image_metadata}
+    if removed := body.unset_image:
+        policy.require(context, "volume_extension:volume_image_metadata:remove")
+        embedded.update(context, key, lambda old: replace(old, image_metadata=without(old.image_metadata, removed.key)))
+        return Response()
+    [name] = body.model_dump(by_alias=True, exclude_unset=True)
+    known = ", ".join(str(field.alias) for field in Action.model_fields.values())
+    raise NotSupported(reason=f"the action {name[:100]!r} of local volumes. Use one of {known}, with its arguments.")

@@ -1,0 +1,53 @@
+from tests.system.access.table import ADMIN, ANY_MEMBER, ANY_USER, PUBLIC, READ, WRITE, Row, gets, provides
+
+V = "/volume/v3"
+ITEMS = {"metadata": {"key": "value"}}
+
+
+def _available(world, noun, **fields):
+    key = world.ok("owner", f"POST {V}/{noun}s", {noun: {"name": "<unique>", **ITEMS, **fields}})[noun]["id"]
+    world.cloud.until(lambda: world.ok("owner", f"GET {V}/{noun}s/{key}")[noun]["status"] == "available", noun)
+    return key
+
+
+@provides
+def local_volume(world):
+    return _available(world, "volume", size=1)
+
+
+@provides
+def volume_snapshot(world):
+    return _available(world, "snapshot", volume_id="<local_volume>")
+
+
+def _of_both(noun, path):
+    return [
+        *gets(ANY_USER, V, f"/{noun}s?all_tenants=1", f"/{noun}s/detail?project_id=<project>"),
+        *gets(READ, path, "", "/metadata"),
+        Row(f"PUT {path}", WRITE, {noun: {"description": "new"}}),
+        Row(f"DELETE {path}", WRITE),
+        Row(
+            f"POST {path}/action", ADMIN if noun == "snapshot" else (401, 403, 404, 403, "ok"), {"os-force_delete": {}}
+        ),
+        Row(f"POST {path}/metadata", WRITE, ITEMS),
+        Row(f"PUT {path}/metadata", WRITE, ITEMS),
+        Row(f"DELETE {path}/metadata/key", WRITE),
+    ]
+
+
+ROWS = [
+    *gets(PUBLIC, "/volume", "", "/v3"),
+    *gets(ANY_USER, V, "/types", "/types/default", "/os-availability-zone", "/limits?project_id=<project>"),
+    *_of_both("volume", f"{V}/volumes/<local_volume>"),
+    *_of_both("snapshot", f"{V}/snapshots/<volume_snapshot>"),
+    Row(f"POST {V}/volumes", ANY_MEMBER, {"volume": {"size": 1}}),
+    Row(f"POST {V}/volumes", WRITE, {"volume": {"source_volid": "<local_volume>"}}),
+    Row(f"POST {V}/volumes", WRITE, {"volume": {"size": 1, "snapshot_id": "<volume_snapshot>"}}),
+    Row(f"POST {V}/volumes/<local_volume>/action", WRITE, {"os-extend": {"new_size": 2}}),
+    Row(f"POST {V}/snapshots", WRITE, {"snapshot": {"volume_id": "<local_volume>"}}),
+    Row(f"GET {V}/os-quota-sets/<project>?usage=true", READ),
+    Row(f"GET {V}/os-quota-sets/<project>/defaults", ANY_USER),
+    Row(f"PUT {V}/os-quota-sets/<project>", ADMIN, {"quota_set": {"volumes": -1}}),
+    Row(f"DELETE {V}/os-quota-sets/<project>", ADMIN),
+    Row(f"PUT {V}/os-quota-class-sets/default", ADMIN, {"quota_class_set": {"volumes": -1}}),
+]
