@@ -27,6 +27,7 @@ nav:
       - how-to/volumes.md
       - how-to/resize-and-move.md
       - how-to/share-gpus.md
+      - how-to/queue.md
       - how-to/bad-devices.md
       - how-to/drain-a-host.md
       - how-to/authentication.md

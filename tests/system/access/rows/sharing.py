@@ -48,6 +48,8 @@ ROWS = [
     Row(f"GET {J}/shares", ANY_USER),
     Row(f"GET {J}/servers/<server>/shares", READ),
     Row(f"POST {J}/servers/<server>/tunnels", (401, 403, 404, OK, 403), {"port": 22}),
+    Row(f"GET {J}/queue", ANY_USER),
+    Row(f"DELETE {J}/queue/<server>", WRITE, ok=409),
     Row(f"GET {J}/deadlines", ANY_USER),
     Row(f"GET {J}/servers/<server>/deadline", READ),
     Row(f"POST {J}/servers/<server>/deadline", WRITE, {"extend": "1h"}, ok=409),

@@ -1,0 +1,77 @@
+"""/jetbridge/v1/queue: the requests that wait for devices. Members see only their project's."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+
+from fastapi import APIRouter, Response
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.capacity import requested_devices
+from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
+from jetbridge.db import queue
+from jetbridge.db.connection import Connection
+from jetbridge.db.queue import Listed
+from jetbridge.errors import Conflict, WaitEnded
+from jetbridge.model.operation import Operation
+from jetbridge.rpc.replies import QueuePlace
+from jetbridge.steps import waiting, workflows
+
+
+def router(services: ApiServices) -> APIRouter:
+    routes = APIRouter(prefix=f"{PREFIX}/queue", include_in_schema=False)
+
+    @routes.get("", dependencies=[needs("jetbridge:queue:list")])
+    def index(call: ComputeCall) -> Any:
+        with services.database.read() as conn:
+            listed = queue.listing(conn, call.context.project_scope)
+        reply = services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
+        places = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
+        views = [_view(each, *places.get(each.spec.instance_uuid, (None, None))) for each in listed]
+        return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
+
+    @routes.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
+    def cancel(key: str, call: ComputeCall) -> Response:
+        uuid = find_server(services, call.context, key).uuid
+
+        def write(conn: Connection) -> Operation:
+            server = find(call, uuid, conn)
+            refuse_locked(call, server)
+            entry, error = queue.of_server(conn, uuid), WaitEnded(reason="it was cancelled.")
+            operation = waiting.give_up(conn, uuid, entry.operation_id, error) if entry else None
+            if operation is None:
+                raise Conflict(
+                    f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
+                )
+            return operation
+
+        workflows.announce(services.bus, call.context, services.database.write(write), SOURCE)
+        return Response(status_code=204)
+
+    return routes
+
+
+def _view(listed: Listed, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
+    """A request without a place has its devices, or is about to get them."""
+    spec, expected = listed.spec, place["expected_start"] if place else None
+    return {
+        "server_id": spec.instance_uuid,
+        "server_name": listed.name,
+        "project_id": spec.project_id,
+        "user_id": listed.user_id,
+        "flavor": spec.flavor.name,
+        "action": listed.action,
+        "devices": sum(requested_devices(spec).values()),
+        "position": position,
+        "state": "waiting" if place else "starting",
+        "reason": place["reason"] if place else "it is leaving the queue",
+        "since": timestamp(listed.since),
+        "expires_at": timestamp(listed.expires_at) if listed.expires_at else None,
+        "expected_start": timestamp(datetime.fromisoformat(expected)) if expected else None,
+        "preempted": listed.preempted,
+    }
