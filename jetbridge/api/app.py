@@ -32,7 +32,9 @@ from jetbridge.api.jetbridge import (
     quotas,
     reservations,
     servers,
+    shares,
     status,
+    tunnels,
     usage,
     users,
     vgpus,
@@ -115,6 +117,8 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
         servers,
         vgpus,
         console,
+        shares,
+        tunnels,
         metrics,
     ):
         app.include_router(module.router(services))
