@@ -165,7 +165,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
 
 
 def waiting(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
-    """Return those of the servers that still await a claim: not deleted, on no host and not in ERROR."""
+    """Return those of the servers that still await their first claim: not deleted, on no host and being built."""
     return frozenset(row.uuid for row in _WAITING.among(conn, list(uuids)))
 
 
@@ -373,7 +373,8 @@ _CHANGE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
 _OF_HOST = _select().where(_t.host == sa.bindparam("on"), LIVING).order_by(_t.id)
 _WAITING = Rows(
-    sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state != VmState.ERROR.value), _t.uuid
+    sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state == VmState.BUILDING.value),
+    _t.uuid,
 )
 _AT: sa.BindParameter[datetime] = sa.bindparam("at", type_=sa.DateTime())
 _RELEASE_CLAIMS = (
