@@ -55,6 +55,10 @@ class PrivateHost:
         """The libvirt URI for clients outside the host."""
         return f"qemu+unix:///system?socket={self.path('/run/libvirt/libvirt-sock')}"
 
+    @property
+    def network_namespace(self) -> Path:
+        return Path(f"/proc/{self._init}/ns/net")
+
     def command(self, script: str) -> list[str]:
         """Return the arguments that run a shell script inside the host, in ``folder``."""
         enter = ("nsenter", f"--target={self._init}", "--net", "--mount", "--pid", "--uts")
