@@ -85,14 +85,12 @@ class ServerBindings:
             created += rows
         return tuple(created)
 
-    def bind(
-        self, server: str, hostname: str, providers: Mapping[str, Sequence[str]], only: Sequence[ServerArq] = ()
-    ) -> None:
-        """Bind all of the server's ARQs, or ``only`` these, to their chosen providers, which are keyed by requester id.
+    def bind(self, server: str, hostname: str, providers: Mapping[str, Sequence[str]]) -> None:
+        """Bind all of the server's ARQs to their chosen providers, which are keyed by requester id.
 
         Raises ``AcceleratorRequestOpFailed`` if an ARQ has no provider, and ``AcceleratorRequestBindingFailed``.
         """
-        rows = only or self.of_server(server)
+        rows = self.of_server(server)
         bindings: dict[str, Binding] = {}
         for row in rows:
             assert row.arq_uuid is not None

@@ -10,6 +10,8 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from jetbridge.api import policy
+from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.advice import with_advice
 from jetbridge.db import compute_nodes, faults
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
@@ -43,14 +45,21 @@ def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[
             code, since = HTTPStatus.INSUFFICIENT_STORAGE.value, server.updated_at or server.created_at
             found[server.uuid] = faults.Fault(server.uuid, code, FULL_DISK, None, server.host, since)
     hosts = hidden_hosts(conn, context, (fault.whole_message for fault in found.values()))
-    return {
+
+    def shown(text: str) -> str:
+        return for_caller(context, without(hosts, text))
+
+    visible = {
         uuid: replace(
             fault,
-            message=faults.shortened(without(hosts, fault.whole_message)),
-            details=fault.details and without(hosts, fault.details),
+            message=faults.shortened(shown(fault.whole_message)),
+            details=fault.details and shown(fault.details),
         )
         for uuid, fault in found.items()
     }
+    if len(servers) == 1:  # a list would repeat the queries for each failed server
+        return {uuid: with_advice(conn, context, servers[0], fault) for uuid, fault in visible.items()}
+    return visible
 
 
 @contextmanager

@@ -20,11 +20,12 @@ def deadline(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Show or extend the time until a server is shelved.
+    """Show or extend the time until a server is shelved or released.
 
     The flavor property jetbridge:time_limit sets the time. At the deadline
     the server releases its devices and keeps its disk. Resume it with
-    `openstack server unshelve`.
+    `openstack server unshelve`, or with `openstack server start` if its
+    flavor has jetbridge:release_on_stop=true.
 
     [bold]Examples[/bold]
 

@@ -37,6 +37,7 @@ from jetbridge.cli import (
     shares,
     status,
     tunnels,
+    turns,
     uninstall,
     up,
     usage,
@@ -113,6 +114,8 @@ app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
 app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
+app.command(rich_help_panel=_SHARE)(turns.release)
+app.command(rich_help_panel=_SHARE)(turns.start)
 app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)

@@ -64,7 +64,8 @@ def servers(
 def _state(server: Mapping[str, Any]) -> str:
     from jetbridge.model.server import FULL_DISK
 
-    return str(server["vm_state"]) + (" (host disk is full)" if server["fault"] == FULL_DISK else "")
+    note = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}.get(server.get("footprint", ""), "")
+    return str(server["vm_state"]) + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
 
 def xml(

@@ -7,7 +7,17 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
-from jetbridge.compute import full_disk, lost_disks, manual_edits, ownership, shares, store, volume_records, volumes
+from jetbridge.compute import (
+    full_disk,
+    lost_disks,
+    manual_edits,
+    ownership,
+    released_guests,
+    shares,
+    store,
+    volume_records,
+    volumes,
+)
 from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, having
 from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
@@ -48,6 +58,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += full_disk.findings(host, domains)
     findings += volumes.findings(host, view)
     findings += manual_edits.findings(host, view)
+    findings += released_guests.findings(view)
     findings += shares.findings(host, view)
     findings += [_lost_disk(disk, view) for disk in lost_disks.find(host)]
     findings += volume_records.findings(host)

@@ -9,7 +9,7 @@ import logging
 from contextlib import suppress
 from functools import partial
 
-from jetbridge.compute import claims, firmware, ownership, store
+from jetbridge.compute import claims, firmware, ownership, released_guests, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
@@ -40,6 +40,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
             if repair(host, view):
                 view = store.view(host)
         _follow_domains(host, view)
+        released_guests.vacate_stopped(host, view)
         _mark_folders_in_service(host, view)
         firmware.back_up_all(host, view)
     except HypervisorError as error:

@@ -1,4 +1,4 @@
-"""Starts the operations that are due: shelving at a time limit, and confirming a resize after its window."""
+"""Starts the operations that are due: shelving or releasing at a time limit, and confirming a resize after its window."""
 
 from __future__ import annotations
 
@@ -15,11 +15,12 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError, ServerInvalidState
 from jetbridge.model import states
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import Timer
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import waiting, workflows
+from jetbridge.steps import turns, waiting, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -63,9 +64,7 @@ def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_tim
         try:
             operation = database.write(partial(_begin, context, server.uuid, now))
         except JetbridgeError as error:
-            logger.warning(
-                "Could not shelve server %s at its deadline; will retry: %s", server.uuid, error, extra=fields
-            )
+            logger.warning("Could not stop server %s at its deadline; will retry: %s", server.uuid, error, extra=fields)
             continue
         if operation is not None:
             logger.info("Server %s reached its time limit: %s", server.uuid, operation.details["action"], extra=fields)
@@ -82,7 +81,7 @@ def _is_expired(conn: Connection, server: Server, timer: Timer | None, now: date
 
 
 def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) -> Operation | None:
-    """Start the shelve if the server is still expired.
+    """Start the shelve or the release if the server is still expired.
 
     Check again under the server's row lock, because an extension or another conductor may have come first.
     """
@@ -94,5 +93,7 @@ def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) 
             return None
     if server.vm_state is VmState.RESIZED:  # the next pass checks the new flavor's time limit
         return workflows.proceed(conn, context, server, states.CONFIRM)
+    if releases_on_stop(server.flavor):
+        return turns.begin_release(conn, context, server)
     runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
     return workflows.begin(conn, context, server, "shelve", transition=states.SHELVE_EXPIRED, start_guest=runs)

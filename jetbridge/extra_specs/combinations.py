@@ -9,6 +9,7 @@ from jetbridge.extra_specs.settings import Entry, GuestSettings
 from jetbridge.extra_specs.table import NIC_DIRECTIONS, VIDEO_WITH_RAM
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import RELEASE_KEY, releases_on_stop
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, limit_seconds, parse_duration
 
 MAX_SERIAL_PORTS = 4
@@ -47,8 +48,11 @@ def _time_limit(flavor: Flavor) -> Problems:
     limit, total = limit_seconds(flavor), parse_duration(flavor.extra_specs.get(MAX_KEY, ""))
     if total and (limit is None or total < limit):
         yield MAX_KEY, f"it needs a {LIMIT_KEY} of at most that length"
-    if limit and flavor.ephemeral_gb:
-        yield LIMIT_KEY, "shelving would delete the ephemeral disk. Use a flavor without one"
+    if limit and flavor.ephemeral_gb and not releases_on_stop(flavor):
+        yield (
+            LIMIT_KEY,
+            f"shelving would delete the ephemeral disk. Use a flavor without one, or set {RELEASE_KEY}=true",
+        )
 
 
 def _machine(settings: GuestSettings, image: Mapping[str, str]) -> Problems:

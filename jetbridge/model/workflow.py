@@ -418,6 +418,9 @@ WORKFLOWS: Mapping[str, Workflow] = {
 DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: HALT}
 """The step that follows ``verify``, by the user's action."""
 
+MAY_STAY = ("resize", "recovery", CLAIM_AND_START)
+"""The workflows whose new claim may be on the server's own host."""
+
 MIGRATION_KINDS = ("resize", "migration", "evacuation")
 
 

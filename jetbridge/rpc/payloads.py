@@ -118,6 +118,12 @@ class ExtendTimeLimit(OneServer):
     deadline: str  # ISO 8601, UTC
 
 
+class CheckMove(OneServer):
+    spec: dict[str, Any]
+    exclude_hosts: list[str]
+    may_wait: bool  # the workflow can join the queue
+
+
 class ReloadFleet(TypedDict):
     check_only: NotRequired[bool]
 
@@ -137,6 +143,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
         "select_move": Method(SelectMove, replies.MoveDestination),
+        "check_move": Method(CheckMove, replies.MoveCheck),
         "dry_run": Method(DryRunRequest, replies.DryRun),
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
         "count_capacity": Method(RequestSpecs, replies.Capacity),

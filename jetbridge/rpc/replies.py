@@ -70,6 +70,11 @@ class Grant(TypedDict):
     reason: str
 
 
+class MoveCheck(TypedDict):
+    refusal: str | None
+    rules: list[str]  # of the reasons for the refusal
+
+
 class ImageRefusals(TypedDict):
     refusals: list[str]
 

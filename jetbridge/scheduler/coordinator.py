@@ -64,6 +64,7 @@ class Request:
     specs: Sequence[RequestSpec]
     limits: HostLimits
     move: Move | None = None
+    allocates: bool = True
 
     @property
     def uuids(self) -> frozenset[str]:
@@ -214,7 +215,9 @@ class Coordinator:
 
         If two requests still choose the same resources, Placement or the claim refuses one.
         """
-        allocator = Allocator(client, request.context, spec, self._options.packing, move=request.move)
+        allocator = Allocator(
+            client, request.context, spec, self._options.packing, write=request.allocates, move=request.move
+        )
 
         def allocate(state: HostState) -> Selection | Reason:
             node = state.compute_node_id

@@ -39,9 +39,9 @@ _FINDINGS = (
     (
         ("pci", "device"),
         "refused.devices",
-        "request fewer devices, delete a server that has some, or add a device_spec line",
+        "request fewer devices, release or shelve a server that has some, or add a device_spec line",
     ),
-    (("cpu", "ram", "disk"), "refused.capacity", "use a smaller flavor, or delete a server"),
+    (("cpu", "ram", "disk"), "refused.capacity", "use a smaller flavor, or release or shelve a server"),
     (("service",), "refused.service", "start or enable the compute service"),
     (("placement",), "refused.placement", "compare the request with the host's resource providers"),
     (("",), "refused.policy", "change the zone, server group, hints, flavor or image"),

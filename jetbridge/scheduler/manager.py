@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from random import Random
 from typing import Any
+from uuid import uuid4
 
 from jetbridge.config.settings import Settings
 from jetbridge.db import aggregates, claims, consumers, pci_devices, request_specs, servers, verdicts
@@ -14,9 +15,11 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import NoValidHost, ServerNotFound, WaitsForDevices
 from jetbridge.model.context import RequestContext
+from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.model.waiting import WAIT_KEY
+from jetbridge.model.workflow import Allocation
 from jetbridge.pci.keep import owned_by
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads, replies
@@ -31,7 +34,7 @@ from jetbridge.scheduler.filters import load
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.host import PlacementFilter
 from jetbridge.scheduler.filters.unsupported import require_filters
-from jetbridge.scheduler.moves import LEAVING_OR_FAILED, Move
+from jetbridge.scheduler.moves import LEAVING_FAILED_OR_UNFIT, LEAVING_OR_FAILED, Move
 from jetbridge.scheduler.provider_view import ProviderView
 from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
 from jetbridge.scheduler.queue.forecast import places
@@ -104,6 +107,7 @@ class SchedulerManager:
         return {
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
+            "check_move": self.handle_check_move,
             "check_image": self.handle_check_image,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
@@ -138,21 +142,45 @@ class SchedulerManager:
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
-        spec, excluded = request_specs.from_json(payload["spec"]), payload["exclude_hosts"]
-        with self._database.read() as conn:
-            source = claims.current(conn, servers.get(conn, payload["server_uuid"]))
-            owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
-            guarded = self._admissions.has_promises(conn)
-        move = Move(payload["claim_uuid"], payload["held"], owned)
-        limits = HostLimits(
-            excluded, LEAVING_OR_FAILED, source.host if source and source.host not in excluded else None
-        )
-        (selection,) = self._schedule(Request(context, [spec], limits, move), guarded)
+        spec = request_specs.from_json(payload["spec"])
+        request, guarded = self._move(context, spec, payload["exclude_hosts"], payload["claim_uuid"], payload["held"])
+        (selection,) = self._schedule(request, guarded)
         return {
             "selection": selection.to_message(),
             "spec": request_specs.to_json(_with_providers(spec, selection)),
             "allocation": {provider: dict(amounts) for provider, amounts in (selection.allocation or {}).items()},
         }
+
+    def handle_check_move(self, context: RequestContext, payload: payloads.CheckMove) -> replies.MoveCheck:
+        """Return why ``select_move`` would now refuse the request instead of placing or queueing it. Records nothing."""
+        spec, uuid = request_specs.from_json(payload["spec"]), payload["server_uuid"]
+        held = self._placement.by(SOURCE, context, uuid).allocations(uuid).by_provider if self._placement else {}
+        request, _ = self._move(context, spec, payload["exclude_hosts"], str(uuid4()), held)
+        limits = request.limits._replace(promised=self._admissions.guard([spec]))
+        self._update_view([spec], current=False)
+        outcome, prefix = self._select(replace(request, limits=limits, allocates=False)), ""
+        try:
+            if outcome.selections is not None or (payload["may_wait"] and self._admissions.would_wait(request)):
+                return {"refusal": None, "rules": []}
+        except NeverFits:
+            prefix = f"{NEVER_FITS}. "
+        outcome, message = self._explainer.explain(outcome, [spec])
+        rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
+        return {"refusal": NoValidHost(reason=prefix + message).message, "rules": rules}
+
+    def _move(
+        self, context: RequestContext, spec: RequestSpec, excluded: Sequence[str], claim_uuid: str, held: Allocation
+    ) -> tuple[Request, bool]:
+        """Return the request for a move, and whether it must respect promises."""
+        with self._database.read() as conn:
+            source = claims.current(conn, servers.get(conn, spec.instance_uuid))
+            owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
+            guarded = self._admissions.has_promises(conn)
+        reason, starts = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
+        if spec.omitted is not None and not starts:  # its next start can use only the host that it moves to
+            reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(restored(spec))]
+        limits = HostLimits(excluded, reason, source.host if source and source.host not in excluded else None)
+        return Request(context, [spec], limits, Move(claim_uuid, held, owned)), guarded
 
     def _schedule(self, request: Request, guarded: bool) -> Sequence[Selection]:
         """Select hosts, and store the verdicts with the servers. If ``guarded``, respect the promises.

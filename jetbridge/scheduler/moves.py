@@ -23,6 +23,10 @@ from jetbridge.reasons import Reason
 from jetbridge.scheduler.fleet import Fleet
 
 LEAVING_OR_FAILED = Reason("host.tried", "the server is leaving it, or the move already failed there")
+LEAVING_FAILED_OR_UNFIT = Reason(
+    "host.tried",
+    "the server is leaving it, the move already failed there, or the released server could never start there",
+)
 
 
 class Move(NamedTuple):

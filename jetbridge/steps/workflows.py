@@ -24,12 +24,14 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
+    CLAIM_AND_START,
     DECISIONS,
     DEVICE_CHANGES,
     END,
     EXTEND_VOLUME,
     FOLLOW,
     POWER,
+    STOP_AND_RELEASE,
     WORKFLOWS,
     Details,
     Site,
@@ -217,7 +219,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
         faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
-        note = f"Error: {error}" if long else None
+        note = f"Error: {error}" if long or operation.kind in (STOP_AND_RELEASE, CLAIM_AND_START) else None
     elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
     elif details.disk_left_behind and server.flavor.volume_backed:

@@ -32,6 +32,7 @@ class DomainInfo:
     uuid: str  # the server's
     state: DomainState
     io_error: bool = False  # QEMU paused it at a disk write that found no space, and repeats the write on resume
+    powered_off: bool = False  # the guest shut itself down. False after a crash, a forced stop or a host reboot
 
 
 @dataclass(frozen=True)

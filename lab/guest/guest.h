@@ -31,6 +31,9 @@ void pci_report(void);
 /* devices.c: prints a device's response, and whether its DMA, if any, reached this guest's memory */
 void probe_device(u32 function, u32 id, u32 class, u32 bar);
 
+/* disk.c */
+void disk_count_boot(void); /* increments a counter on the IDE disk, and prints it */
+
 /* hotplug.c */
 void hotplug_answer(void); /* ejects the devices that the host asks to unplug */
 

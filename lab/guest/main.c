@@ -36,6 +36,8 @@ void guest_main(u32 magic, const u32 *multiboot)
     power_init();
     put("\nguest: up\n");
     pci_report();
+    if (told(magic, multiboot, "count"))
+        disk_count_boot();
     put("guest: ready\n");
     if (told(magic, multiboot, "poweroff"))
         power_off();

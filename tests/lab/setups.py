@@ -84,6 +84,8 @@ COMMON = Setup(
         "accelerator": (device_spec(address=ACCELERATOR.address, type="NIC", traits="CUSTOM_TEACHING"),),
     },
     flavors={
+        "edu-turns": {"pci_passthrough:alias": "EDU:1", "jetbridge:release_on_stop": "true"},
+        "edu-preemptible": {"pci_passthrough:alias": "EDU:1", "jetbridge:preemptible": "true"},
         "edu": {"pci_passthrough:alias": "EDU:1"},
         "one-nic": {"pci_passthrough:alias": "NIC:1"},
         "nic": {"pci_passthrough:alias": "NIC:1"},

@@ -18,6 +18,7 @@ from tests.long.operations import (
     DISCOVERY_FAULTS,
     FLAVORS,
     HOSTS,
+    RELEASING,
     TEMPORARY_FAULTS,
     Act,
     Backup,
@@ -58,7 +59,10 @@ class Driver:
         self.cloud.write_fleet(self._fleet())
         self.cloud.start()
         for name, term in FLAVORS.items():
-            self._flavors[name] = self.cloud.flavor(name, {"pci_passthrough:alias": term} if term else {})
+            keys = {"pci_passthrough:alias": term} if term else {}
+            if name in RELEASING:
+                keys["jetbridge:release_on_stop"] = "true"
+            self._flavors[name] = self.cloud.flavor(name, keys)
 
     def close(self) -> None:
         if self.cloud.process is not None:

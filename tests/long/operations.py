@@ -19,6 +19,9 @@ from tests.system.cloud import gpu, host
 
 HOSTS = ("h1", "h2", "h3")
 FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": "GPU:1,VF:1", "none": ""}
+RELEASING = ("one", "mixed")
+"""The flavors with ``jetbridge:release_on_stop``."""
+POWER = ("os-stop", "os-stop", "os-start", "os-start", "reboot", "jetbridge:release", "jetbridge:startWithoutGpus")
 ALIASES = [
     {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"},
     {"name": "PF", "vendor_id": "15b3", "product_id": "1017", "device_type": "type-PF"},
@@ -156,7 +159,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
             case "delete":
                 yield Act(living.pop(rng.randrange(len(living))), "delete")
             case "power":
-                yield Act(rng.choice(living), rng.choice(("os-stop", "os-start", "reboot")))
+                yield Act(rng.choice(living), rng.choice(POWER))
             case "move":
                 name, what = rng.choice(living), rng.choice(MOVES)
                 if what in FOLLOW_UPS:

@@ -2,13 +2,27 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 
 import pytest
 
+from jetbridge.cli.main import run
 from tests.system.allocations import allocation
 from tests.system.cloud import running
-from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, prepare
+from tests.system.moves import (
+    EVERYTHING,
+    HOSTS,
+    KINDS,
+    Guest,
+    check_agreement,
+    delete_all,
+    every_kind,
+    force_down,
+    new_port,
+    post,
+    prepare,
+)
 
 pytestmark = pytest.mark.all_in_one
 
@@ -69,3 +83,152 @@ def test_the_release_action_releases_a_stopped_server_of_any_flavor(cloud):
     assert (footprint(guest), len(cloud.owned(guest.id))) == ("full", 1)
     assert (guest.do(RELEASE), footprint(guest), cloud.owned(guest.id)) == ("SHUTOFF", "disks_only", [])
     assert (guest.do("os-start"), len(guest.devices)) == ("ACTIVE", 1)
+
+
+def released(cloud, specs=KINDS["pci"], port=None, **size):
+    guest = Guest.boot(cloud, specs | RELEASING, port, **size)
+    guest.do("os-stop")
+    return guest
+
+
+def refusal(guest, action, argument=None):
+    response = guest.cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
+    assert response.status_code == 409, response.text
+    return response.json()["conflictingRequest"]["message"]
+
+
+def hypervisor(cloud):
+    return cloud.service.agents["h1"].host.connection
+
+
+def domain(guest):
+    return guest.cloud.show(guest.id)["OS-EXT-SRV-ATTR:instance_name"]
+
+
+@pytest.mark.parametrize(
+    "specs", [{"pci_passthrough:alias": "GPU:4"}, {"resources:VGPU": "2"}, KINDS["accelerator"]], ids=str
+)
+def test_two_servers_take_turns_and_a_start_says_at_once_that_the_devices_are_busy(cloud, specs):
+    mine = released(cloud, specs)
+    yours = Guest.boot(cloud, specs | RELEASING)
+    assert f"openstack server stop {yours.id}" in refusal(mine, "os-start"), "the other host does not count"
+    assert f"jetbridge start --without-gpus {mine.id}" in refusal(mine, "reboot", {"type": "HARD"})
+    yours.do("os-stop")
+    assert (mine.do("reboot", {"type": "HARD"}), mine.host, mine.read()) == ("ACTIVE", "h1", mine.id)
+    assert (bool(mine.devices), yours.devices) == (True, set())
+    check_agreement(cloud)
+
+
+def test_a_guest_that_powers_itself_off_is_released_and_one_that_crashes_is_not(cloud):
+    polite, crashed = (Guest.boot(cloud, KINDS["pci"] | RELEASING) for _ in range(2))
+    hypervisor(cloud).destroy_domain(domain(crashed))
+    hypervisor(cloud).guest_poweroff(domain(polite))
+    for guest in (polite, crashed):
+        cloud.wait(guest.id, "SHUTOFF")
+    assert (footprint(polite), cloud.owned(polite.id), polite.devices) == ("disks_only", [], set())
+    assert (footprint(crashed), len(cloud.owned(crashed.id))) == ("full", 1)
+
+
+def test_a_stop_inside_another_operation_releases_nothing(cloud):
+    guest = Guest.boot(cloud, KINDS["pci"] | RELEASING)
+    guest.do("reboot", {"type": "HARD"})
+    guest.resize(KINDS["pci"] | RELEASING, ram=1024)
+    guest.do("revertResize")
+    guest.do("rebuild", {"imageRef": cloud.image()})
+    assert (guest.settle(), footprint(guest)) == ("ACTIVE", "full")
+    assert cloud.sql("SELECT id FROM builds WHERE kind = 'stop-and-release' AND instance_uuid = :id", id=guest.id) == []
+
+
+def test_actions_that_need_another_state_say_what_to_do(cloud):
+    guest = Guest.boot(cloud, KINDS["pci"])
+    assert f"openstack server stop {guest.id}" in refusal(guest, RELEASE)
+    guest.do("os-stop")
+    assert f"jetbridge release {guest.id}" in refusal(guest, WITHOUT_GPUS)
+
+
+def test_a_released_server_stays_released_through_other_operations(cloud):
+    guest = released(cloud, EVERYTHING, "port")
+    others = [Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on=name) for name in HOSTS]
+
+    def check(host):
+        assert (guest.settle(), guest.host, footprint(guest)) == ("SHUTOFF", host, "disks_only")
+        assert (len(guest.devices), guest.read(), allocated(guest).keys()) == (1, guest.id, {"DISK_GB"})
+        check_agreement(cloud)
+
+    image = post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "x"}})["image_id"]
+    guest.settle()
+    guest.do("rebuild", {"imageRef": image})
+    check("h1")
+    guest.do("migrate")
+    guest.do("revertResize")
+    check("h1")
+    guest.resize(EVERYTHING | {"pci_passthrough:alias": "GPU:2"}, ram=1024)
+    guest.do("confirmResize")
+    check("h1")
+    force_down(cloud, "h1")
+    guest.attempt("evacuate", {})
+    force_down(cloud, "h1", False)
+    assert (guest.host, footprint(guest), guest.running_on) == ("h2", "disks_only", [])
+    cloud.delete(others[1].id)
+    cloud.wait_gone(others[1].id)
+    assert (guest.do("os-start"), len(guest.devices), allocated(guest)["MEMORY_MB"]) == ("ACTIVE", 5, 1024)
+
+
+def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
+    guest = released(cloud)
+    Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on="h2")
+    try:
+        assert run(["drain", "h1", "--url", cloud.url]) == 0
+    finally:
+        cloud.change("UPDATE services SET disabled = :no", no=False)
+    assert (guest.host, footprint(guest), guest.read()) == ("h2", "disks_only", guest.id)
+
+
+def test_an_unshelve_claims_the_whole_flavor(cloud):
+    guest = released(cloud, EVERYTHING)
+    guest.do("shelve")
+    assert (guest.do("unshelve"), footprint(guest), len(guest.devices), guest.read()) == ("ACTIVE", "full", 3, guest.id)
+
+
+def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud):
+    guest, port = released(cloud), new_port(cloud)
+    post(cloud, f"/compute/v2.1/servers/{guest.id}/os-interface", {"interfaceAttachment": {"port_id": port}})
+    [function] = guest.devices
+    guest.do("os-start")
+    assert (function in guest.devices, len(guest.devices)) == (True, 2)
+    check_agreement(cloud)
+
+
+def test_a_start_that_fails_gives_everything_back(cloud):
+    guest = released(cloud, EVERYTHING)
+    cloud.reload(every_kind(fail={"h1": "start_domain"}))
+    assert (guest.attempt("os-start"), footprint(guest), guest.devices) == ("SHUTOFF", "disks_only", set())
+    assert "No space left" in guest.message
+    assert allocated(guest) == {"DISK_GB": 1}
+    check_agreement(cloud)
+    cloud.reload(every_kind())
+
+
+def test_the_domain_of_a_released_server_cannot_take_its_old_device(cloud):
+    guest = Guest.boot(cloud, KINDS["pci"] | RELEASING)
+    with_device = hypervisor(cloud).domain_xml(domain(guest), defined=True)
+    guest.do("os-stop")
+    hypervisor(cloud).define_domain(with_device)  # as after the restore of an older database
+    cloud.update_resources("h1")
+    assert guest.devices == set()
+
+    hypervisor(cloud).start_domain(domain(guest))
+    cloud.update_resources("h1")
+    assert "runs although" in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").text
+    assert (guest.settle(), guest.do("os-stop"), footprint(guest)) == ("ACTIVE", "SHUTOFF", "disks_only")
+
+
+def test_the_commands_release_and_start(cloud, capsys):
+    guest, url = Guest.boot(cloud, KINDS["pci"]), ["--url", cloud.url]
+    assert run(["release", guest.id, *url]) == 1
+    guest.do("os-stop")
+    assert run(["release", "s", *url]) == run(["servers", *url]) == 0
+    assert "stopped (released)" in capsys.readouterr().out
+    assert run(["start", "s", "--without-gpus", "--json", *url]) == 0
+    assert json.loads(capsys.readouterr().out)["footprint"] == "without_gpus"
+    assert run(["release", "no-such-server", *url]) == 3

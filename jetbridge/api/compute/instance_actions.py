@@ -9,6 +9,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
 
+from jetbridge.api.admin_commands import for_caller
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
 from jetbridge.api.host_names import hidden_hosts, without
@@ -67,7 +68,10 @@ def index(
 
 def _visible(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
     hosts = hidden_hosts(conn, call.context, (action.message for action in actions))
-    return [replace(action, message=action.message and without(hosts, action.message)) for action in actions]
+    return [
+        replace(action, message=action.message and for_caller(call.context, without(hosts, action.message)))
+        for action in actions
+    ]
 
 
 def _after(found: list[Action], marker: str | None) -> list[Action]:

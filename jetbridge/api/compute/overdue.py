@@ -8,6 +8,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import limit_seconds
 
@@ -15,8 +16,9 @@ from jetbridge.model.time_limit import limit_seconds
 def refuse_overdue(call: Call, conn: Connection, server: Server) -> None:
     """Raise ``Conflict`` after the deadline. The shelve waits for an idle server, so new tasks could postpone it for ever."""
     if _has_ended(conn, server, server.flavor) and not call.allowed("jetbridge:servers:extend:beyond_max"):
+        ending = "released. Start" if releases_on_stop(server.flavor) else "shelved. Unshelve"
         raise Conflict(
-            f"Instance {server.uuid} has reached its time limit and will be shelved. Unshelve it then for a new period."
+            f"Instance {server.uuid} has reached its time limit and will be {ending} it then for a new period."
         )
 
 

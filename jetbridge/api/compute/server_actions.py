@@ -91,6 +91,7 @@ def _power(call: Call, server_id: str, kind: str) -> Response:
             refuse_overdue(call, conn, server)
         return operation
 
+    server_turns.refuse_busy(call, server_id, kind)
     operation = call.services.database.write(write)
     logger.info("[%s] server %s: %s accepted", call.context.request_id, operation.instance_uuid, kind)
     send_operations(call, [operation])

@@ -9,6 +9,7 @@ from fastapi import Response
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
 from jetbridge.api.compute.action_arguments import no_argument
+from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.server_workflows import require_up
 from jetbridge.api.compute.servers import find, refuse_locked
 from jetbridge.db.connection import Connection
@@ -16,7 +17,9 @@ from jetbridge.errors import Conflict
 from jetbridge.model import states
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.workflow import CLAIM_AND_START, POWER
 from jetbridge.steps import turns, workflows
 
 
@@ -25,11 +28,32 @@ def begin_power(call: Call, conn: Connection, server: Server, kind: str) -> Oper
     context, quotas = call.context, call.services.quotas
     if kind == "stop" and server.launched_at and (releases_on_stop(server.flavor) or server.is_released):
         return turns.begin_release(conn, context, server, transition=states.STOP)
-    if kind == "start" and server.footprint is not Footprint.FULL:
-        return turns.begin_start(conn, context, server, quotas)
-    if kind == "hard-reboot" and server.is_released:
-        return turns.begin_start(conn, context, server, quotas, transition=states.HARD_REBOOT)
+    if _claims_again(server, kind):
+        return turns.begin_start(conn, context, server, quotas, transition=POWER[kind].transition)
     return workflows.begin(conn, context, server, kind)
+
+
+def refuse_busy(call: Call, server_id: str, kind: str, *, without_gpus: bool = False) -> None:
+    """Raise if the power action must claim again, and the quota or the server's host does not allow that now."""
+    if kind not in ("start", "hard-reboot") or not _claims_again(find(call, server_id), kind):
+        return
+
+    def admit(conn: Connection) -> tuple[Server, RequestSpec]:
+        server = find(call, server_id, conn)
+        refuse_locked(call, server)
+        POWER[kind].transition.check(server)
+        require_up(call, conn, server, str(server.host))
+        spec = turns.start_spec(conn, server, without_gpus=without_gpus)
+        call.services.quotas.reserve(conn, server, spec, call.context.request_id)  # it counts once the action begins
+        return server, spec
+
+    server, spec = call.services.database.write(admit)
+    require_fit(call, server, CLAIM_AND_START, spec)
+
+
+def _claims_again(server: Server, kind: str) -> bool:
+    """A hard reboot leaves a server that runs without its GPUs as it is."""
+    return server.footprint is not Footprint.FULL if kind == "start" else kind == "hard-reboot" and server.is_released
 
 
 def release(call: Call, server_id: str, argument: Any) -> Response:
@@ -50,6 +74,7 @@ def release(call: Call, server_id: str, argument: Any) -> Response:
 
 def start_without_gpus(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("jetbridge:startWithoutGpus", argument)
+    refuse_busy(call, server_id, "start", without_gpus=True)
 
     def write(conn: Connection) -> Operation:
         server = find(call, server_id, conn)

@@ -8,6 +8,7 @@ from typing import Any
 from fastapi import Response
 
 from jetbridge.api.call import Call
+from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.overdue import refuse_overdue, refuse_overdue_resize
 from jetbridge.api.compute.server_create import host_traits, near_networks, networks_of_hosts
@@ -22,7 +23,7 @@ from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.model.workflow import MIGRATION_KINDS, WORKFLOWS
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
@@ -62,6 +63,11 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
 
+    if spec is not None and kind in (*MIGRATION_KINDS, "unshelve"):
+        # The quota refuses first, and may confine the request. Its reservation counts only once the action has begun.
+        require_fit(
+            call, loaded, kind, call.services.database.write(lambda conn: _admit(call, conn, loaded, kind, spec))
+        )
     operation = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, operation, SOURCE)
     return operation

@@ -1,4 +1,4 @@
-"""/jetbridge/v1/deadlines: when servers with a time limit will be shelved, and extensions of that time."""
+"""/jetbridge/v1/deadlines: when servers with a time limit will be shelved or released, and extensions of that time."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from jetbridge.db import actions, queue, reservations, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
+from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.server import Server, TaskState
 from jetbridge.model.time_limit import (
     DURATION_SYNTAX,
@@ -93,8 +94,11 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     if limit_seconds(server.flavor) is None:
         raise Conflict(f"{refused}: it has no time limit.")
-    if timer is None or server.task_state is TaskState.SHELVING:
-        raise Conflict(f"{refused}: its time limit is not running. A new one starts when it is built or unshelved.")
+    releasing = server.task_state is TaskState.POWERING_OFF and releases_on_stop(server.flavor)
+    if timer is None or server.task_state is TaskState.SHELVING or releasing:
+        raise Conflict(
+            f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started after a release."
+        )
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
         rest = f"only {format_duration(allowed)} more" if allowed else "no extension"

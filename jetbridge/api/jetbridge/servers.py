@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from fastapi import APIRouter
 
 from jetbridge.api import policy
+from jetbridge.api.admin_commands import for_caller
 from jetbridge.api.call import ContextOf
 from jetbridge.api.compute.extra_specs import ineffective
 from jetbridge.api.compute.flavor_resources import unattached_devices
@@ -86,7 +88,10 @@ def router(services: ApiServices) -> APIRouter:
             "fault": fault.message if fault else None,
             "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
             "warnings": [f"flavor {server.flavor.name}: {text}" for text in warnings],
-            "verdicts": [verdict_view(each, admin=policy.allowed(context, SHOW_HOST)) for each in stored],
+            "verdicts": [
+                verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(for_caller, context))
+                for each in stored
+            ],
         }
 
     @routes.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -148,13 +148,15 @@ def server_view(
         "image_id": server.image_ref,
         "created_at": _time(server.created_at),
         "fault": fault,
+        "footprint": server.footprint.value,
         **devices,
         "held_as": [each["held_as"] for of_kind in devices.values() for each in of_kind if each["held_as"]],
     }
     return {**view, "host": server.host, "domain": server.domain_name} if admin else view
 
 
-def verdict_view(stored: StoredVerdict, *, admin: bool) -> dict[str, Any]:
+def verdict_view(stored: StoredVerdict, *, admin: bool, shown: Callable[[str], str] = str) -> dict[str, Any]:
+    """``shown`` adapts a text to the caller."""
     group, reason = stored.group, stored.group.reason
     return {
         "attempt": stored.attempt,
@@ -163,11 +165,11 @@ def verdict_view(stored: StoredVerdict, *, admin: bool) -> dict[str, Any]:
         "passed": group.passed,
         "filter": group.filter,
         "rule": reason.rule if reason else None,
-        "text": reason.text if reason else None,
+        "text": shown(reason.text) if reason else None,
         "request": reason.request if reason else None,
         "before": reason.before if reason else None,
         "after": reason.after if reason else None,
-        "hint": reason.hint if reason else None,
+        "hint": reason.hint and shown(reason.hint) if reason else None,
         "weigher": reason.weigher if reason else None,
         "host_count": group.host_count,
         "hosts": list(group.hosts) if admin else None,

@@ -1,4 +1,4 @@
-"""The steps that stop, start, pause and reboot a server. It keeps its devices throughout."""
+"""The steps that stop, start, pause and reboot a server that keeps its devices. ``turns`` has those that release them."""
 
 from __future__ import annotations
 
@@ -7,22 +7,29 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from uuid import uuid4
 
 from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import DeviceIdentityMismatch, HypervisorError, JetbridgeError
+from jetbridge.errors import Conflict, DeviceIdentityMismatch, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.steps import turns, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
 
 logger = logging.getLogger(__name__)
+
+GUEST_USER = "guest"
+"""The user ID of the action that follows when a guest powers itself off."""
 
 START_TRIES = 2
 """Start attempts for a guest that has run before. Its previous QEMU process may still hold its devices."""
@@ -205,11 +212,28 @@ def differs(server: Server, info: DomainInfo | None) -> bool:
 
 
 def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bool:
-    """Store the states that follow from the domain, unless the server has a task. Return whether they changed."""
+    """Store the states that follow from the domain, unless the server has a task. Return whether they changed.
+
+    If the guest has powered itself off and its flavor asks for that, the same transaction queues its release.
+    """
+    if not differs(server, info):
+        return False
     event, full_disk = _observed(server, info, task_ended=False), info is not None and info.io_error
-    return differs(server, info) and host.database.write(
-        lambda conn: servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
-    )
+    ran = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    releases = ran and info is not None and info.powered_off and releases_on_stop(server.flavor)
+    context = RequestContext(GUEST_USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
+
+    def write(conn: Connection) -> tuple[bool, Operation | None]:
+        changed = servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
+        if changed and releases:
+            with suppress(Conflict):  # a NIC is being attached or detached
+                return True, turns.begin_release(conn, context, servers.get(conn, server.uuid))
+        return changed, None
+
+    changed, release = host.database.write(write)
+    if release is not None:
+        workflows.announce(host.bus, context, release, host.source)
+    return changed
 
 
 def info_of(host: AgentHost, server: Server) -> DomainInfo | None:

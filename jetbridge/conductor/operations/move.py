@@ -15,14 +15,12 @@ from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
-from jetbridge.model.workflow import CLAIM_AND_START, Allocation, is_deleting, surplus
+from jetbridge.model.workflow import MAY_STAY, Allocation, is_deleting, surplus
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
-
-_MAY_STAY = ("resize", "recovery", CLAIM_AND_START)
 
 
 @dataclass(frozen=True)
@@ -47,7 +45,7 @@ class MoveSteps:
                 consumers.note(conn, consumer)
 
         job.commit(note_consumers, target=target, target_host=None, attempts=details.attempts + 1)
-        leaves = [details.source_host] if details.source_host and job.operation.kind not in _MAY_STAY else []
+        leaves = [details.source_host] if details.source_host and job.operation.kind not in MAY_STAY else []
         request = {
             "server_uuid": uuid,
             "claim_uuid": target,

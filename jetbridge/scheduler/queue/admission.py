@@ -106,6 +106,20 @@ class Admissions:
         self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
         return True
 
+    def would_wait(self, request: Request) -> bool:
+        """Return whether ``enqueue`` would accept a start or an unshelve. Raises ``NeverFits``."""
+        if wait_seconds(request.specs[0].flavor):
+            self._require_fit(request)
+            return True
+        with self.database.read() as conn:
+            any_preemptible = holders.any_preemptible_flavor(conn)
+        return any_preemptible and self.fits_by_preempting(request)
+
+    def unfit_hosts(self, spec: RequestSpec) -> list[str]:
+        """Return the hosts that could not run the request even if they were empty."""
+        view = self.reader.read([spec])
+        return sorted(view.models.keys() - view.asked[0].shape.demands.keys())
+
     def fits_by_preempting(self, request: Request) -> bool:
         return self._guard(request).fits_by_preempting(request.specs)
 

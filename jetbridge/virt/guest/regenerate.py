@@ -22,9 +22,39 @@ def keep_layout(regenerated: str, previous: str) -> str:
     _keep_machine(new.findall("os")[0], old.findall("os")[0])
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
     _keep_disk_buses(devices, old_devices)
-    _keep_addresses(devices, old_devices)
-    _keep_controllers(devices, old_devices)
+    returning = _returning(devices, old_devices)
+    if not returning or _has_vacancies(devices, old_devices, list(returning.values())):
+        _keep_addresses(devices, old_devices)
+        _keep_controllers(devices, old_devices)
+        for device, address in returning.items():
+            _replace(device, _PCI_ADDRESS, [address])
     return mapping.to_text(new)
+
+
+def _returning(new: Element, old: Element) -> dict[Element, Element]:
+    """Return the devices that a released server gets back and that need a fixed place, with their generated addresses."""
+    present = [_identity(each) for each in old.findall("hostdev")]
+    added = [each for each in new.findall("hostdev") if _identity(each) not in present]
+    if len(new.findall("hostdev")) <= len(present):
+        return {}
+    return {device: address for device in added for address in device.findall(_PCI_ADDRESS)}
+
+
+def _has_vacancies(new: Element, old: Element, addresses: list[Element]) -> bool:
+    """Return whether the old buses include the generated ones, with these slots free.
+
+    If not, the GPUs are now on other NUMA nodes or switches, and the guest needs the generated layout.
+    """
+
+    def buses(devices: Element) -> set[tuple[str | None, ...]]:
+        indexed = (each for each in devices.findall(_PCI_CONTROLLERS) if each.get("index"))
+        return {(each.get("index"), each.get("model"), each.findtext("target/node")) for each in indexed}
+
+    def slot(address: Element) -> tuple[int, ...]:
+        return tuple(int(address.get(part, "0"), 0) for part in ("bus", "slot"))
+
+    taken = {slot(each) for each in old.findall(f"*/{_PCI_ADDRESS}")}
+    return buses(new) <= buses(old) and taken.isdisjoint(map(slot, addresses))
 
 
 def _keep_machine(new: Element, old: Element) -> None:

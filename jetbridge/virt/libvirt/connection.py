@@ -249,7 +249,8 @@ class LibvirtConnection:
     def _info(self, domain: Any) -> DomainInfo:
         state, reason = domain.state(0)
         io_error = (state, reason) == (self._libvirt.VIR_DOMAIN_PAUSED, self._libvirt.VIR_DOMAIN_PAUSED_IOERROR)
-        return DomainInfo(domain.name(), domain.UUIDString(), self._state(state), io_error)
+        powered_off = (state, reason) == (self._libvirt.VIR_DOMAIN_SHUTOFF, self._libvirt.VIR_DOMAIN_SHUTOFF_SHUTDOWN)
+        return DomainInfo(domain.name(), domain.UUIDString(), self._state(state), io_error, powered_off)
 
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         flags = self._libvirt.VIR_DOMAIN_XML_INACTIVE if defined else 0

@@ -78,7 +78,9 @@ def check_fleet_host(host: FleetHost) -> None:
 def _info(domain: Domain) -> DomainInfo:
     if domain.state == "paused":
         return DomainInfo(domain.name, domain.uuid, "paused", domain.io_error)
-    return DomainInfo(domain.name, domain.uuid, "running" if domain.running else "shutoff")
+    if domain.running:
+        return DomainInfo(domain.name, domain.uuid, "running")
+    return DomainInfo(domain.name, domain.uuid, "shutoff", powered_off=domain.powered_off)
 
 
 class SimulatedConnection:
@@ -427,6 +429,7 @@ class SimulatedConnection:
             with self._machine.changing() as memory:
                 self._release(memory, domain, list(domain.held))
                 domain.state, domain.live_xml, domain.id, domain.mdevs = "shutoff", None, None, []
+                domain.powered_off = console_text == POWER_DOWN
                 if domain.xml is None:
                     del memory.domains[name]
             if console_text:

@@ -182,7 +182,7 @@ class SimulatedMachine:
         self.store.journal({"call": "reboot"})
         with self.changing() as memory:
             for name, domain in list(memory.domains.items()):
-                domain.state, domain.live_xml, domain.id = "shutoff", None, None
+                domain.state, domain.live_xml, domain.id, domain.powered_off = "shutoff", None, None, False
                 domain.held, domain.mdevs, domain.restore = [], [], {}
                 if domain.xml is None:
                     del memory.domains[name]

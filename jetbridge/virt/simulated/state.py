@@ -31,6 +31,7 @@ class Domain:
     mdevs: list[str] = field(default_factory=list)
     restore: dict[str, str | None] = field(default_factory=dict)
     io_error: bool = False  # the reason of the last pause
+    powered_off: bool = False  # the reason of the last stop
 
     @property
     def running(self) -> bool:

@@ -120,6 +120,10 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
     def functions(self, claim: Claim) -> Mapping[str, str]:
         return {arq.mdev or arq.address: arq.address for arq in self._arqs(claim) if arq.address}
 
+    def activate(self, tx: HostTransaction, claim: Claim) -> None:
+        if claim.server.launched_at is not None:  # a new binding may have left a used function behind
+            self.shrink(tx, claim, claim)
+
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
             requests.drop_accelerators(self.host, context, claim.server.uuid)
@@ -168,17 +172,19 @@ class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
         ]
 
     def _bind_again(self, context: RequestContext, claim: Claim, arqs: Sequence[ServerArq]) -> None:
-        """Bind new ARQs on the providers that the claim has allocated. A released server has kept those of its ports."""
-        host, uuid = self.host, claim.server.uuid
-        if not (arqs and all(arq.attach_type for arq in arqs)):
-            self._drop(context, uuid)
-            arqs = ()
-        bound = {arq.port_id for arq in arqs}
-        if missing := [each for each in requested_profiles(claim.spec) if each.port_id not in bound]:
-            bindings = host.bindings.by(host.source, context, uuid)
-            created = bindings.create(uuid, 0, claim.spec.project_id, missing, claim.uuid)
-            providers = {group.requester_id: group.providers for group in claim.spec.groups}
-            bindings.bind(uuid, host.name, providers, created)
+        """Bind new ARQs on the providers that the claim has allocated.
+
+        Cyborg binds all of a server's ARQs in one call, so those that a released server kept for its ports are replaced.
+        """
+        host, uuid, profiles = self.host, claim.server.uuid, requested_profiles(claim.spec)
+        if all(arq.attach_type for arq in arqs) and {each.port_id for each in profiles} <= {
+            arq.port_id for arq in arqs
+        }:
+            return
+        self._drop(context, uuid)
+        bindings = host.bindings.by(host.source, context, uuid)
+        bindings.create(uuid, 0, claim.spec.project_id, profiles, claim.uuid)
+        bindings.bind(uuid, host.name, {group.requester_id: group.providers for group in claim.spec.groups})
 
     def _drop(self, context: RequestContext, uuid: str, *, keep_ports: bool = False) -> None:
         if not requests.drop_accelerators(self.host, context, uuid, keep_ports=keep_ports):

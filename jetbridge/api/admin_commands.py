@@ -1,0 +1,24 @@
+"""Removes from a refusal the commands that only an administrator may run."""
+
+from __future__ import annotations
+
+import re
+
+from jetbridge.api import policy
+from jetbridge.model.context import RequestContext
+
+_COMMAND = (
+    r"(?:jetbridge (?:devices|hosts|scan|vgpu)|openstack (?:resource provider|allocation candidate|compute service))"
+)
+_IN_PARENTHESES = re.compile(rf" \([^()]*{_COMMAND}[^()]*\)")
+_CLAUSE = re.compile(r"(?<=[.;]) ")
+
+
+def for_caller(context: RequestContext, text: str) -> str:
+    if not re.search(_COMMAND, text) or policy.allowed(context, "jetbridge:devices:list"):
+        return text
+    clauses = _CLAUSE.split(_IN_PARENTHESES.sub("", text))
+    kept = [each for each in clauses if not re.search(_COMMAND, each)]
+    if len(kept) == len(clauses):
+        return " ".join(kept)
+    return f"{' '.join(kept).rstrip('.;')}. An administrator can see more.".removeprefix(". ")

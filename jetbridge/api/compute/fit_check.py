@@ -1,0 +1,50 @@
+"""Refuses a start or a move that no host can take, while the caller still waits for the response.
+
+After a 202, ``openstack ... --wait`` cannot see such a failure: the server just keeps its status.
+"""
+
+from __future__ import annotations
+
+import logging
+
+from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.advice import advice
+from jetbridge.api.call import Call
+from jetbridge.api.compute.servers import SOURCE
+from jetbridge.api.host_names import hidden_hosts, without
+from jetbridge.db import request_specs
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.workflow import CLAIM_AND_START, MAY_STAY, WAIT, WORKFLOWS
+
+logger = logging.getLogger(__name__)
+
+
+def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> None:
+    """Raise ``Conflict`` if the scheduler would refuse the workflow now. If it cannot tell, the workflow decides."""
+    context = call.context
+    payload = {
+        "server_uuid": server.uuid,
+        "spec": request_specs.to_json(spec),
+        "exclude_hosts": [server.host] if server.host and kind not in MAY_STAY else [],
+        "may_wait": WAIT in WORKFLOWS[kind].steps,
+    }
+    try:
+        reply = call.services.bus.call(context, "scheduler", "check_move", payload, source=SOURCE)
+    except JetbridgeError as error:
+        logger.warning("[%s] Could not check whether server %s fits: %s", context.request_id, server.uuid, error)
+        return
+    if reply["refusal"] is None:
+        return
+    with call.services.database.read() as conn:
+        refusal = for_caller(context, without(hidden_hosts(conn, context, [reply["refusal"]]), reply["refusal"]))
+        holders = advice(conn, context, spec, reply["rules"])
+    sentences = [
+        f"Cannot '{WORKFLOWS[kind].transition.name}' instance {server.uuid}.",
+        f"{refusal.rstrip('.')}.",
+        holders,
+    ]
+    if kind == CLAIM_AND_START and spec.footprint is Footprint.FULL and spec.pins_memory:
+        sentences.append(f"To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`.")
+    raise Conflict(" ".join(filter(None, sentences)))

@@ -1,0 +1,100 @@
+"""jetbridge release and jetbridge start."""
+
+from __future__ import annotations
+
+import time
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.servers import Server
+
+if TYPE_CHECKING:
+    from jetbridge.cli.client import Client
+
+POLL_SECONDS = 0.3
+
+NoWait = Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")]
+
+
+def release(
+    server: Server,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Give back the GPUs, CPUs and memory of a stopped server.
+
+    Its disks, addresses, TPM and passed drives stay on its host. The next
+    start claims equivalent devices there. A flavor with
+    jetbridge:release_on_stop=true does this at every stop.
+
+    [bold]Examples[/bold]
+
+      openstack server stop train
+
+      jetbridge release train
+    """
+    from jetbridge.cli.client import connect
+
+    client = connect(url, state_dir, user, password)
+    _run(client, server, "jetbridge:release", "is released", wait=not no_wait, as_json=as_json)
+
+
+def start(
+    server: Server,
+    without_gpus: Annotated[
+        bool, typer.Option("--without-gpus", help="Claim only CPUs and memory. The server must be released.")
+    ] = False,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Start a stopped server, with or without its GPUs, and wait for the result.
+
+    Without its GPUs, a server can copy files while another one has the card.
+    After the next stop, a normal start claims the GPUs again.
+
+    [bold]Examples[/bold]
+
+      jetbridge start train
+
+      jetbridge start train --without-gpus
+    """
+    from jetbridge.cli.client import connect
+
+    action, result = ("jetbridge:startWithoutGpus", "runs without its GPUs") if without_gpus else ("os-start", "runs")
+    _run(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
+
+
+def _run(client: Client, key: str, action: str, result: str, *, wait: bool, as_json: bool) -> None:
+    from jetbridge.cli.output import cell, print_json
+
+    def show(key: str) -> Any:
+        return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
+
+    uuid = show(key)["id"]
+    path = f"/compute/v2.1/servers/{uuid}"
+    client.post(f"{path}/action", {action: None})
+    request_id = client.get(f"{path}/os-instance-actions")["instanceActions"][0]["request_id"]
+    polls = 0
+    while (server := show(uuid))["task_state"] is not None and wait:
+        if (polls := polls + 1) == 10:
+            typer.echo("Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.", err=True)
+        time.sleep(POLL_SECONDS)
+    message = client.get(f"{path}/os-instance-actions/{request_id}")["instanceAction"]["message"] or ""
+    if message.startswith("Error"):
+        raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}")
+    if as_json:
+        print_json(server)
+    else:
+        typer.echo(f"Server {cell(server['name'])} {result}." if wait else "The request is accepted.")

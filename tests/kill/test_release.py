@@ -1,0 +1,57 @@
+"""SIGKILL in every step of a release and of the start after it. Both complete, and no device has two guests."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import httpx
+import pytest
+
+from jetbridge.model.workflow import CLAIM_AND_START, STOP_AND_RELEASE, WAIT, WORKFLOWS
+from jetbridge.steps.observer import Moment
+from tests.kill.test_moves import cloud as cloud
+from tests.system.child import KillPoint
+from tests.system.invariants import Journals, check_always
+from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
+
+# name: action, killed steps, final status and number of devices
+CASES = {
+    "stop": ("os-stop", ["stop-guest", "give-back", "update-allocation"], ("SHUTOFF", 1)),
+    "start": ("os-start", ["schedule", "claim-again", "spawn", "update-allocation"], ("ACTIVE", 4)),
+    "failed-start": ("os-start", ["give-back", "update-allocation"], ("SHUTOFF", 1)),
+}
+
+
+def test_every_step_is_killed():
+    steps = {*WORKFLOWS[STOP_AND_RELEASE].steps, *WORKFLOWS[CLAIM_AND_START].steps} - {WAIT}
+    assert {name for _, killed, _ in CASES.values() for name in killed} == steps
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])
+@pytest.mark.parametrize("case", CASES)
+def test_a_release_or_start_that_is_killed_in_each_step_completes(cloud, case, moment):
+    action, steps, result = CASES[case]
+    guest, journals = Guest.boot(cloud, EVERYTHING | {"jetbridge:release_on_stop": "true"}, "port"), Journals(cloud)
+    if action == "os-start":
+        guest.do("os-stop")
+    if case == "failed-start":
+        cloud.reload(every_kind(fail={"h1": "start_domain"}))
+        cloud.write_fleet(every_kind())
+    first, *rest = [KillPoint(name, moment) for name in steps]
+    cloud.arm(first)
+    with suppress(httpx.TransportError):
+        cloud.act(guest.id, action)
+    for kill_point in (*rest, None):
+        cloud.wait_killed()
+        journals.killed()
+        check_always(cloud)
+        with suppress(EOFError):  # it may reach the step before it has finished starting
+            cloud.start(kill_point=kill_point)
+    assert (guest.settle(), len(guest.devices)) == result, guest.message
+    check_agreement(cloud)
+    if result[0] == "SHUTOFF":
+        guest.do("os-start")
+    assert (guest.read(), len(guest.devices)) == (guest.id, 4)
+    journals.check()
+    delete_all(cloud)

@@ -1,0 +1,105 @@
+"""Two servers take turns on one real VFIO device."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from openstack.exceptions import ConflictException
+
+from jetbridge.virt.guest import hostdevs_of
+from lab.hardware import EDU
+from tests.lab.cloud import Cloud, Guest, wait_for
+from tests.lab.conftest import Scenario
+
+pytestmark = pytest.mark.usefixtures("counting_image")
+
+
+@pytest.fixture
+def counting_image(cloud: Cloud, tmp_path: Path) -> Iterator[None]:
+    """Add an image whose guest counts its boots on its own disk."""
+    disk, images = tmp_path / "empty.raw", cloud.sdk.image
+    disk.write_bytes(bytes(1 << 20))
+    properties = {"hw_machine_type": "pc", "hw_disk_bus": "ide", "os_command_line": "count"}
+    image = images.create_image(
+        "counting-guest",
+        filename=str(disk),
+        disk_format="raw",
+        container_format="bare",
+        kernel_id=images.find_image("kernel", ignore_missing=False).id,
+        **properties,
+    )
+    yield
+    for server_id in tuple(cloud.servers()):
+        cloud.delete(server_id)
+    images.delete_image(image)
+
+
+def has_turn(guest: Guest, boots: int) -> str:
+    """Wait until the guest has used the device by DMA, and has found its earlier boots on its disk."""
+    guest.cloud.state_is(guest.id, "ACTIVE")
+    guest.wait_ready()
+    assert int(re.findall(r"boots on this disk: (\w+)", guest.console())[-1], 16) == boots
+    (proof,) = guest.report().of("edu")
+    assert proof.dma
+    assert guest.cloud.devices()[EDU.address]["instance_uuid"] == guest.id
+    return f"boot {boots}: {proof}"
+
+
+def stop(guest: Guest) -> None:
+    guest.cloud.sdk.compute.stop_server(guest.id)
+    guest.cloud.state_is(guest.id, "SHUTOFF")
+    assert hostdevs_of(guest.xml()) == ()
+
+
+def disks(cloud: Cloud) -> set[str]:
+    """Return the inode and path of every guest disk. A copy would change them."""
+    return set(cloud.machine.run("find /var/lib -name root.qcow2 -exec stat -c '%i %n' {} +").splitlines())
+
+
+def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenario) -> None:
+    """release on stop: two servers take turns on one device, and each finds its own disk"""
+    scenario.device = EDU.name
+    mine = Guest(cloud, cloud.create("edu-turns", "mine", "counting-guest"))
+    has_turn(mine, 1)
+    stop(mine)
+    yours = Guest(cloud, cloud.create("edu-turns", "yours", "counting-guest"))
+    has_turn(yours, 1)
+    before = disks(cloud)
+    assert len(before) == 2
+    with pytest.raises(ConflictException, match=f"openstack server stop {yours.id}"):
+        cloud.sdk.compute.start_server(mine.id)
+
+    stop(yours)
+    cloud.sdk.compute.start_server(mine.id)
+    scenario.evidence.append(has_turn(mine, 2))
+    cloud.machine.run(f"virsh shutdown {mine.domain}")  # the guest powers off without a request to Jetbridge
+    wait_for("the device is free", lambda: cloud.devices()[EDU.address]["status"] == "available" or None)
+    cloud.state_is(mine.id, "SHUTOFF")
+    cloud.sdk.compute.start_server(yours.id)
+    scenario.evidence.append(has_turn(yours, 2))
+
+    cloud.machine.run(f"kill -9 $(cat /run/libvirt/qemu/{yours.domain}.pid)")
+    cloud.state_is(yours.id, "SHUTOFF")
+    assert cloud.devices()[EDU.address]["instance_uuid"] == yours.id, "a crash releases nothing"
+    assert disks(cloud) == before
+
+
+def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) -> None:
+    """preemption: the guest gets the power button, and runs again on its disk when the device is free"""
+    scenario.device = EDU.name
+    spare = Guest(cloud, cloud.create("edu-preemptible", "spare", "counting-guest"))
+    has_turn(spare, 1)
+    urgent = Guest(cloud, cloud.create("edu-turns", "urgent", "counting-guest"))
+    scenario.evidence.append(has_turn(urgent, 1))
+    assert "guest: power button" in spare.console()
+    assert hostdevs_of(spare.xml()) == ()
+    before = disks(cloud)
+
+    stop(urgent)
+    scenario.evidence.append(has_turn(spare, 2))
+    cloud.sdk.compute.start_server(urgent.id)
+    scenario.evidence.append(has_turn(urgent, 2))
+    assert disks(cloud) == before

@@ -1,0 +1,144 @@
+"""Quotas, time limits and advice when several projects share one GPU."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+
+import pytest
+
+from jetbridge.conductor.deadlines import shelve_expired
+from jetbridge.db.clock import utcnow
+from tests.system.clients import openstack_client
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.teams import Teams, with_users
+from tests.system.test_quotas import T4_CLASS
+
+GPU = {"pci_passthrough:alias": "GPU:1"}
+TURNS = GPU | {"jetbridge:release_on_stop": "true"}
+FLAVORS = {"plain": {}, "gpu": GPU, "turns": TURNS, "turns-8h": TURNS | {"jetbridge:time_limit": "8h"}}
+STABLE = ("ACTIVE", "SHUTOFF", "SHELVED_OFFLOADED")
+
+
+@pytest.fixture(scope="module")
+def started(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("turns")
+    with running(folder, fleet(host("gpu-host", [gpu(1)])), with_users(folder)) as cloud:
+        teams = Teams(cloud)
+        for name, specs in FLAVORS.items():
+            cloud.flavor(name, specs, id=name)
+        yield teams
+
+
+@pytest.fixture
+def teams(started):
+    yield started
+    started.delete_all()
+    started.cloud.change("DELETE FROM quotas")
+
+
+def act(teams, server, action, argument=None, user="ana"):
+    return teams.send("POST", f"/servers/{server}/action", {action: argument}, user)
+
+
+def do(teams, server, action, user="ana"):
+    act(teams, server, action, user=user).raise_for_status()
+    return teams.cloud.wait(server, *STABLE)["status"]
+
+
+def refusal(teams, server, action="os-start", argument=None, user="ana"):
+    response = act(teams, server, action, argument, user)
+    assert response.status_code == 409, response.text
+    return response.json()["conflictingRequest"]["message"]
+
+
+def released(teams):
+    server = teams.boot("turns", name="mine")["id"]
+    do(teams, server, "os-stop")
+    return server
+
+
+def test_a_released_server_counts_only_as_an_instance_and_its_start_checks_the_quota(teams):
+    teams.limit(cores=1, **{T4_CLASS: 1})
+    server = released(teams)
+    assert [teams.used()[name] for name in ("instances", "cores", "ram", T4_CLASS)] == [1, 0, 0, 0]
+    history = "SELECT id FROM device_holdings WHERE instance_uuid = :id AND ended_at IS NULL"
+    assert teams.cloud.sql(history, id=server) == [], "its device-hours have ended"
+    other = teams.boot("plain")
+    assert [act(teams, server, action).status_code for action in ("os-start", "jetbridge:startWithoutGpus")] == [
+        403
+    ] * 2
+    teams.delete(other)
+    teams.limit(**{T4_CLASS: 0})
+    assert act(teams, server, "os-start").status_code == 403
+    assert do(teams, server, "jetbridge:startWithoutGpus") == "ACTIVE"
+    assert [teams.used()[name] for name in ("cores", T4_CLASS)] == [1, 0]
+
+
+def test_a_time_limit_releases_instead_of_shelving_and_a_start_begins_a_new_period(teams):
+    cloud = teams.cloud
+    server = teams.boot(cloud.flavor("scratch", FLAVORS["turns-8h"], **{"OS-FLV-EXT-DATA:ephemeral": 1}))["id"]
+    [first] = cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server)
+    shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
+    assert (cloud.wait(server, "SHUTOFF")["jetbridge:footprint"], cloud.owned(server)) == ("disks_only", [])
+    assert teams.ok("GET", "/jetbridge/v1/deadlines")["deadlines"] == []
+    do(teams, server, "os-start")
+    assert cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server) > [first]
+
+
+def test_a_refusal_offers_the_commands_that_free_a_colleagues_device(teams):
+    server, holder = released(teams), teams.boot("gpu", "ali", name="theirs")["id"]
+    assert (
+        f"Server theirs is using such resources: free them with `openstack server stop {holder}` and then"
+        in refusal(teams, server)
+    )
+    do(teams, holder, "os-stop")
+    text = refusal(teams, server)
+    assert "Server theirs is stopped and still holds" in text
+    assert [each in text for each in (f"jetbridge release {holder}", f"server shelve {holder}", "wait")] == [True] * 3
+    act(teams, holder, "lock", {}, "admin").raise_for_status()
+    assert holder not in refusal(teams, server), "a member may not release a locked server"
+    assert f"jetbridge release {holder}" in refusal(teams, server, user="admin")
+
+
+def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands(teams):
+    server, holder = released(teams), teams.boot("gpu", "bo", name="secret-model")
+    assert "no holder that is not yours is stopped" in refusal(teams, server)
+    do(teams, holder["id"], "os-stop", "bo")
+    failed = teams.boot("gpu")["id"]
+    texts = [refusal(teams, server), teams.ok("GET", f"/servers/{failed}", user="ana")["server"]["fault"]["message"]]
+    for text in texts:
+        assert "A stopped server that is not yours" in text
+        secrets = (
+            "secret-model",
+            holder["id"],
+            holder["tenant_id"],
+            "speech",
+            "gpu-host",
+            "jetbridge devices",
+            "delete",
+        )
+        assert [each for each in secrets if each in text] == []
+        assert re.findall("`(.*?)`", text) in ([], [f"jetbridge start --without-gpus {server}"])
+    assert f"jetbridge release {holder['id']}" in teams.cloud.show(failed)["fault"]["message"]
+
+
+@pytest.mark.slow
+def test_the_openstack_client_fails_at_once_instead_of_waiting_or_printing_complete(launch):
+    cloud = launch(fleet(host("h1", [gpu(1)])))
+    shelved = cloud.wait(cloud.boot(cloud.flavor("gpu", GPU)), "ACTIVE")["id"]
+    cloud.act(shelved, "shelve")
+    cloud.wait(shelved, "SHELVED_OFFLOADED")
+    holder, small = (
+        cloud.wait(cloud.boot(each), "ACTIVE")["id"]
+        for each in (cloud.flavor("turns", TURNS), cloud.flavor("plain", {}))
+    )
+    with openstack_client(cloud) as openstack:
+        for words in (("resize", "--flavor", "gpu", small), ("unshelve", shelved), ("migrate", small)):
+            result = openstack.run("server", *words, "--wait")
+            assert (result.code, "Complete" in result.out) == (1, False)
+            assert "No valid host" in result.err
+            assert words[0] == "migrate" or f"openstack server stop {holder}" in result.err
+        openstack.ok("server", "stop", holder)
+        cloud.wait(holder, "SHUTOFF")
+        openstack.ok("server", "unshelve", "--wait", shelved)
