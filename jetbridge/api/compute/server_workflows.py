@@ -58,7 +58,11 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
     def write(conn: Connection) -> Operation:
         server = find(call, loaded.uuid, conn)
         _check(call, conn, server, kind)
-        if (server.folder, server.networks) != (loaded.folder, loaded.networks):
+        if (server.folder, server.networks, _volume_ids(server)) != (
+            loaded.folder,
+            loaded.networks,
+            _volume_ids(loaded),
+        ):
             raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
@@ -71,6 +75,10 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
     operation = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, operation, SOURCE)
     return operation
+
+
+def _volume_ids(server: Server) -> list[str | None]:
+    return [each.volume_id for each in server.attached_volumes]
 
 
 def _admit(call: Call, conn: Connection, server: Server, kind: str, spec: RequestSpec) -> RequestSpec:
