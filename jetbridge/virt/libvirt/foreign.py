@@ -26,6 +26,9 @@ from jetbridge.virt.xml import parse_xml
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
+_IS_UEFI = "os[@firmware='efi' or loader/@type='pflash']"
+_HAS_SECURE_BOOT = "os/loader[@secure='yes']|os/firmware/feature[@name='secure-boot' and @enabled='yes']"
+
 
 @dataclass(frozen=True)
 class _Disk:
@@ -82,7 +85,7 @@ class ForeignGuest:
                 root_gb=-(-sizes[0] // GIB),
             ),
             properties=_properties(domain, drives[0]),
-            left_out=_left_out(name, domain),
+            left_out=_left_out(name, xml),
             files=tuple(files),
         )
         return cls(name, xml, manifest, disks)
@@ -113,16 +116,34 @@ class ForeignGuest:
         return [os.stat(each.path).st_mtime_ns for each in self.disks]
 
     def _firmware(self) -> dict[Role, bytes]:
-        stored = LibvirtFirmware.session() if "/session" in _uri() else LibvirtFirmware.system()
         state: dict[Role, bytes] = {}
         try:
-            if (nvram := nvram_of(self.xml)) and os.path.lexists(nvram):
-                state["nvram"] = Path(nvram).read_bytes()
-            if has_tpm(self.xml) and (tpm := stored.read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
+            if (nvram := _nvram(self.xml)) and not _is_outdated(nvram):
+                state["nvram"] = nvram.read_bytes()
+            if has_tpm(self.xml) and (tpm := _stored().read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
                 state["tpm"] = tpm
         except (OSError, ValueError) as error:
             raise Invalid(f"Cannot read the firmware state of {self.name}: {error}. Run the command as root.") from None
         return state
+
+
+def _stored() -> LibvirtFirmware:
+    return LibvirtFirmware.session() if "/session" in _uri() else LibvirtFirmware.system()
+
+
+def _nvram(xml: str) -> Path | None:
+    """Return the file of the UEFI variables, once the guest has run. libvirt before 9.2 does not store its default name."""
+    domain = parse_xml(xml)
+    path = Path(nvram_of(xml) or _stored().nvram / f"{_text(domain, 'name')}_VARS.fd")
+    try:
+        return path if domain.xpath(_IS_UEFI) and path.exists() else None
+    except OSError as error:
+        raise Invalid(f"Cannot read {path}: {error.strerror}. Run the command as root.") from None
+
+
+def _is_outdated(nvram: Path) -> bool:
+    """The 4 MiB build of OVMF, which a server gets if it is installed, hangs on the variables of the 2 MiB build."""
+    return nvram.stat().st_size == 128 * 1024 and Path("/usr/share/OVMF/OVMF_VARS_4M.fd").exists()
 
 
 def _require_stopped(name: str) -> None:
@@ -154,7 +175,6 @@ def _disk(drive: Element) -> _Disk:
 
 def _properties(domain: Element, root: Element) -> dict[str, str]:
     """Return the image properties that give the guest the hardware for which it has drivers."""
-    uefi = domain.xpath("boolean(os[@firmware='efi' or loader/@type='pflash'])")
     if (
         _text(domain, "os/nvram/@format") not in ("", "raw")
         or domain.find("devices/tpm/backend/encryption") is not None
@@ -163,8 +183,8 @@ def _properties(domain: Element, root: Element) -> dict[str, str]:
     machine, tpm = _text(domain, "os/type/@machine"), "devices/tpm[backend/@type='emulator']"
     found = {
         "hw_machine_type": "q35" if "q35" in machine else "pc" if machine.startswith("pc") else "",
-        "hw_firmware_type": "uefi" if uefi else "",
-        "os_secure_boot": "required" if _text(domain, "os/loader/@secure") == "yes" else "",
+        "hw_firmware_type": "uefi" if domain.xpath(_IS_UEFI) else "",
+        "os_secure_boot": "required" if domain.xpath(_HAS_SECURE_BOOT) else "",
         "hw_disk_bus": _text(root, "target/@bus"),
         "hw_vif_model": _text(domain, "devices/interface/model/@type"),
         "hw_tpm_version": _text(domain, f"{tpm}/backend/@version"),
@@ -174,7 +194,8 @@ def _properties(domain: Element, root: Element) -> dict[str, str]:
     return {name: value for name, value in found.items() if value}
 
 
-def _left_out(name: str, domain: Element) -> tuple[str, ...]:
+def _left_out(name: str, xml: str) -> tuple[str, ...]:
+    domain = parse_xml(xml)
     parts = {
         "passed-through devices, and any data on them": "devices/hostdev|devices/disk[@device='lun']",
         "the MAC and IP addresses": "devices/interface",
@@ -182,8 +203,14 @@ def _left_out(name: str, domain: Element) -> tuple[str, ...]:
         "shared folders": "devices/filesystem",
         "the kernel and ramdisk files": "os/kernel",
     }
-    snapshots = ["libvirt's snapshots"] if _virsh("snapshot-list", "--name", "--domain", name).strip() else []
-    return (*(text for text, path in parts.items() if domain.xpath(path)), *snapshots)
+    found = [text for text, path in parts.items() if domain.xpath(path)]
+    if _virsh("snapshot-list", "--name", "--domain", name).strip():
+        found.append("libvirt's snapshots")
+    if (nvram := _nvram(xml)) and _is_outdated(nvram):
+        found.append(
+            "the UEFI variables, which are from an older firmware. Add the boot entry again in the VNC console"
+        )
+    return tuple(found)
 
 
 def _text(element: Element, path: str) -> str:
