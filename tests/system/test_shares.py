@@ -1,0 +1,187 @@
+"""Dataset shares on simulated hosts: who gets them, where servers go, and what a changed configuration does."""
+
+import base64
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.load import read_settings
+from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.shares import LAUNCHERS
+from jetbridge.virt.simulated.connection import open_fleet_host
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.teams import Teams, host_of, with_users
+
+SET = {"path": "/data/set", "projects": "*", "description": "<b>Images</b>"}
+RESULTS = {"path": "/data/results", "projects": "vision", "writable": True}
+BOTH = {"set": (LAUNCHERS[False], "/data/set"), "results": (LAUNCHERS[True], "/data/results")}
+
+
+def hosts(**shares):
+    """h1 has no share, and would be chosen first."""
+    config = {f"share_{name}": options for name, options in shares.items()}
+    return fleet(host("h1", []), host("h2", [gpu(1)], config=config), host("h3", [gpu(2)], config=config))
+
+
+@pytest.fixture(scope="module")
+def started(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("shares")
+    with running(
+        folder, hosts(set=SET, results=RESULTS), replace(with_users(folder), resume_guests_state_on_host_boot=True)
+    ) as cloud:
+        teams = Teams(cloud)
+        teams.small, teams.large = cloud.flavor("small", {}), cloud.flavor("large", {}, vcpus=2)
+        yield teams
+
+
+@pytest.fixture
+def teams(started):
+    yield started
+    started.delete_all()
+    started.cloud.reload(hosts(set=SET, results=RESULTS))
+
+
+def boot(teams, **more):
+    return teams.boot(teams.small, hints={"share": ["set", "results"]}, **more)["id"]
+
+
+def domain(teams, server):
+    return parse_domain(teams.ok("GET", f"/jetbridge/v1/servers/{server}/xml")["xml"])
+
+
+def shares_of(teams, server):
+    filesystems = domain(teams, server).filesystems
+    assert len({each.tag for each in filesystems}) == len(filesystems)
+    return {each.tag: (each.launcher, each.folder) for each in filesystems}
+
+
+def do(teams, server, action, argument=None, status="ACTIVE"):
+    teams.cloud.act(server, action, argument)
+    return teams.cloud.wait(server, status)
+
+
+def config_drive(teams, server):
+    (drive,) = (disk.path for disk in domain(teams, server).disks if disk.device == "cdrom")
+    return {
+        Path(name).name: base64.b64decode(data) for name, data in json.loads(Path(drive).read_text())["files"].items()
+    }
+
+
+def audit(teams):
+    return json.dumps(teams.ok("GET", "/jetbridge/v1/audit"))
+
+
+def test_a_member_lists_only_the_shares_of_the_project_and_no_path(teams, capsys):
+    assert run(["shares", "--url", teams.cloud.url, "--user", "ana", "--password", "secret"]) == 0
+    assert [line.split()[:3] for line in capsys.readouterr().out.splitlines()[1:]] == [
+        ["results", "writable", "/shares/results"],
+        ["set", "read-only", "/shares/set"],
+    ]
+    assert teams.ok("GET", "/jetbridge/v1/shares", user="bo")["shares"] == [
+        {"name": "set", "writable": False, "description": "<b>Images</b>", "mount_point": "/shares/set"}
+    ]
+
+
+@pytest.mark.parametrize(("user", "name"), [("bo", "results"), ("admin", "results"), ("bo", "/etc"), ("bo", "")])
+def test_a_share_of_another_project_is_refused_like_an_unknown_one(teams, user, name):
+    response = teams.create(teams.small, user, hints={"share": name})
+    assert response.status_code == 400
+    assert "no such share. Use one of: set." in response.text
+
+
+def test_the_number_of_shares_is_limited(teams):
+    assert "at most 16" in teams.create(teams.small, hints={"share": list(map(str, range(17)))}).text
+
+
+def test_the_guest_gets_its_shares_beside_its_own_user_data(teams):
+    user_data = b"#cloud-config\nmounts: [[/dev/vdb, /data]]\n"
+    server = boot(teams, user_data=base64.b64encode(user_data).decode())
+    assert shares_of(teams, server) == BOTH
+    assert domain(teams, server).memory_access == "shared"
+    files = config_drive(teams, server)
+    assert files["user_data"] == user_data
+    assert "mount -t virtiofs set /shares/set" in json.loads(files["vendor_data.json"])["cloud-init"]
+    assert "prepare_shares" in json.dumps(teams.ok("GET", f"/jetbridge/v1/servers/{server}/journey"))
+    assert "by hand" not in audit(teams)
+
+
+def test_every_operation_keeps_the_shares_and_a_host_that_has_them(teams):
+    assert host_of(teams.boot(teams.small)) == "h1"
+    server = boot(teams)
+    for steps in (
+        [("reboot", {"type": "HARD"})],
+        [("resize", {"flavorRef": teams.large}, "VERIFY_RESIZE"), ("confirmResize",)],
+        [("migrate", None, "VERIFY_RESIZE"), ("revertResize",)],
+        [("rebuild", {"imageRef": teams.image})],
+        [("shelve", None, "SHELVED_OFFLOADED"), ("unshelve",)],
+    ):
+        for step in steps:
+            shown = do(teams, server, *step)
+        assert host_of(shown) != "h1"
+        assert shares_of(teams, server) == BOTH
+        assert b"/shares/results" in config_drive(teams, server)["vendor_data.json"]
+
+
+def test_the_scheduler_names_a_missing_share(teams):
+    teams.cloud.reload(hosts(set={**SET, "projects": "admin"}))
+    failed = teams.boot(teams.small, "admin", hints={"share": "set"}, availability_zone="nova", host="h1")
+    assert "does not offer the share set" in json.dumps(
+        teams.ok("GET", f"/jetbridge/v1/servers/{failed['id']}/verdicts")
+    )
+
+
+@pytest.mark.parametrize("changed", [{}, {"results": {**RESULTS, "projects": "other"}}], ids=["share", "project"])
+def test_a_withdrawn_share_is_reported_and_gone_at_the_next_start(teams, changed):
+    server = boot(teams)
+    teams.cloud.reload(hosts(set=SET, **changed))
+    assert "still has share results" in audit(teams)
+    listed = teams.ok("GET", f"/jetbridge/v1/servers/{server}/shares", user="ana")["shares"]
+    assert {each["name"]: each["available"] for each in listed} == {"set": True, "results": False}
+
+    do(teams, server, "os-stop", status="SHUTOFF")
+    do(teams, server, "os-start")
+    assert shares_of(teams, server) == {"set": BOTH["set"]}
+    assert "still has share" not in audit(teams)
+    action = teams.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
+    assert "no longer offers to the project: results" in action["message"]
+
+    do(teams, server, "shelve", status="SHELVED_OFFLOADED")
+    do(teams, server, "unshelve")
+    assert shares_of(teams, server) == {"set": BOTH["set"]}
+
+
+def test_after_a_host_reboot_a_share_that_became_read_only_is_read_only(teams):
+    server = boot(teams)
+    cloud, name = teams.cloud, host_of(teams.cloud.show(server))
+    cloud.stop()
+    (machine,) = (each for each in load_fleet(cloud.fleet_file).hosts if each.name == name)
+    open_fleet_host(machine, cloud.state / "sim")[0].reboot_host()
+    cloud.write_fleet(hosts(set=SET, results={**RESULTS, "writable": False}))
+    cloud.start()
+    cloud.client.auth = ("admin", "secret")
+    cloud.wait(server, "ACTIVE")
+    assert shares_of(teams, server)["results"] == (LAUNCHERS[False], "/data/results")
+
+
+@pytest.mark.parametrize(
+    ("text", "cause"),
+    [
+        ("[share_a]\nprojects = *", "[share_a] has no path"),
+        ("[share_a]\npath = /a", "[share_a] has no projects"),
+        ("[share_a b]\npath = /a\nprojects = *", "invalid share name"),
+        *((f"[share_a]\npath = {path}\nprojects = *", "[share_a]path") for path in ("a", "/", "/a/../b", "/a,b")),
+        (
+            "[share_a]\npath = /a\nprojects = *\nwritable = true\n[share_b]\npath = /a/b\nprojects = *",
+            "inside the writable share a",
+        ),
+    ],
+)
+def test_a_wrong_section_is_refused_with_its_line(tmp_path, text, cause):
+    (path := tmp_path / "jetbridge.conf").write_text(text)
+    finding = read_settings([path]).findings[0]
+    assert cause in finding.cause
+    assert finding.location.startswith(f"{path}:")

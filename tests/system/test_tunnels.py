@@ -1,0 +1,190 @@
+"""Tunnels to simulated guests, which echo on port 7. tests/guest has those to real guests."""
+
+import os
+import random
+import shlex
+import socket
+import struct
+import subprocess
+import sys
+import threading
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+
+import pytest
+from websockets.exceptions import ConnectionClosedError
+
+from jetbridge.cli.client import Client
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.main import run
+from jetbridge.cli.tunnel_client import Tunnel
+from jetbridge.db import servers
+from jetbridge.errors import Conflict
+from jetbridge.network.tunnels import tunnel_nics
+from jetbridge.pci.port import VnicType
+from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.relay import copy_both_ways
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.conftest import on_both_deployments
+from tests.system.teams import Teams, with_users
+
+DATA = random.Random(0).randbytes(3_000_000)
+COMMAND = [sys.executable, "-m", "jetbridge.cli.main"]
+
+
+@pytest.fixture(scope="module")
+def teams(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("tunnels")
+    with running(folder, fleet(host("h1", [gpu(1)])), replace(with_users(folder), max_tunnels_per_server=4)) as cloud:
+        teams = Teams(cloud)
+        teams.flavor = cloud.flavor("small", {})
+        teams.vm = teams.boot(teams.flavor, name="vm", networks="auto")["id"]
+        yield teams
+
+
+@contextmanager
+def tunnel(teams, server="vm", port=7, user="ana"):
+    client = Client(teams.cloud.url, user, "secret")
+    try:
+        yield Tunnel(client, server, port)
+    finally:
+        client.close()
+
+
+def refusal(teams, *arguments, **more):
+    with pytest.raises(CliError) as error, tunnel(teams, *arguments, **more) as found:
+        found.open()
+    return error.value.message
+
+
+def login(teams):
+    return ["--url", teams.cloud.url, "--user", "ana", "--password", "secret"]
+
+
+def test_forward_carries_connections_and_passes_on_their_half_close(teams):
+    command = [*COMMAND, "forward", "vm", "7", "--local-port", "0", *login(teams)]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            port = int(process.stdout.readline().split()[0].removeprefix("127.0.0.1:"))
+            for _ in range(2):
+                teams.cloud.change("delete from console_tickets")  # as if the ticket had expired
+                with socket.create_connection(("127.0.0.1", port)) as local, local.makefile("rb") as output:
+                    threading.Thread(target=lambda: (local.sendall(DATA), local.shutdown(socket.SHUT_WR))).start()
+                    assert output.read() == DATA
+        finally:
+            process.terminate()
+
+
+def test_the_printed_proxy_command_carries_standard_input_and_output(teams, capsys):
+    assert run(["ssh", "--config", *login(teams)]) == 0
+    lines = capsys.readouterr().out
+    assert "Host *.jetbridge" in lines
+    assert "secret" not in lines
+    command = shlex.split(lines.partition("ProxyCommand")[2].replace("%n", "vm.jetbridge").replace("%p", "7"))
+    done = subprocess.run(command, input=DATA, capture_output=True, env={**os.environ, "JETBRIDGE_PASSWORD": "secret"})
+    assert (done.returncode, done.stderr, done.stdout == DATA) == (0, b"", True)
+
+
+@on_both_deployments
+def test_each_deployment_carries_a_tunnel(launch, deployment):
+    cloud = launch(fleet(host("h1", [gpu(1)])))
+    server = cloud.wait(cloud.boot(cloud.flavor("small", {}), networks="auto"), "ACTIVE")["id"]
+    client = Client(cloud.url)
+    with Tunnel(client, server, 7).open() as remote:
+        remote.send(b"x")
+        assert remote.recv(60) == b"x"
+    client.close()
+
+
+def test_only_members_of_the_project_get_a_tunnel(teams):
+    assert "could not be found" in refusal(teams, teams.vm, user="bo")
+    assert "jetbridge:servers:tunnel" in refusal(teams, teams.vm, user="admin")
+
+
+@pytest.mark.parametrize("body", [{"port": 0}, {"port": 65536}, {"port": "22"}, {"port": 7, "address": "192.0.2.1"}])
+def test_a_request_names_only_a_port(teams, body):
+    assert teams.send("POST", "/jetbridge/v1/servers/vm/tunnels", body, "ana").status_code == 400
+
+
+def test_a_closed_port_a_stopped_server_and_one_without_a_port_are_named(teams):
+    assert "Nothing listens on port 8" in refusal(teams, port=8)
+    assert "has no port" in refusal(teams, teams.boot(teams.flavor)["id"])
+    stopped = teams.boot(teams.flavor, networks="auto")["id"]
+    teams.cloud.act(stopped, "os-stop")
+    teams.cloud.wait(stopped, "SHUTOFF")
+    assert "needs a running server" in refusal(teams, stopped)
+
+
+def test_neutron_and_sriov_ports_are_refused_by_name(teams):
+    with teams.cloud.service.agents["h1"].host.database.read() as conn:
+        server = servers.get(conn, teams.vm)
+    (normal,) = server.networks
+    direct = replace(normal, vnic_type=VnicType.DIRECT)
+    with pytest.raises(Conflict, match="Neutron"):
+        tunnel_nics(server, neutron=True)
+    with pytest.raises(Conflict, match=r"SR-IOV ports \(direct\)"):
+        tunnel_nics(replace(server, networks=(direct,)), neutron=False)
+    assert tunnel_nics(replace(server, networks=(direct, normal)), neutron=False) == [normal]
+
+
+def test_connections_are_limited(teams):
+    with tunnel(teams, teams.boot(teams.flavor, networks="auto")["id"]) as found, ExitStack() as stack:
+        for _ in range(4):
+            stack.enter_context(found.open())
+        assert "max_tunnels_per_server" in refusal(teams, found.server)
+
+
+def test_removing_the_user_ends_an_open_tunnel(teams):
+    path = teams.cloud.settings.http_basic_auth_user_file
+    with tunnel(teams, user="ali") as found, found.open() as remote:
+        path.write_text("\n".join(line for line in path.read_text().splitlines() if not line.startswith("ali:")))
+        with pytest.raises(ConnectionClosedError, match="no longer has access"):
+            remote.recv(60)
+        with pytest.raises(CliError):
+            found.open()
+
+
+def test_a_reset_ends_the_relay_although_the_guest_neither_reads_nor_closes():
+    with socket.create_server(("127.0.0.1", 0)) as listener, socket.create_connection(listener.getsockname()) as api:
+        near, guest = socket.socketpair()
+        with listener.accept()[0] as accepted, near, guest:
+            relay = threading.Thread(target=copy_both_ways, args=(accepted, near), daemon=True)
+            relay.start()
+            api.setblocking(False)
+            api.send(DATA)
+            api.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            api.close()
+            relay.join(30)
+            assert not relay.is_alive()
+
+
+class TestAntiSpoofing:
+    @pytest.fixture
+    def guest(self, teams):
+        server = teams.boot(teams.flavor, networks="auto")["id"]
+        (port,) = teams.ok("GET", f"/network/v2.0/ports?device_id={server}")["ports"]
+        return server, port
+
+    def held_to(self, teams, server, *, reboot=True):
+        if reboot:
+            teams.cloud.act(server, "reboot", {"type": "HARD"})
+            teams.cloud.wait(server, "ACTIVE")
+        (nic,) = parse_domain(teams.ok("GET", f"/jetbridge/v1/servers/{server}/xml")["xml"]).interfaces
+        return nic.filter_address
+
+    def test_a_new_guest_is_held_to_its_address_until_an_admin_lifts_that(self, teams, guest):
+        server, port = guest
+        assert port["port_security_enabled"]
+        assert self.held_to(teams, server, reboot=False) == port["fixed_ips"][0]["ip_address"]
+        path, body = f"/network/v2.0/ports/{port['id']}", {"port": {"port_security_enabled": False}}
+        assert teams.send("PUT", path, body, "ana").status_code == 403
+        new = {"port": {**body["port"], "network_id": port["network_id"]}}
+        assert teams.send("POST", "/network/v2.0/ports", new, "ana").status_code == 403
+        assert not teams.ok("PUT", path, body)["port"]["port_security_enabled"]
+        assert self.held_to(teams, server) is None
+
+    def test_a_guest_from_before_the_filter_gets_none(self, teams, guest):
+        server, port = guest
+        teams.cloud.change("update ports set port_security = null where id = :id", id=port["id"])
+        assert self.held_to(teams, server) is None
+        assert not teams.ok("GET", f"/network/v2.0/ports/{port['id']}")["port"]["port_security_enabled"]
