@@ -46,6 +46,7 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
+from jetbridge.model.reservation import check_reservation_hint
 from jetbridge.model.waiting import check_hint, wait_seconds
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
@@ -104,6 +105,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         flavor = requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
         check_hint(flavor, hints)
+        check_reservation_hint(hints)
         check_shares(conn, call.context.project, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
