@@ -1,0 +1,285 @@
+"""Reservations are granted only if they can be kept, used by their project's servers, and end with a release."""
+
+import json
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.db.clock import utcnow
+from jetbridge.model.context import ADMIN_ID, RequestContext
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.moves import Guest, post
+from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, gpus, limit, one_of_each
+from tests.system.teams import host_of, with_users
+
+pytestmark = pytest.mark.all_in_one
+
+PATH = "/jetbridge/v1/reservations"
+TURNOVER = timedelta(minutes=2)
+ADMIN = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
+
+
+def in_hours(hours):
+    return f"{utcnow() + timedelta(hours=hours):%Y-%m-%dT%H:%M:%SZ}"
+
+
+def parsed(text):
+    return datetime.fromisoformat(text).replace(tzinfo=None)
+
+
+class Booking(Queue):
+    def ask(self, flavor, user="ana", **fields):
+        return self.send("POST", PATH, {"reservation": {"flavor": flavor, "duration": "2h", **fields}}, user)
+
+    def reserve(self, *arguments, **fields):
+        response = self.ask(*arguments, **fields)
+        assert response.status_code == 201, response.text
+        return response.json()["reservation"]
+
+    def refused(self, status, *arguments, **fields):
+        response = self.ask(*arguments, **fields)
+        assert response.status_code == status, response.text
+        return response.json()["error"]
+
+    def shown(self, reservation, user="ana"):
+        return self.ok("GET", f"{PATH}/{reservation['id']}", user=user)["reservation"]
+
+    def inside(self, reservation):
+        return {each["id"] for each in self.shown(reservation, "admin")["servers"]}
+
+    def cancel(self, reservation):
+        self.ok("DELETE", f"{PATH}/{reservation['id']}")
+
+    def move(self, reservation, **times):
+        """Change a reservation's times, as if time had passed."""
+        for column, time in {**times, "updated_at": utcnow()}.items():
+            statement = f"UPDATE reservations SET {column} = :time WHERE uuid = :id"
+            self.cloud.change(statement, time=f"{time:%Y-%m-%d %H:%M:%S.%f}", id=reservation["id"])
+
+    def released(self, server):
+        assert self.cloud.wait(server, "SHUTOFF")["jetbridge:footprint"] == "disks_only"
+
+    def set_device(self, host_name, bus, action):
+        self.ok("POST", f"/jetbridge/v1/hosts/{host_name}/devices/0000:{bus:02x}:00.0/{action}", {})
+
+    def command(self, *words, user="ana"):
+        return run(["reservation", *words, "--url", self.cloud.url, "--user", user, "--password", "secret"])
+
+    def clear(self):
+        self.delete_all()
+        for reservation in self.ok("GET", PATH)["reservations"]:
+            self.cancel(reservation)
+        self.cloud.change("DELETE FROM quotas")
+
+
+def allowing(folder):
+    return replace(with_users(folder), reservations_enabled=True)
+
+
+@pytest.fixture(scope="module")
+def two_hosts(tmp_path_factory):
+    """Two hosts with one GPU each."""
+    folder = tmp_path_factory.mktemp("reservations")
+    with running(folder, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), allowing(folder)) as cloud:
+        yield Booking(cloud)
+
+
+@pytest.fixture
+def teams(two_hosts):
+    yield two_hosts
+    two_hosts.clear()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
+def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_path, models):
+    with running(tmp_path, one_of_each(in_placement="placement" in models), allowing(tmp_path)) as cloud:
+        teams = Booking(cloud)
+        post(cloud, "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
+        flavors = [teams.flavor(MODELS[model]) for model in models]
+        reservations = [teams.reserve(flavor, start=in_hours(1)) for flavor in flavors]
+        guests = []
+        for flavor, reservation in zip(flavors, reservations, strict=True):
+            assert "promised to a reservation" in teams.refusal(flavor, "bo")
+            earliest = teams.refused(409, flavor, "bo", start=in_hours(2))["earliest"]
+            assert parsed(earliest) == parsed(reservation["end"]) + TURNOVER
+            teams.move(reservation, start_at=utcnow())
+            guests.append(guest := Guest(cloud, teams.run(flavor, "ali")))
+            guest.write("results")
+            assert (teams.inside(reservation), teams.shown(reservation)["at_risk"]) == ({guest.id}, False)
+        for reservation in reservations:
+            teams.move(reservation, end_at=utcnow())
+        for flavor, reservation, guest in zip(flavors, reservations, guests, strict=True):
+            teams.released(guest.id)
+            assert (teams.shown(reservation)["status"], guest.read()) == ("ended", "results")
+            teams.run(flavor, "bo")
+        teams.audit()
+
+
+def test_reservations_are_off_by_default(tmp_path):
+    with running(tmp_path, fleet(host("h1", [gpu(1)])), with_users(tmp_path)) as cloud:
+        teams = Booking(cloud)
+        assert "[reservations]enabled" in teams.refused(403, teams.flavor(gpus(1)), "admin")["message"]
+        assert teams.ok("GET", PATH)["enabled"] is False
+
+
+def test_a_grant_counts_on_time_limits_only_and_names_the_earliest_start(teams):
+    plain, limited = teams.flavor(gpus(1)), teams.flavor(gpus(1) | limit("4h"))
+    teams.run(plain, "bo", name="their-secret")
+    server = teams.run(limited, "bo", name="their-secret")
+    deadline = teams.ok("GET", f"/jetbridge/v1/servers/{server}/deadline")["deadline"]
+
+    never = teams.refused(409, plain, count=2, start=in_hours(500))
+    assert (never["earliest"], "without a time limit" in never["message"]) == (None, True)
+    assert "even if they were empty" in teams.refused(409, plain, count=3)["message"]
+    later = teams.refused(409, plain)
+    assert timedelta() <= parsed(later["earliest"]) - parsed(deadline) - TURNOVER <= timedelta(seconds=1)
+    assert later["earliest"] in later["message"]
+    assert not any(word in json.dumps([never, later]) for word in ("their-secret", "speech", "h1", "h2", server))
+
+    granted = teams.reserve(plain, start=later["earliest"])
+    assert (granted["status"], "hosts" in granted) == ("scheduled", False)
+    assert teams.shown(granted, "admin")["hosts"] == [host_of(teams.cloud.show(server))]
+    assert teams.ok("GET", f"{PATH}?ended=true", user="bo")["reservations"] == []
+
+
+def test_a_time_limit_is_extended_only_until_a_reservation_needs_the_device(teams):
+    flavor = teams.flavor(gpus(1) | limit("1h") | {"jetbridge:time_limit_max": "9h"})
+    teams.reserve(flavor, count=2, start=in_hours(3))
+    path = f"/jetbridge/v1/servers/{teams.run(flavor, 'bo')}/deadline"
+    refused = teams.send("POST", path, {"extend": "2h"}, "bo")
+    assert (refused.status_code, "promised" in refused.text, "at most 1h5" in refused.text) == (409, True, True)
+    teams.ok("POST", path, {"extend": "1h"}, "bo")
+    assert 7000 < teams.ok("GET", path)["seconds_left"] <= 7200
+
+
+def test_the_cpus_and_memory_of_a_reserved_server_are_kept_too(teams):
+    teams.reserve(teams.flavor(gpus(1), ram=200_000), count=2, start=in_hours(1))
+    assert "promised to a reservation" in teams.refusal(teams.flavor({}, ram=100_000), "bo")
+    teams.run(teams.flavor({}, ram=10_000), "bo")
+
+
+def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
+    reservation = teams.reserve(teams.flavor(gpus(1)), start=in_hours(1), name="demo")
+
+    def standing(hosts, missing):
+        def check():
+            shown = teams.shown(reservation, "admin")
+            return (shown["hosts"], shown["missing"]) == (hosts, missing)
+
+        teams.cloud.service.bus.call(ADMIN, "scheduler", "serve_queue", {}, source="test")  # instead of waiting 10 s
+        teams.cloud.until(check, f"the reservation is on {hosts}")
+
+    teams.set_device("h1", 1, "disable")
+    try:
+        standing(["h2"], 0)
+        teams.set_device("h2", 1, "disable")
+        standing(["h2"], 1)
+        assert teams.command("list") == 0
+        output = capsys.readouterr()
+        assert ("scheduled, at risk" in output.out, "demo is at risk" in output.err) == (True, True)
+    finally:
+        for name in "h1", "h2":
+            teams.set_device(name, 1, "enable")
+    teams.cloud.service.bus.call(ADMIN, "scheduler", "serve_queue", {}, source="test")
+    teams.cloud.until(lambda: not teams.shown(reservation)["at_risk"], "the risk has ended")
+
+
+def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):
+    flavor = teams.flavor(gpus(1) | RELEASE)
+    first, server = teams.run(flavor), teams.run(flavor)
+    teams.remove(first)
+    teams.act(server, "os-stop")
+    teams.released(server)
+    reservation = teams.reserve(None, server=server)
+    assert teams.shown(reservation, "admin")["hosts"] == [host_of(teams.cloud.show(server))]
+    teams.run(flavor, "bo")
+    assert "promised to a reservation" in teams.refusal(flavor, "bo")
+    teams.act(server, "os-start")
+    teams.active(server)
+    assert teams.inside(reservation) == {server}
+
+    teams.cancel(reservation)
+    teams.released(server)
+    assert teams.shown(reservation)["status"] == "cancelled"
+    teams.act(server, "os-start")
+    teams.active(server)
+    assert teams.cloud.sql("SELECT * FROM reservation_servers WHERE instance_uuid = :id", id=server) == []
+
+
+def test_only_the_reserved_number_of_servers_enter_and_a_hint_keeps_one_out(teams):
+    flavor = teams.flavor(gpus(1))
+    reservation = teams.reserve(flavor)
+    assert teams.create(flavor, hints={"jetbridge:reservation": reservation["id"]}).status_code == 400
+    outside = teams.run(flavor, hints={"jetbridge:reservation": "none"})
+    assert teams.inside(reservation) == set()
+    teams.remove(outside)
+    first, _ = teams.run(flavor), teams.run(flavor)
+    assert teams.inside(reservation) == {first}
+    teams.remove(first)
+    assert "promised to a reservation" in teams.refusal(flavor, "bo")
+
+
+def test_a_waiting_request_starts_with_its_reservation_and_preempts(teams):
+    flavor, spot = teams.flavor(gpus(1) | WAIT), teams.flavor(gpus(1) | PREEMPTIBLE)
+    assert "preemptible" in teams.refused(400, spot)["message"]
+    teams.run(flavor, "bo")
+    reservation = teams.reserve(flavor, start=in_hours(1))
+    victim, server = teams.run(spot, "bo"), teams.join(flavor)
+    assert (teams.waiting(server)["expected_start"], teams.status(victim)) == (reservation["start"], "ACTIVE")
+    teams.move(reservation, start_at=utcnow())
+    teams.active(server)
+    assert (teams.inside(reservation), teams.status(victim)) == ({server}, "SHUTOFF")
+
+
+def test_quotas_count_overlapping_reservations_and_servers_that_stay(teams):
+    flavor = teams.flavor(gpus(1))
+    teams.limit(GPU=1)
+    assert "Quota exceeded" in teams.refused(403, flavor, count=2)["message"]
+    server = teams.run(teams.flavor(gpus(1) | limit("1h")))
+    assert "Quota exceeded" in teams.refused(403, flavor)["message"]
+    teams.reserve(flavor, start=in_hours(2))
+    assert "Quota exceeded" in teams.refused(403, flavor, "ali", start=in_hours(3))["message"]
+    teams.reserve(flavor, start=in_hours(5))
+    assert teams.status(server) == "ACTIVE"
+
+
+def test_options_limit_members_and_input_is_checked(teams):
+    flavor = teams.flavor(gpus(1))
+    assert "max_duration_hours" in teams.refused(403, flavor, duration="8d")["message"]
+    assert "max_advance_days" in teams.refused(403, flavor, start=in_hours(31 * 24))["message"]
+    teams.reserve(flavor, "admin", duration="8d", start=in_hours(31 * 24))
+    for field, value in ("duration", "soon"), ("start", "noon"), ("start", in_hours(-1)), ("count", 0), ("count", 1001):
+        assert field in teams.refused(400, flavor, **{field: value})["message"]
+    assert "start" in teams.refused(400, flavor, "admin", start="9999-12-31T23:00:00Z")["message"]
+    teams.refused(400, None)
+    teams.refused(404, "no-such-flavor")
+    small = teams.flavor({})
+    for _ in range(20):
+        teams.reserve(small)
+    assert "max_per_project" in teams.refused(403, small)["message"]
+
+
+def test_the_commands_create_list_show_and_cancel(teams, capsys):
+    flavor = teams.flavor(gpus(1))
+    asked = "create", "--flavor", flavor, "--count", "2", "--duration", "2h"
+    assert teams.command(*asked, "--name", "work/shop", "--json") == 0
+    created = json.loads(capsys.readouterr().out)
+    assert (created["count"], parsed(created["end"]) - parsed(created["start"])) == (2, timedelta(hours=2))
+    assert teams.command(*asked, "--start", "+1h", user="bo") != 0
+    assert "The earliest start is" in capsys.readouterr().err
+
+    server = teams.run(flavor, name="trainer")
+    assert teams.command("show", "work/shop") == 0
+    assert "trainer" in capsys.readouterr().out
+    assert teams.command("show", "work/shop", user="bo") != 0
+    assert teams.command("delete", "work/shop") != 0
+    assert "--yes" in capsys.readouterr().err
+    assert teams.command("delete", "work/shop", "--yes") == 0
+    teams.released(server)
+    assert teams.command("list", "--json") == 0
+    assert json.loads(capsys.readouterr().out) == []
+    assert teams.command("list", "--ended") == 0
+    assert created["id"] in capsys.readouterr().out
