@@ -12,7 +12,7 @@ from jetbridge.queueing.state import Request, State
 def decayed_hours(start: datetime, end: datetime | None, now: datetime, half_life: timedelta) -> float:
     """Return the hours for which one device was held, with each moment's weight halved for every ``half_life`` of age."""
     since, until = max((now - start) / half_life, 0), max((now - (end or now)) / half_life, 0)
-    return max(0.5**until - 0.5**since, 0) * (half_life / timedelta(hours=1)) / math.log(2)
+    return max(math.exp2(-until) - math.exp2(-since), 0) * (half_life / timedelta(hours=1)) / math.log(2)
 
 
 def in_order(state: State, requests: Iterable[Request]) -> list[Request]:

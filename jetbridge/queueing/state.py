@@ -17,7 +17,7 @@ class Pool(NamedTuple):
 
     name: str
     card: str
-    count: int = 1
+    count: int = 1  # type: ignore[assignment]  # hides tuple.count
     withheld: int = 0
 
 
@@ -37,7 +37,7 @@ class Host:
 class Need(NamedTuple):
     """``count`` devices from any of the named pools. The host chooses among them, so the policy assumes the worst."""
 
-    count: int
+    count: int  # type: ignore[assignment]
     pools: frozenset[str]
 
 

@@ -44,7 +44,7 @@ class Timetable:
             hold = Hold(holder, self.free_at(holder))
             self._holds.setdefault(holder.host, []).append(hold)
             members.setdefault(holder.reservation, []).append(hold)
-        self.preemption = any(each.preemptible for each in (*state.holders, *state.waiting))
+        self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
         self.slots = {name: self._slots(each, members.get(name, [])) for name, each in self._reservations.items()}
         self._enter_reservations()
 

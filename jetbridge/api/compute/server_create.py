@@ -44,9 +44,9 @@ from jetbridge.model.image import Image
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.reservation import check_reservation_hint
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
-from jetbridge.model.reservation import check_reservation_hint
 from jetbridge.model.waiting import check_hint, wait_seconds
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Annotated, Any
@@ -31,7 +31,6 @@ from jetbridge.model.reservation import RESERVATION_HINT, Reservation, may_use_r
 from jetbridge.model.time_limit import DURATION_SYNTAX, MAX_SECONDS, format_duration, parse_duration
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
-from jetbridge.rpc import replies
 from jetbridge.steps import reservation_ends
 
 RULE = "jetbridge:reservations:"
@@ -179,7 +178,7 @@ def _request(call: Call, new: NewReservation) -> tuple[RequestSpec, str | None]:
     return spec, uuid
 
 
-def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime, grant: replies.Grant) -> Response:
+def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime, grant: Mapping[str, Any]) -> Response:
     """Build the error response, which also has the earliest start as a field."""
     earliest = datetime.fromisoformat(grant["earliest"]) if grant["earliest"] else None
     reason, (_, max_advance) = grant["reason"], _member_limits(call)

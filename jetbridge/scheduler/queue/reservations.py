@@ -108,7 +108,7 @@ def _changed(conn: Connection, view: View) -> dict[str, Standing]:
 def _extend(asked: payloads.ExtendTimeLimit, conn: Connection, view: View) -> None:
     server = servers.get(conn, asked["server_uuid"])  # the row lock excludes a stop at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
-    deadline, wanted = timer and timer.deadline(server.flavor), datetime.fromisoformat(asked["deadline"])
+    deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(asked["deadline"])
     if timer is None or deadline is None or server.uuid in holders.in_operation(conn, LEAVING):
         raise Conflict(f"{refused}: its time limit is no longer running.")
     if wanted <= deadline:  # the message has come twice
