@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import RELEASE_KEY
 from jetbridge.model.gpu_flavor import HostSize as HostSize
 from jetbridge.model.gpu_flavor import gpu_flavor
 from jetbridge.virt.scan import ScannedFunction, Suggestion
@@ -43,5 +44,5 @@ def propose_flavors(gpus: Sequence[Gpu], host: HostSize) -> list[Flavor]:
     """Return a small flavor, and one per GPU model. The host can run one server on each GPU at once."""
     offered = [gpu for gpu in gpus if gpu.objection is None]
     aliases = dict.fromkeys(gpu.lines.alias_name for gpu in offered)
-    small = Flavor(0, "small", "small", vcpus=1, memory_mb=1024, root_gb=5)
+    small = Flavor(0, "small", "small", vcpus=1, memory_mb=1024, root_gb=5, extra_specs={RELEASE_KEY: "true"})
     return [small, *(gpu_flavor(alias, (host, len(offered))) for alias in aliases)]

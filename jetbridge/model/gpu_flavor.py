@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import RELEASE_KEY
 
 ALIAS_KEY = "pci_passthrough:alias"
 _HOST_SHARE = 0.2
@@ -25,4 +26,4 @@ def gpu_flavor(alias: str, *hosts: tuple[HostSize, int]) -> Flavor:
         return max(1, min(limit, *(int(getattr(size, field) * (1 - _HOST_SHARE) / gpus) for size, gpus in hosts)))
 
     sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
-    return Flavor(0, f"gpu.{alias}", f"gpu.{alias}", *sizes, extra_specs={ALIAS_KEY: f"{alias}:1"})
+    return Flavor(0, f"gpu.{alias}", f"gpu.{alias}", *sizes, extra_specs={ALIAS_KEY: f"{alias}:1", RELEASE_KEY: "true"})

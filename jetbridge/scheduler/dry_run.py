@@ -26,7 +26,7 @@ from jetbridge.scheduler.explain import refusal_finding
 from jetbridge.scheduler.filters.devices import PciPassthroughFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.moves import LEAVING_OR_FAILED
+from jetbridge.scheduler.moves import LEAVING_FAILED_OR_UNFIT, LEAVING_OR_FAILED
 from jetbridge.scheduler.remedies import smallest_change
 from jetbridge.scheduler.select import (
     CHOSEN,
@@ -118,17 +118,24 @@ class DryRunner:
         host: str,
         specs: Sequence[RequestSpec],
         promised: Promised | None = None,
+        unfit: Callable[[RequestSpec], Sequence[str]] = lambda spec: (),
     ) -> Iterator[tuple[str, str | None, str | None]]:
         """Yield each server's UUID with a destination, or with the reason why there is none.
 
-        The largest go first, so that small ones do not fragment the only host that fits them.
+        The largest go first, so that small ones do not fragment the only host that fits them. ``unfit`` returns the hosts
+        on which a released server could never start.
         """
         allocator, limits = self._allocator(context, specs), HostLimits([host], LEAVING_OR_FAILED)
         planned: list[tuple[RequestSpec, str]] = []
         if promised is not None:
             limits = limits._replace(promised=lambda spec, _: promised(spec, planned))
         for spec in sorted(specs, key=_size, reverse=True):
-            outcome = self._select(fleet, [spec], limits, allocator)
+            own = (
+                limits._replace(excluded=[host, *unfit(spec)], reason=LEAVING_FAILED_OR_UNFIT)
+                if spec.omitted
+                else limits
+            )
+            outcome = self._select(fleet, [spec], own, allocator)
             if outcome.selections is None:
                 yield spec.instance_uuid, None, self._explain(outcome, [spec])[1]
                 continue

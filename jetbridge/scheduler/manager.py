@@ -15,7 +15,6 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import NoValidHost, ServerNotFound, WaitsForDevices
 from jetbridge.model.context import RequestContext
-from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
 from jetbridge.model.waiting import WAIT_KEY
@@ -178,7 +177,7 @@ class SchedulerManager:
             guarded = self._admissions.has_promises(conn)
         reason, starts = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
         if spec.omitted is not None and not starts:  # its next start can use only the host that it moves to
-            reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(restored(spec))]
+            reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(spec)]
         limits = HostLimits(excluded, reason, source.host if source and source.host not in excluded else None)
         return Request(context, [spec], limits, Move(claim_uuid, held, owned)), guarded
 
@@ -272,7 +271,12 @@ class SchedulerManager:
         """Return a destination for each server of a host, or the reason why there is none."""
         specs = self._prepare(payload["specs"])
         moves = self._dry_runner.plan_drain(
-            context, self._snapshot.hosts(), payload["host"], specs, self._admissions.guard(specs)
+            context,
+            self._snapshot.hosts(),
+            payload["host"],
+            specs,
+            self._admissions.guard(specs),
+            self._admissions.unfit_hosts,
         )
         return {"moves": [{"server": server, "destination": host, "reason": reason} for server, host, reason in moves]}
 

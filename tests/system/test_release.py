@@ -72,8 +72,9 @@ def test_a_stop_releases_every_kind_of_gpu_and_keeps_the_port_and_the_disk(cloud
     guest.do("os-stop")
     assert (guest.do("os-start"), footprint(guest), allocated(guest)) == ("ACTIVE", "full", before)
     assert (len(guest.devices), guest.disk, guest.read()) == (len(devices), disk, guest.id)
-    assert cloud.sql("SELECT profile FROM ports WHERE device_id = :id", id=guest.id) == [(profile,)]
+    [(profile,)] = cloud.sql("SELECT profile FROM ports WHERE device_id = :id", id=guest.id)
     assert function in guest.devices
+    assert function in profile
     check_agreement(cloud)
 
 
@@ -178,7 +179,7 @@ def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
     guest = released(cloud)
     Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on="h2")
     try:
-        assert run(["drain", "h1", "--url", cloud.url]) == 0
+        assert run(["drain", "h1", "--yes", "--url", cloud.url]) == 0
     finally:
         cloud.change("UPDATE services SET disabled = :no", no=False)
     assert (guest.host, footprint(guest), guest.read()) == ("h2", "disks_only", guest.id)

@@ -49,13 +49,13 @@ def test_a_passed_drive_stays_with_its_server(launch, in_placement):
 
 
 def test_a_start_does_not_exchange_a_drive_to_fit_on_another_numa_node(launch):
-    drives = [{**DRIVE, "address": f"0000:0{9 - node}:00.0", "numa_node": node} for node in (0, 1)]
-    content = with_drives() | {"hosts": [two_cells(gpu(1, 0), *drives)]}
+    drives = [{**DRIVE, "address": f"0000:0{3 + node}:00.0", "numa_node": node} for node in (0, 1)]
+    content = with_drives() | {"hosts": [two_cells(gpu(1, 0), gpu(2, 1), *drives)]}
     cloud = launch(content)
     guest = released(cloud, {**PINNED, "pci_passthrough:alias": "NVME:1"}, vcpus=2)
     [drive] = guest.devices
     near_gpu = Guest.boot(cloud, PINNED, vcpus=2)
-    assert drive == drives[0]["address"], "the test needs the drive on the node that is now full"
+    assert (drive, near_gpu.devices) == ("0000:03:00.0", {"0000:01:00.0"}), "the drive's node must be full"
     assert near_gpu.id in refusal(guest, "os-start")
 
 
@@ -112,6 +112,8 @@ def test_pinned_cpus_and_huge_pages_are_released_and_fitted_again(launch):
 def test_a_released_server_moves_only_to_a_host_on_which_it_can_start(launch):
     cloud = launch(fleet(host("h1", [gpu(1)]), host("h2", [])))
     assert "could never start there" in refusal(released(cloud), "migrate")
+    plan = cloud.client.get(f"{cloud.url}/jetbridge/v1/hosts/h1/drain-plan")
+    assert "could never start there" in plan.text
 
 
 def test_a_host_reboot_releases_nothing_and_does_not_resume_a_released_server(launch):

@@ -18,6 +18,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
 from jetbridge.errors import NoValidHost
+from jetbridge.model.footprint import restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
@@ -116,8 +117,8 @@ class Admissions:
         return any_preemptible and self.fits_by_preempting(request)
 
     def unfit_hosts(self, spec: RequestSpec) -> list[str]:
-        """Return the hosts that could not run the request even if they were empty."""
-        view = self.reader.read([spec])
+        """Return the hosts that could not run a released server in full, even if they were empty."""
+        view = self.reader.read([restored(spec)])
         return sorted(view.models.keys() - view.asked[0].shape.demands.keys())
 
     def fits_by_preempting(self, request: Request) -> bool:
