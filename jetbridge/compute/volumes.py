@@ -28,17 +28,15 @@ def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVol
 
 def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[BlockDevice]) -> None:
     """Raise ``Conflict`` if another guest of this host has one of the volumes, as after a restore of the database."""
-    wanted = {device.volume_id for device in devices}
-    for info, held in _volumes_by_domain(host) if wanted else ():
-        if info.uuid != server_uuid and (shared := held & wanted):
-            raise Conflict(
-                f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
-            )
+    if devices and (shared := in_other_guests(host, server_uuid) & {device.volume_id for device in devices}):
+        raise Conflict(
+            f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
+        )
 
 
-def guests_with(host: AgentHost, volume_id: str) -> list[DomainInfo]:
-    """Return the domains that run or are defined with the volume, whatever the database says."""
-    return [info for info, held in _volumes_by_domain(host) if volume_id in held]
+def in_other_guests(host: AgentHost, server_uuid: str) -> set[str]:
+    """Return the volumes that other domains run or are defined with, whatever the database says."""
+    return {volume for info, held in _volumes_by_domain(host) if info.uuid != server_uuid for volume in held}
 
 
 def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]:

@@ -7,11 +7,12 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.model.workflow import CONNECT, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.system.child import KillableCloud, KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
+from tests.system.volumes import Volume, check_attachments, check_exclusive
 
 # name: workflow, actions (the last one is killed), first step, host that cannot start a guest, final status and host
 CASES = {
@@ -27,23 +28,28 @@ CASES = {
     "rebuild": ("rebuild", ["createImage", "rebuild"], "create-disks", None, ("ACTIVE", "h1")),
     "evacuate": ("evacuation", ["createImage", "rebuild", "evacuate"], "schedule", None, ("SHUTOFF", "h2")),
     "recover": ("recovery", ["evacuate", "recover"], "free-disk", None, ("SHUTOFF", "h2")),
+    "unshelve-volume": ("unshelve", ["shelve", "unshelve"], "schedule", None, ("ACTIVE", "h1")),
     "failed-unshelve": ("unshelve", ["shelve", "unshelve"], "halt", "h2", ("SHELVED_OFFLOADED", None)),
     "failed-rebuild": ("rebuild", ["rebuild"], "swap-back", "h1", ("ACTIVE", "h1")),
 }
-WITHOUT_SPARE_CLAIM = ("snapshot", "export", "unshelve")
+WITHOUT_SPARE_CLAIM = ("snapshot", "export", "unshelve", "unshelve-volume")
+WITH_VOLUME = ("resize", "revert-resize", "shelve", "unshelve-volume", "snapshot", "rebuild", "failed-rebuild")
+"""The other cases leave the host, which a local volume prevents."""
 
 
 def path(case):
     kind, _, name, _, _ = CASES[case]
     while name not in (None, "verify"):
-        if name != "clean" or case not in WITHOUT_SPARE_CLAIM:
+        skipped = name in (CONNECT, SETTLE) and case not in WITH_VOLUME
+        if not skipped and (name != "clean" or case not in WITHOUT_SPARE_CLAIM):
             yield name
         name = WORKFLOWS[kind].steps[name].then
 
 
 def test_every_step_is_killed_at_every_site():
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in path(case)}
-    long = [each for each in WORKFLOWS.values() if each.long]
+    # test_volume_files has those of a volume
+    long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith("volume-")]
     assert killed == {
         (name, step.site) for each in long for name, step in each.steps.items() if name not in ("verify", "wait")
     }
@@ -59,7 +65,9 @@ def cloud(tmp_path):
     cloud.stop()
 
 
-def argument(cloud, action):
+def argument(cloud, action, volumes):
+    if action == "unshelve" and volumes:
+        return None
     if action == "evacuate":
         force_down(cloud, "h1")
     if action == "resize":
@@ -74,9 +82,10 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     """Each step is killed after its work and before that is recorded, so it runs twice. One message is lost too."""
     _, (*earlier, action), _, failing, result = CASES[case]
     guest, journals = Guest.boot(cloud, EVERYTHING, "port"), Journals(cloud)
+    volumes = [Volume.marked(guest)] if case in WITH_VOLUME else []
     old_folder = guest.disk.parent.name
     for each in earlier:
-        guest.do(each, argument(cloud, each))
+        guest.do(each, argument(cloud, each, volumes))
     if action == "recover":
         force_down(cloud, "h1", False)
         cloud.until(lambda: cloud.sql("SELECT id FROM claims WHERE role = 'retained'"), "the old disk is retained")
@@ -91,11 +100,12 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
         elif action == "export":
             cloud.client.post(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/exports", json={})
         else:
-            cloud.act(guest.id, action, argument(cloud, action))
+            cloud.act(guest.id, action, argument(cloud, action, volumes))
     for kill_point in (KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
         cloud.wait_killed()
         journals.killed()
         check_always(cloud)
+        check_exclusive(cloud)
         assert len(guest.running_on) <= 1
         with suppress(EOFError):  # it may reach the step before it has finished starting
             cloud.start(kill_point=kill_point)
@@ -105,5 +115,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     if guest.host is None:
         guest.do("unshelve")
     assert (guest.read(), len(guest.devices)) == (guest.id, 7 if case == "resize" else 4)
+    assert [each.read_in(guest) for each in volumes] == [each.id for each in volumes]
+    check_attachments(cloud)
     journals.check()
     delete_all(cloud)

@@ -32,12 +32,15 @@ from tests.long.operations import (
     Restart,
     Restore,
     Settle,
+    UseVolume,
     content,
 )
+from tests.long.volumes import VolumeUser
 from tests.system.child import KillableCloud
 from tests.system.invariants import HOLDING, Journals, check_always, check_at_rest
 from tests.system.markers import Markers
-from tests.system.moves import force_down
+from tests.system.moves import Guest, force_down
+from tests.system.volumes import check_exclusive
 
 QUICK = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
 REST_SECONDS = 90.0
@@ -54,6 +57,7 @@ class Driver:
         self._flavors: dict[str, str] = {}
         self._admin = Admin(self.cloud, self.counts)
         self._markers = Markers(self.cloud)
+        self._volumes = VolumeUser(self.cloud, self.counts)
 
     def start(self) -> None:
         self.cloud.write_fleet(self._fleet())
@@ -81,7 +85,7 @@ class Driver:
 
     def _do(self, operation: Operation) -> None:
         match operation:
-            case Boot(name, flavor):
+            case Boot(name, flavor, volume):
                 body = {
                     "name": name,
                     "flavorRef": self._flavors[flavor],
@@ -89,10 +93,14 @@ class Driver:
                     "networks": "none",
                     "config_drive": True,
                 }
+                body |= self._volumes.mappings(volume, body["imageRef"])
                 response = self.cloud.client.post("/servers", json={"server": body})
                 assert response.status_code == 202, response.text
             case Act(name, what, flavor):
                 self._act(name, what, flavor)
+            case UseVolume(what, number, name):
+                found = self.cloud.client.get("/servers", params={"name": f"^{name}$"}).json()["servers"]
+                self._volumes.do(what, number, Guest(self.cloud, found[0]["id"]) if found else None)
             case Change(host, hardware):
                 self.hardware[host] = hardware
                 self._reload()
@@ -137,6 +145,7 @@ class Driver:
         path = f"/servers/{found[0]['id']}"
         marker = self._markers.written.pop(found[0]["id"], None) if what in ("delete", "rebuild") else None
         if what == "delete":
+            self._volumes.deleting(found[0]["id"])
             response = self.cloud.client.delete(path)
         else:
             arguments = {
@@ -155,7 +164,7 @@ class Driver:
         if marker and not response.is_success:
             self._markers.written[found[0]["id"]] = marker
         self.counts[f"accepted {what}"] += response.is_success
-        pointless = "must change flavor" in response.text or "is still in use" in response.text
+        pointless = any(text in response.text for text in ("must change flavor", "is still in use", "from a volume"))
         assert response.status_code in (200, 202, 204, 404, 409) or pointless, response.text
 
     def _reload(self) -> None:
@@ -176,6 +185,9 @@ class Driver:
         self._admin.repair_cleaners()
         self._recover_disks()
         self._markers.write()
+        self._eventually(self._volumes.check_attachments)
+        self._eventually(lambda: check_at_rest(self.cloud))  # the last release may have started to delete a volume
+        self._volumes.renew_markers()
         for row in self.cloud.client.get("/servers/detail").json()["servers"]:
             self.counts[row["status"]] += 1
 
@@ -212,8 +224,10 @@ class Driver:
             self._admin.delete(image["id"])
         for (server,) in self.cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
             if server not in self._markers.written:  # mostly those that were deleted after the backup
+                self._volumes.deleting(server)
                 self.cloud.delete(server)
         self._end_resizes()
+        self._volumes.restored()
         self._recover_disks()
         self._settle()
 
@@ -237,6 +251,7 @@ class Driver:
             each["uuid"] for host in HOSTS for each in self.cloud.domains(host).values() if each["state"] in HOLDING
         ]
         assert len(running) == len(set(running)), "a server runs twice"
+        check_exclusive(self.cloud)
         self.cloud.change("UPDATE services SET forced_down = false")
         check_always(self.cloud)
         self.cloud.start()

@@ -75,6 +75,7 @@ TEMPORARY_FAULTS = (*DISCOVERY_FAULTS, "full disk")
 class Boot:
     name: str
     flavor: str
+    volume: str | None = None  # the source of a new volume; the server boots from one of an image
 
 
 @dataclass(frozen=True)
@@ -141,7 +142,16 @@ class BreakCleaner:
     host: str
 
 
-Operation = Boot | Act | Change | Kill | Restart | Settle | Image | Backup | Restore | Rename | BreakCleaner
+@dataclass(frozen=True)
+class UseVolume:
+    """``what`` is create, attach, detach, extend or delete. ``number`` picks any volume, and ``name`` a server."""
+
+    what: str
+    number: int
+    name: str
+
+
+Operation = UseVolume | Boot | Act | Change | Kill | Restart | Settle | Image | Backup | Restore | Rename | BreakCleaner
 
 
 def operations(seed: int, count: int) -> Iterator[Operation]:
@@ -155,7 +165,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
             case "boot":
                 name = f"s{number:05}"
                 living.append(name)
-                yield Boot(name, rng.choice(sorted(FLAVORS)))
+                yield Boot(name, rng.choice(sorted(FLAVORS)), rng.choice(("blank", "image", *[None] * 8)))
             case "delete":
                 yield Act(living.pop(rng.randrange(len(living))), "delete")
             case "power":
@@ -165,6 +175,9 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
                 if what in FOLLOW_UPS:
                     follow_ups.append(Act(name, rng.choice(FOLLOW_UPS[what])))
                 yield Act(name, what, rng.choice(sorted(FLAVORS)))
+            case "volume":
+                what = rng.choice(("create", "attach", "attach", "attach", "detach", "extend", "delete"))
+                yield UseVolume(what, rng.randrange(1000), rng.choice(living))
             case "follow-up":
                 yield follow_ups.pop(0) if follow_ups else Settle()
             case "change":
@@ -204,7 +217,13 @@ def _kind(rng: random.Random, living: int, backed_up: bool) -> str:
     weights = {"boot": 30, "change": 6, "kill": 0.7, "arm": 0.7, "restart": 0.3, "settle": 3}
     weights |= {"image": 10, "cleaner": 1, "rename": 0.2, **({"restore": 3} if backed_up else {"backup": 0.8})}
     if living:
-        weights |= {"delete": 30 if living > TARGET_SERVERS else 15, "power": 25, "move": 40, "follow-up": 22}
+        weights |= {
+            "delete": 30 if living > TARGET_SERVERS else 15,
+            "power": 25,
+            "move": 40,
+            "follow-up": 22,
+            "volume": 25,
+        }
     return rng.choices(list(weights), list(weights.values()))[0]
 
 

@@ -26,3 +26,4 @@ def test_the_invariants_hold_after_every_random_operation(request: pytest.Fixtur
     assert counts["ACTIVE"], counts
     assert counts["ERROR"], counts
     assert counts["died"], counts
+    assert counts["volume markers read"], counts

@@ -87,13 +87,16 @@ def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     with waits.ignoring(job.server.domain_name):
         ownership.destroy_domain(host, job.context, uuid)
         ownership.undefine_domain(host, job.context, uuid)
+    # After a restore of the database, a volume may have gone to another guest since. It must not be deleted.
+    elsewhere = volumes.in_other_guests(host, uuid)
 
     def release(conn: Connection) -> None:
         server, _ = job.check(conn)
         others = [each for each in operations.unfinished(conn, instance_uuid=uuid) if each.id != job.operation.id]
         if server is not None and not any(each.state in IN_PROGRESS for each in others):  # a move has another guest
             for device in server.volumes:
-                block_devices.save(conn, device.terminated(), *BlockDevice.RELEASE_FIELDS)
+                released = device.detached() if device.volume_id in elsewhere else device.terminated()
+                block_devices.save(conn, released, *BlockDevice.RELEASE_FIELDS)
 
     job.database.write(release)
 

@@ -60,7 +60,6 @@ class DomainDocument:
     host_cpus: frozenset[int] = frozenset()
     host_nodes: frozenset[int] = frozenset()
     host_backed: tuple[str, ...] = ()
-    raw_disks: tuple[str, ...] = ()  # the writable ones
 
 
 @lru_cache(maxsize=1024)
@@ -119,12 +118,6 @@ def read_domain(xml: str) -> DomainDocument:
         host_cpus=_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
         host_nodes=_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
         host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
-        raw_disks=tuple(
-            str(source.get("file"))
-            for disk in root.findall("devices/disk/driver[@type='raw']/..")
-            for source in disk.findall("source[@file]")
-            if disk.find("readonly") is None
-        ),
     )
 
 

@@ -16,6 +16,7 @@ from tests.system.access.table import (
 )
 
 S = f"{C}/servers/<server>"
+ATTACHMENT = f"{S}/os-volume_attachments/<attached_volume>"
 NEW = {"name": "web", "flavorRef": "small", "imageRef": TINY_ID, "networks": "auto"}
 
 
@@ -28,6 +29,18 @@ def server(world):
 @provides
 def nic(world):
     return world.ok("owner", f"GET {S}/os-interface")["interfaceAttachments"][0]["port_id"]
+
+
+@provides
+def attached_volume(world):
+    body = {"volumeAttachment": {"volumeId": spare_volume(world), "delete_on_termination": True}}
+    return world.ok("owner", f"POST {S}/os-volume_attachments", body)["volumeAttachment"]["volumeId"]
+
+
+@provides
+def spare_volume(world):
+    """It is blank, and the fleet has two hosts, so it is available at once."""
+    return world.ok("owner", "POST /volume/v3/volumes", {"volume": {"size": 1}})["volume"]["id"]
 
 
 @provides
@@ -55,6 +68,15 @@ ROWS = [
     Row(f"PUT {S}/tags", WRITE, {"tags": []}),
     Row(f"PUT {S}/tags/u", WRITE),
     Row(f"POST {S}/os-interface", WRITE, {"interfaceAttachment": {}}),
+    Row(f"GET {ATTACHMENT}", READ),
+    Row(f"POST {S}/os-volume_attachments", WRITE, {"volumeAttachment": {"volumeId": "<spare_volume>"}}),
+    Row(f"PUT {ATTACHMENT}", WRITE, {"volumeAttachment": {"volumeId": "<attached_volume>"}}),
+    Row(f"DELETE {ATTACHMENT}", WRITE),
+    Row(
+        f"POST {C}/servers",
+        (401, 403, 400, OK, OK),
+        {"server": {**NEW, "block_device_mapping_v2": [{"source_type": "volume", "uuid": "<spare_volume>"}]}},
+    ),
     *(Row(f"DELETE {S}{part}", WRITE) for part in ("", "/metadata/k", "/tags", "/tags/t", "/os-interface/<nic>")),
     *(action(name, WRITE) for name in ("os-stop", "os-getConsoleOutput", "lock", "unlock")),
     action("os-start", WRITE, ok=409),

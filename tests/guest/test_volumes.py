@@ -1,0 +1,186 @@
+"""Volumes on real libvirt, as a Linux guest sees them."""
+
+import base64
+import re
+from contextlib import closing
+from dataclasses import replace
+
+import httpx
+import pytest
+
+from jetbridge.config.settings import Settings
+from jetbridge.model.volume import RBD, VolumeConnection
+from jetbridge.service.allinone import AllInOne
+from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
+from jetbridge.virt.guest.volumes import GuestVolume, hot_plug_xml
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.guest.test_moves import upload
+from tests.system.cloud import Cloud
+from tests.system.moves import Guest, check_audit, post
+from tests.system.volumes import Volume, new
+from tests.unit.virt.guests import SERVER, translate
+
+pytestmark = pytest.mark.timeout(1800)
+
+# Prints serial=sectors=text for each SCSI disk whenever that changes. An empty disk gets a text, and a qcow2 header that
+# QEMU must not believe.
+WATCH = rb"""
+text() { dd if=/dev/$1 bs=512 skip=1 count=1 iflag=direct 2>/dev/null | tr -d '\0\n'; }
+report() {
+    for disk in $(ls /sys/block | grep ^sd); do
+        serial=$(tail -c 36 /sys/block/$disk/device/vpd_pg80)
+        if [ -z "$(text $disk)" ]; then
+            printf 'QFI\373\0\0\0\3' | dd of=/dev/$disk conv=fsync 2>/dev/null
+            echo $(cat /proc/sys/kernel/random/uuid) | dd of=/dev/$disk bs=512 seek=1 conv=fsync 2>/dev/null
+        fi
+        echo $serial=$(cat /sys/block/$disk/size)=$(text $disk)
+    done
+}
+while :; do now="disks: $(echo $(report)) end"; [ "$now" = "$last" ] || echo "$now"; last=$now; sleep 1; done &
+"""
+SECTORS = 1024**3 // 512
+
+
+@pytest.fixture(scope="module")
+def cloud(host):
+    cloud = Cloud(host.folder)
+    cloud.deadline = 300
+    settings = Settings(virt_type="qemu", service_down_time=600, host="h1", connection_uri=host.uri)
+    cloud.service = AllInOne(settings, None, cloud.state, port=0)
+    cloud.url = cloud.service.start()
+    try:
+        headers = {"OpenStack-API-Version": "compute 2.96"}
+        cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
+        cloud.reported()
+        yield cloud
+    finally:
+        cloud.stop()
+
+
+@pytest.fixture(scope="module")
+def image(cloud):
+    linux = small_linux()
+    kernel, ramdisk = upload(cloud, "aki", linux.kernel.read_bytes()), upload(cloud, "ari", linux.initrd.read_bytes())
+    options = f"{COMMAND_LINE} loglevel=6"
+    return upload(
+        cloud, "raw", b"system".ljust(1024**2, b"\0"), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=options
+    )
+
+
+def boot(cloud, name, image, script=b"", **fields):
+    user_data = {"user_data": base64.b64encode(script).decode()} if script else {}
+    guest = Guest(cloud, cloud.boot(cloud.flavor(name, {}, ram=256), imageRef=image, **user_data, **fields))
+    assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+    printed(guest, READY)
+    return guest
+
+
+def console(guest):
+    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
+
+
+def printed(guest, text):
+    guest.cloud.until(lambda: text in console(guest), text, lambda: console(guest), back_off=True)
+
+
+def seen(guest, sizes):
+    """Wait until the guest sees exactly these volumes with these sizes in GiB, and return the text on each."""
+
+    def report():
+        lines = re.findall(r"disks: ([^\n]*)end", console(guest))
+        disks = re.findall(r"(\S{36})=(\d+)=(\S{36})", lines[-1]) if lines else []
+        found = {serial: int(sectors) / SECTORS for serial, sectors, _ in disks}
+        return found == sizes and {serial: text for serial, _, text in disks}
+
+    return guest.cloud.until(report, f"the guest sees {sizes}", lambda: console(guest), back_off=True)
+
+
+def remove(guest):
+    guest.cloud.delete(guest.id)
+    guest.cloud.wait_gone(guest.id)
+
+
+def test_hot_plugged_volumes_keep_their_data_through_every_operation(cloud, image):
+    guest, volumes = boot(cloud, "first", image, WATCH), [Volume.create(cloud) for _ in range(10)]
+    for volume in volumes:
+        assert (response := volume.attach(guest)).status_code == 200, response.text
+    sizes = {volume.id: 1 for volume in volumes}
+    texts = seen(guest, sizes)
+    assert len(set(texts.values())) == len(volumes)
+
+    grown, moved = volumes[:2]
+    extend = {"os-extend": {"new_size": 2}}
+    cloud.client.post(f"{grown.url}/action", json=extend, headers={"OpenStack-API-Version": "volume 3.42"})
+    sizes[grown.id] = 2
+    assert moved.detach(guest).status_code == 202
+    del sizes[moved.id]
+    moved_text = texts.pop(moved.id)
+    assert seen(guest, sizes) == texts
+    check_audit(cloud)
+
+    guest.do("rebuild", {"imageRef": image})
+    assert seen(guest, sizes) == texts
+    guest.resize({}, ram=320)
+    assert seen(guest, sizes) == texts
+    for action in ("confirmResize", "shelve", "unshelve"):
+        guest.do(action)
+    assert seen(guest, sizes) == texts
+
+    guest.do("os-stop")
+    assert (grown.detach(guest).status_code, moved.attach(guest).status_code) == (202, 200)
+    grown_text = texts.pop(grown.id)
+    guest.do("os-start")
+    texts[moved.id] = moved_text
+    assert seen(guest, dict.fromkeys(texts, 1)) == texts
+    check_audit(cloud)
+    remove(guest)
+
+    heir = boot(cloud, "second", image, WATCH, block_device_mapping_v2=[grown.mapping()])
+    assert seen(heir, {grown.id: 2}) == {grown.id: grown_text}
+    remove(heir)
+
+
+def test_a_guest_without_a_scsi_controller_gets_one_with_its_first_volume(cloud, image):
+    guest = boot(cloud, "bare", image)
+    assert "virtio-scsi" not in guest.xml
+    for name in "abc":
+        assert (response := Volume.create(cloud).attach(guest)).status_code == 200, response.text
+        printed(guest, f"[sd{name}] {SECTORS} 512-byte logical blocks")
+    check_audit(cloud)
+    assert guest.do("reboot", {"type": "HARD"}) == "ACTIVE"
+    assert guest.message == ""
+    remove(guest)
+
+
+def test_a_guest_boots_from_a_volume_that_goes_with_it(cloud, image):
+    script = b"echo root: $(head -c 6 /dev/vda) $(cat /sys/block/vda/serial)"
+    mapping = new("image", uuid=image, boot_index=0, delete_on_termination=True)
+    guest = boot(cloud, "rooted", "", script, block_device_mapping_v2=[mapping])
+    (root,) = Volume.of(guest)
+    for action in ("shelve", "unshelve"):
+        guest.do(action)
+    printed(guest, f"root: system {root.id[:20]}")
+    remove(guest)
+    root.wait("gone")
+
+
+@pytest.mark.parametrize("model", ["virtio-scsi", "lsilogic"])
+def test_libvirt_accepts_rbd_disks_in_a_definition_and_added_to_it(host, model):
+    def volume(slot):
+        uuid = f"00000000-0000-4000-8000-{slot or 0:012}"
+        monitors = (("192.0.2.1", "6789"), ("2001:db8::1", "6789"))
+        return GuestVolume(VolumeConnection(RBD, uuid, f"volumes/{uuid}", monitors, "cinder", SERVER.uuid), slot)
+
+    options = {"image_properties": {"hw_scsi_model": model}, "options": GuestOptions(virt_type="qemu")}
+    guest = translate(volumes=[volume(None), volume(1)], **options).guest
+    with closing(LibvirtConnection(host.uri, "h1", host.folder)) as libvirt:
+        libvirt.define_domain(build_domain(replace(guest, disks=[each for each in guest.disks if each.serial])))
+        for xml in hot_plug_xml(libvirt.domain_xml(guest.name), volume(63)):
+            libvirt.attach_device(guest.name, xml)
+        stored = parse_domain(libvirt.domain_xml(guest.name))
+        libvirt.undefine_domain(guest.name)
+    assert [(len(each.hosts), each.auth.username, each.format) for each in stored.disks] == [(2, "cinder", "raw")] * 3
+    assert [each.model for each in stored.controllers if each.kind == "scsi"] == list(
+        dict.fromkeys((model, "virtio-scsi"))
+    )

@@ -1,0 +1,163 @@
+"""Local volumes outlive every operation on their server, which stays on their host."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.conductor.attachments import settle_idle_servers
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.settings import Settings
+from jetbridge.service.backup import write_backup
+from jetbridge.service.restore import restore_backup
+from jetbridge.virt.simulated.connection import open_fleet_host
+from jetbridge.virt.simulated.disks import read_data
+from jetbridge.volume.service import volumes_for
+from tests.system.cloud import fleet, gpu, host
+from tests.system.moves import Guest, check_agreement, delete_all, force_down
+from tests.system.volumes import Volume, check_attachments, check_exclusive, held_volumes
+
+GPU = {"pci_passthrough:alias": "GPU:1"}
+
+
+def hosts(**simulate):
+    return fleet(host("h1", [gpu(1)], simulate=simulate), host("h2", [gpu(1), gpu(2)]))
+
+
+@pytest.fixture
+def cloud(launch):
+    return launch(hosts(), replace(Settings(), resume_guests_state_on_host_boot=True))
+
+
+def findings(cloud):
+    return " ".join(map(str, cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]))
+
+
+def test_no_operation_copies_or_erases_a_volume(cloud):
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.marked(guest, delete_on_termination=True)
+    file = volume.file.stat()
+
+    def check():
+        assert (volume.read_in(guest), volume.status, guest.host) == (volume.id, "in-use", "h1")
+        assert (volume.file.stat().st_ino, volume.file.stat().st_mtime_ns) == (file.st_ino, file.st_mtime_ns)
+        check_attachments(cloud)
+
+    for decision in ("revertResize", "confirmResize"):
+        guest.resize(GPU, disk=2)
+        check()
+        guest.do(decision)
+        check()
+    for actions in (
+        [("createImage", {"name": "x"})],
+        [("rebuild", {"imageRef": cloud.image()})],
+        [("reboot", {"type": "HARD"})],
+        [("os-stop", None), ("os-start", None)],
+        [("shelve", None), ("unshelve", None)],
+    ):
+        for action in actions:
+            guest.do(*action)
+        check()
+    cloud.reload(hosts(fail={"start_domain": {"error": "injected", "times": 1}}))
+    guest.attempt("rebuild", {"imageRef": cloud.image()})
+    assert "injected" in guest.message
+    check()
+    check_agreement(cloud)
+    delete_all(cloud)
+    volume.wait("gone")
+
+
+def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host(cloud):
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.marked(guest)
+    reason = f"local volume {volume.id} is on another host"
+
+    def refusal(action, argument=None):
+        response = cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
+        guest.settle()
+        check_attachments(cloud)
+        return guest.message if response.is_success else response.text
+
+    assert reason in refusal("migrate")
+    assert reason in cloud.client.get(f"{cloud.url}/jetbridge/v1/hosts/h1/drain-plan").text
+    force_down(cloud, "h1")
+    assert reason in refusal("evacuate", {})
+    force_down(cloud, "h1", False)
+    guest.do("shelve")
+    Guest.boot(cloud, GPU)
+    assert reason in refusal("unshelve")
+    assert (volume.status, read_data(volume.file)) == ("reserved", volume.id)
+    volume.detach(guest)
+    assert (guest.do("unshelve"), guest.host) == ("ACTIVE", "h2")
+
+
+@pytest.mark.all_in_one
+def test_a_guest_gets_its_volume_back_after_a_host_reboot_and_after_losing_its_domain(cloud):
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.marked(guest)
+    cloud.stop()
+    with simulator(cloud) as connection:
+        connection.reboot_host()
+    cloud.start()
+    assert (guest.settle(), guest.running_on, volume.read_in(guest)) == ("ACTIVE", ["h1"], volume.id)
+    guest.do("os-stop")
+    cloud.stop()
+    with simulator(cloud) as connection:
+        connection.undefine_domain(connection.domain_by_uuid(guest.id).name)
+    cloud.start()
+    second = Volume.marked(guest)
+    guest.do("os-start")
+    assert (volume.read_in(guest), second.read_in(guest)) == (volume.id, second.id)
+    check_attachments(cloud)
+
+
+def simulator(cloud):
+    return closing(open_fleet_host(load_fleet(cloud.fleet_file).hosts[0], cloud.state / "sim")[0])
+
+
+@pytest.mark.all_in_one
+def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for_that_host(launch):
+    cloud = launch(hosts(), replace(Settings(), update_resources_interval=1))
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.marked(guest)
+    cloud.reload(fleet(hosts()["hosts"][1]))
+    cloud.delete(guest.id)
+    cloud.wait_gone(guest.id)
+    settle_idle_servers(cloud.service.database, volumes_for(cloud.service.database, cloud.service.bus, cloud.settings))
+    assert (volume.status, guest.running_on) == ("in-use", ["h1"])
+    cloud.reload(hosts())
+    volume.wait("available")
+    assert held_volumes(cloud) == set()
+
+
+@pytest.mark.all_in_one
+def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(cloud, tmp_path):
+    first, second, third = (Guest.boot(cloud, {}) for _ in range(3))
+    moved, spare = Volume.marked(first, delete_on_termination=True), Volume.marked(first)
+    spare.detach(first)
+    write_backup(tmp_path / "backup", cloud.state, {}, None, lambda _: None, 90)
+    moved.detach(first)
+    for volume in (moved, spare):
+        volume.attach(second)
+    cloud.stop()
+    restore_backup(tmp_path / "backup", cloud.state, lambda _: None)
+    cloud.start()
+    cloud.update_resources("h1")
+    assert f"lacks its volume {moved.id}" in findings(cloud)
+    assert f"openstack server add volume {second.id} {spare.id}" in findings(cloud)
+
+    assert "is still in another guest" in spare.attach(third).text
+    first.attempt("reboot", {"type": "HARD"})
+    assert first.running_on == []
+    cloud.delete(first.id)
+    cloud.wait_gone(first.id)
+    assert moved.status == "available"
+    check_exclusive(cloud)
+    assert (moved.read_in(second), spare.read_in(second)) == (moved.id, spare.id)
+
+    assert spare.attach(second).status_code == 200
+    second.do("reboot", {"type": "HARD"})
+    assert held_volumes(cloud) == {(second.id, spare.id)}
+    check_attachments(cloud)
