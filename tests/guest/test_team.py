@@ -1,0 +1,124 @@
+"""A member works from a laptop, which is a network namespace that reaches only the API of a real libvirt host."""
+
+import shlex
+
+import pytest
+
+from lab.cache import LabError
+from lab.cloud_image import cloud_image
+from tests.guest.installed import Machine
+from tests.stock.server import CONFIG
+
+pytestmark = pytest.mark.timeout(2400)
+
+NETWORK = """ip netns add laptop; ip link add office type veth peer name eth0 netns laptop
+ip address add 10.8.0.1/24 dev office; ip link set office up
+ip -n laptop address add 10.8.0.2/24 dev eth0; ip -n laptop link set eth0 up; ip -n laptop link set lo up"""
+USER_DATA = """#cloud-config
+mounts: [[tmpfs, /scratch, tmpfs, defaults]]
+bootcmd: [touch /run/own-bootcmd]
+runcmd: [systemd-run python3 -m http.server -d /shares/set 8000]
+"""
+
+
+class Laptop:
+    def __init__(self, machine, user, project):
+        self.machine, self.home = machine, f"{machine.host.folder}/{user}"
+        invitation = machine.shell(f"mkdir {self.home}; jetbridge user add {user} --project {project} --invite")
+        self.run(f"jetbridge login {shlex.quote(invitation.strip())}")
+
+    def run(self, script):
+        environment = f"HOME={self.home} PATH=/opt/jetbridge/bin:/usr/bin OS_CLOUD=jetbridge"
+        return self.machine.host.run(
+            f"ip netns exec laptop env -C {self.home} {environment} bash -ec {shlex.quote(script)}"
+        )
+
+
+@pytest.fixture(scope="module")
+def machine(host):
+    machine = Machine(host)
+    machine.shell(
+        rf"""{NETWORK}
+        export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes --listen 10.8.0.1
+        sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}
+        mkdir set; echo page >set/index.html; printf '[share_set]\npath = %s\nprojects = vision\n' $PWD/set >>{CONFIG}
+        systemctl enable --now jetbridge
+        export OS_CLIENT_CONFIG_FILE=/etc/jetbridge/clouds.yaml OS_CLOUD=jetbridge
+        openstack flavor create lab --vcpus 1 --ram 1024 --disk 5
+        openstack image create debian --public --disk-format qcow2 --property os_admin_user=debian --file {cloud_image()}"""
+    )
+    return machine
+
+
+@pytest.fixture(autouse=True)
+def service_log(machine):
+    yield
+    print(machine.host.run("tail -n 15 /var/lib/jetbridge/jetbridge.log /var/log/*.out"))
+
+
+@pytest.fixture(scope="module")
+def ann(machine):
+    return Laptop(machine, "ann", "vision")
+
+
+@pytest.fixture(scope="module")
+def vm(machine, ann):
+    uuid = ann.run(
+        f"""ssh-keygen -q -t ed25519 -N '' -f key; openstack keypair create --public-key key.pub key >/dev/null
+        echo {shlex.quote(USER_DATA)} >user-data
+        openstack server create vm --flavor lab --image debian --key-name key --network default --hint share=set \
+            --user-data user-data --wait -f value -c id"""
+    ).strip()
+    machine.until(lambda: "finished at" in machine.host.run("cat /var/lib/jetbridge/instances/*/console.log"), 1500)
+    return uuid
+
+
+def ssh(laptop, command, server="vm"):
+    return laptop.run(f"jetbridge ssh {server} -- -i key -o StrictHostKeyChecking=accept-new {shlex.quote(command)}")
+
+
+def test_the_laptop_has_no_route_to_the_guest(ann, vm):
+    with pytest.raises(LabError, match="Network is unreachable"):
+        ann.run("exec 3<>/dev/tcp/192.168.122.1/22")
+
+
+def test_ssh_logs_in_as_the_images_user_and_returns_the_exit_code(ann, vm):
+    assert ssh(ann, "echo $USER@$(hostname)") == "debian@vm\n"
+    with pytest.raises(LabError, match="status 7"):
+        ssh(ann, "exit 7", "debian@vm")
+
+
+def test_scp_copies_a_file_both_ways(ann, vm):
+    ann.run(
+        """jetbridge ssh --config >config; head -c 5M /dev/urandom >data
+        scp="scp -F config -i key -o UserKnownHostsFile=known -o StrictHostKeyChecking=accept-new"
+        $scp data debian@vm.jetbridge:; $scp debian@vm.jetbridge:data copy; cmp data copy"""
+    )
+    assert ssh(ann, "sha256sum data") == ann.run("sha256sum data")
+
+
+def test_cloud_init_mounts_the_share_beside_the_mounts_of_the_user_data(ann, vm):
+    assert ssh(ann, "findmnt -no FSTYPE /shares/set; findmnt -no FSTYPE /scratch; ls /run/own-*").split() == [
+        "virtiofs",
+        "tmpfs",
+        "/run/own-bootcmd",
+    ]
+
+
+def test_forward_fetches_a_page(machine, ann, vm):
+    script = """mkfifo -m 600 ready; jetbridge forward vm 8000 >ready & trap "kill $!; rm ready" EXIT; read <ready
+    python3 -c "import urllib.request as r; print(r.urlopen('http://127.0.0.1:8000').read().decode(), end='')" """
+    assert ann.run(script) == "page\n"
+
+
+def test_another_project_is_refused(machine, vm):
+    with pytest.raises(LabError, match="could not be found"):
+        Laptop(machine, "bo", "speech").run(f"jetbridge forward --stdio {vm} 22")
+
+
+def test_removing_the_user_ends_an_open_tunnel(machine, ann, vm):
+    ann.run("(jetbridge ssh vm -- -i key 'echo open; sleep 3000' || echo ended) </dev/null >session 2>&1 &")
+    machine.until(lambda: "open" in ann.run("cat session"), 300)
+    machine.shell("jetbridge user remove ann")
+    machine.until(lambda: "ended" in ann.run("cat session"), 60)
+    assert "no longer has access" in ann.run("cat session")
