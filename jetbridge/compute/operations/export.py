@@ -20,7 +20,6 @@ from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
-from jetbridge.pci.port import VnicType
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps.runner import Job
 from jetbridge.virt.exports import ExportRequest, VolumeSource
@@ -106,7 +105,7 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
         hostname=server.hostname,
         metadata=dict(server.metadata),
         tags=server.tags,
-        networks=tuple(nic.network for nic in server.networks if nic.vnic_type is VnicType.NORMAL),
+        networks=tuple(nic.network for nic in server.networks if nic.request_id is None),
         flavor=ExportedFlavor(
             name=flavor.name,
             vcpus=flavor.vcpus,

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Sequence
-from pathlib import Path
+from pathlib import Path, PurePath
+from typing import Any
 from uuid import uuid4
 
 from jetbridge.errors import BuildAborted
@@ -45,15 +46,19 @@ class QcowExports(Exports):
 
     def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         """Rewrite the image, so that no qcow2 metadata from outside reaches a running guest."""
-        source = {"driver": "qcow2", "file": {"driver": "file", "filename": str(image.path)}, "backing": None}
+        source = {**_node("qcow2", image.path), "backing": None}
         options: tuple[str, ...] = ()
         if (size := self._qcow.virtual_size(Path(image.path))) > size_gb * GIB:
             raise BuildAborted(f"An imported disk has {size / GIB:g} GiB, but the flavor only {size_gb} GiB for it")
         if disk.exists() and (base := self._qcow.backing_of(disk)):
-            source["backing"] = {"driver": base.disk_format, "file": {"driver": "file", "filename": str(base.image)}}
+            source["backing"] = _node(base.disk_format, base.image)
             options = ("-B", str(base.image), "-F", base.disk_format)
         self._qcow.qemu_img("convert", "-O", "qcow2", *options, f"json:{json.dumps(source)}", target)
         return target
 
     def _file(self, source: Source, path: Path) -> DiskFile:
         return DiskFile(source, path, "qcow2", self._qcow.virtual_size(path))
+
+
+def _node(disk_format: str, path: PurePath) -> dict[str, Any]:
+    return {"driver": disk_format, "file": {"driver": "file", "filename": str(path)}}
