@@ -123,7 +123,7 @@ class ComputeOptions:
     console_relay_address: str = text(
         "[vnc]server_proxyclient_address",
         "127.0.0.1",
-        "The address at which API processes reach this host for VNC and serial consoles. Each session uses a "
+        "The address at which API processes reach this host for consoles and tunnels. Each session uses a "
         "temporary port and is not encrypted, so use a management network.",
         "a host name or an IP address",
         type=types.HostAddress(),
