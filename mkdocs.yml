@@ -25,6 +25,7 @@ nav:
       - how-to/accelerators.md
       - how-to/sriov-ports.md
       - how-to/volumes.md
+      - how-to/volume-storage.md
       - how-to/resize-and-move.md
       - how-to/share-gpus.md
       - how-to/queue.md
@@ -45,6 +46,7 @@ nav:
       - how-to/separate-services.md
       - how-to/rabbitmq.md
       - how-to/openstack.md
+      - how-to/cinder.md
   - Problems:
       - how-to/diagnose.md
       - troubleshooting.md

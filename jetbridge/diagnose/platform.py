@@ -152,7 +152,7 @@ def _programs(machine: Machine, files: HostFiles) -> str:
 
 def check_space(machine: Machine, folders: Folders) -> str:
     settings, texts = machine.settings, []
-    for folder in filter(None, (folders.root, settings.image_dir)):
+    for folder in filter(None, (folders.root, settings.image_dir, settings.volume_dir)):
         try:
             space = folders.space(settings.min_free_disk_mb, HostPath(folder))
         except HypervisorError as error:

@@ -44,7 +44,9 @@ def test_every_step_can_be_reached_and_can_reach_the_end(workflow: Workflow) -> 
 def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow) -> None:
     on_hosts = {name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, *PAUSES)}
     # The server is in ERROR by then, and deleting it ends that wait.
-    assert {name for name, step in on_hosts.items() if step.if_down is None} <= {"roll-back-later"}
+    waiting = {name for name, step in on_hosts.items() if step.if_down is None} - {"roll-back-later"}
+    # Only a volume's own host can change its file. A forced delete of the volume ends that wait.
+    assert waiting <= {"create-volume-file", "extend-volume-file", "delete-volume-file", "fail-volume"}
 
 
 @KINDS

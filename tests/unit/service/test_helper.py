@@ -77,6 +77,20 @@ def test_it_shares_only_regular_files_inside_guest_folders(tmp_path, helper):
     assert ["system.posix_acl_access" in os.listxattr(file) for file in (folder / "log", outside)] == [True, False]
 
 
+def test_it_shares_only_regular_files_inside_the_volume_folder(tmp_path, helper):
+    folder, outside = tmp_path / "volumes", tmp_path / "outside"
+    folder.mkdir()
+    for file in (outside, folder / "volume.raw"):
+        file.touch()
+    (folder / "link").symlink_to(outside)
+    for name in ("link", "../outside", "."):
+        with pytest.raises(HypervisorError):
+            helper.call("share_guest_file", path=str(folder / name))
+    helper.call("share_guest_file", path=str(folder / "volume.raw"))
+    shared = ["system.posix_acl_access" in os.listxattr(file) for file in (folder / "volume.raw", outside)]
+    assert shared == [True, False]
+
+
 def test_a_missing_helper_is_named(tmp_path):
     with pytest.raises(HypervisorError, match="systemctl start jetbridge-helper"):
         Helper(str(tmp_path / "absent")).call("write_sysfs")
