@@ -59,8 +59,8 @@ class Admission(NamedTuple):
     """The hosts on which a request that does not wait may start now, in a ``reservation`` or outside all of them.
 
     Without hosts, ``cause`` says why, and ``expected`` when it would start if it waited. After ``Cause.PREEMPTING``
-    the caller adds the request to the queue, and the next plan names the victims. ``refused`` has the hosts whose
-    resources are free but promised.
+    the caller adds the request to the queue, and the next plan names the victims. ``refused`` has the hosts on which
+    it would take promised resources, even if the scheduler finds room there.
     """
 
     hosts: frozenset[str]

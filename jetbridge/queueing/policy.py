@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from math import inf
@@ -100,16 +100,36 @@ def admit(state: State, request: Request) -> Admission:
                 return Admission(frozenset(), None, Cause.PREEMPTING, table.time(promise.start))
     length = planner.length(request)
     obstacles = planner.obstacles(request, length)
-    for host, cause in obstacles.items():
-        # An undated promise may come due at any moment, so even a short request could delay it.
-        if cause is None and planner.calendar(request, host).conflict(request.shape.demands[host], UNDATED, inf):
-            obstacles[host] = Cause.QUEUED
-    refused = {host: cause for host, cause in obstacles.items() if cause in (Cause.QUEUED, Cause.RESERVED) and cause}
+    refused = _promised(planner, request, obstacles)
+    obstacles |= {host: cause for host, cause in refused.items() if obstacles[host] is None}
     if hosts := [host for host, cause in obstacles.items() if cause is None]:
         return Admission(frozenset(hosts), refused=refused)
     promise = planner.soonest(request, length)
     cause = Cause.PREEMPTING if promise and promise.victims else _cause(state, request, obstacles)
     return Admission(frozenset(), None, cause, _expected(planner, request, promise.start if promise else inf), refused)
+
+
+def _promised(planner: Planner, request: Request, obstacles: Mapping[str, Cause | None]) -> dict[str, Cause]:
+    """Return the hosts on which a request that does not wait would take promised resources.
+
+    That includes busy hosts, where the scheduler may find room by overcommitting memory or by waiting for a delete.
+    """
+    refused = {}
+    own_slot = any(slot.start <= planner.table.turnover for slot in planner.slots_for(request))
+    for host, cause in obstacles.items():
+        calendar, demand = planner.calendar(request, host), request.shape.demands[host]
+        if cause is Cause.BUSY:
+            calendar = calendar.with_leaving({holder.server for holder, _ in calendar.holds if holder.leaving}, 0)
+            if own_slot and calendar.has_room(demand):
+                continue
+            booking = calendar.conflict(demand, 0, planner.length(request))
+            cause = booking.cause if booking else None
+        # An undated promise may come due at any moment, so even a short request could delay it.
+        if cause is None and calendar.conflict(demand, UNDATED, inf):
+            cause = Cause.QUEUED
+        if cause is not None:
+            refused[host] = cause
+    return refused
 
 
 def with_started(state: State, request: Request, host: str, reservation: str | None = None) -> State:

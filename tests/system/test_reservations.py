@@ -13,6 +13,7 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, post
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, gpus, limit, one_of_each
 from tests.system.teams import host_of, with_users
+from tests.system.test_accelerators import ALIASES, BOTH_WAYS
 
 pytestmark = pytest.mark.all_in_one
 
@@ -118,6 +119,37 @@ def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_p
         teams.audit()
 
 
+@pytest.mark.slow
+def test_flavors_of_different_models_compete_for_one_card(tmp_path):
+    """One card is offered whole to an alias and in parts to a device profile. Another has two vGPU types."""
+    types = {
+        f"mdev_nvidia-{each}": {"device_addresses": [f"0000:3b:00.{each}"], "mdev_class": f"CUSTOM_Q{each}"}
+        for each in (1, 2)
+    }
+    config = {"devices": {"enabled_mdev_types": ["nvidia-1", "nvidia-2"]}, **types}
+    sizes = {"1": {"name": "A40-4Q", "max_instance": 2}, "2": {"name": "A40-8Q", "max_instance": 2}}
+    mixed = gpu(0x3B, product_id="2235", driver="nvidia", pf={"vfs": 2, "max_vfs": 2}, vgpu_types=sizes)
+    content = fleet(BOTH_WAYS, host("v1", [mixed], config=config), pci={"alias": ALIASES})
+    with running(tmp_path, content, allowing(tmp_path)) as cloud:
+        teams = Booking(cloud)
+        post(cloud, "/accelerator/v2/device_profiles", [{"name": "part", "groups": [{"resources:CUSTOM_SLICE": "1"}]}])
+        whole, part = {"pci_passthrough:alias": "CARD:1"}, {"accel:device_profile": "part"}
+        for reserved, rival in (
+            (whole, part),
+            (part, whole),
+            ({"resources:CUSTOM_Q1": "1"}, {"resources:CUSTOM_Q2": "1"}),
+        ):
+            flavor, other = teams.flavor(reserved), teams.flavor(rival)
+            short = teams.run(teams.flavor(rival | limit("30m")), "bo")
+            reservation = teams.reserve(flavor, start=in_hours(1))
+            assert teams.refused(409, other, "bo", start=in_hours(2))["earliest"]
+            teams.remove(short)
+            assert "promised to a reservation" in teams.refusal(other, "bo")
+            teams.move(reservation, start_at=utcnow())
+            assert {teams.run(flavor)} == teams.inside(reservation)
+            teams.clear()
+
+
 def test_reservations_are_off_by_default(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)])), with_users(tmp_path)) as cloud:
         teams = Booking(cloud)
@@ -172,6 +204,7 @@ def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
         teams.cloud.service.bus.call(ADMIN, "scheduler", "serve_queue", {}, source="test")  # instead of waiting 10 s
         teams.cloud.until(check, f"the reservation is on {hosts}")
 
+    teams.run(teams.flavor(gpus(1) | limit("30m")), "admin", availability_zone="nova:h1")  # it fails while in use
     teams.set_device("h1", 1, "disable")
     try:
         standing(["h2"], 0)

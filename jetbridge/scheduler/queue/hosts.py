@@ -53,13 +53,19 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     held: dict[str | None, Counter[str]] = {claim.uuid: Counter() for claim in live}
     cleaning, withheld = Counter[str](), Counter[str]()
     names = {pool_key(pool): name for name, pool in pci.items()}
+    blocked = Counter[str]()  # by an accelerator of the same card
     for device in devices:
-        if device.owned:
-            held.get(device.claim_uuid, cleaning)[names[pool_key(device)]] += 1
-        elif device.problem is not None or device.condition not in (Condition.OK, Condition.CLEANING):
-            withheld[names[pool_key(device)]] += 1
+        name = names[pool_key(device)]
+        if device.problem is not None or device.condition is Condition.LOST:
+            withheld[name] += 1  # it will not be offered again when its server ends
+        elif device.owned:
+            held.get(device.claim_uuid, cleaning)[name] += 1
+        elif device.condition is Condition.ACCELERATOR:
+            blocked[name] += 1
+        elif device.condition not in (Condition.OK, Condition.CLEANING):
+            withheld[name] += 1
         elif _awaits_cleaning(device):
-            cleaning[names[pool_key(device)]] += 1
+            cleaning[name] += 1
 
     missing = Counter({name: card.total - card.free for name, card in cards.items()})
     for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
@@ -68,12 +74,16 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
         being_cleaned = _cleaning_by_card(conn, node)
         for name, card in cards.items():
             cleaning[name] = min(missing[name], being_cleaned[card.kind, card.name])
-            withheld[name] = missing[name] - cleaning[name]
+            (withheld if card.withheld else blocked)[name] = missing[name] - cleaning[name]
 
-    pools = [
-        *(Pool(name, _card_of(pool), pool.count, withheld[name]) for name, pool in pci.items()),
-        *(Pool(name, name, card.total, withheld[name]) for name, card in cards.items()),
-    ]
+    # A device that only another use of its card blocks comes back when that use ends.
+    card_of = _physical_cards(pci, cards)
+    in_use = {name for by_pool in (cleaning, *held.values()) for name in +by_pool}
+    for name, count in blocked.items():
+        if not any(card_of[other] == card_of[name] for other in in_use - {name}):
+            withheld[name] += count
+    sizes = {name: pool.count for name, pool in pci.items()} | {name: card.total for name, card in cards.items()}
+    pools = [Pool(name, card_of[name], size, withheld[name]) for name, size in sizes.items()]
     available = state.enabled and state.alive and state.reported
     current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
     return HostModel(
@@ -154,8 +164,14 @@ def _awaits_cleaning(device: PciDevice) -> bool:
     return device.condition is Condition.CLEANING or device.extra_info.get("one_time_use") in ("used", "reserved")
 
 
-def _card_of(pool: PciPool) -> str:
-    return (pool.wiring.unit if pool.wiring else None) or pool.address
+def _physical_cards(pci: Mapping[str, PciPool], cards: Mapping[str, DeviceInventory]) -> dict[str, str]:
+    """Return the card of each pool. An accelerator is named after its PCI address, so it joins an alias's pool there.
+
+    Two vGPU classes of one card count as exclusive, because only the driver knows how they share it.
+    """
+    units = {pool.address: pool.wiring.unit for pool in pci.values() if pool.wiring and pool.wiring.unit}
+    addresses = {name: pool.address for name, pool in pci.items()} | {name: card.name for name, card in cards.items()}
+    return {name: units.get(address, address) for name, address in addresses.items()}
 
 
 def _take_cards(spec: RequestSpec, cards: Mapping[str, DeviceInventory], missing: Counter[str]) -> Iterator[str]:

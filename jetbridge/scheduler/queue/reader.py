@@ -180,8 +180,11 @@ class StateReader:
                     timer = timers.get(uuid)
                     ends = leaving.get(uuid) or (timer.deadline(flavor) if timer else None)
                     started = timer.started_at if timer else claim.server.launched_at
+                    reservation = (
+                        members.get(uuid) if claim.spec.omitted is None else None
+                    )  # released: its place is free
                     yield Holder(
-                        uuid, host, demand, ends, uuid in leaving, is_preemptible(flavor), started, members.get(uuid)
+                        uuid, host, demand, ends, uuid in leaving, is_preemptible(flavor), started, reservation
                     )
 
     def _promised(

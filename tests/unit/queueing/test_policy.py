@@ -118,6 +118,20 @@ def test_the_cpus_of_a_reserved_server_are_kept_from_servers_without_devices():
     assert admit(given, request("short", shape(0, cpus=9), hours=1)).hosts == {"a"}
 
 
+def test_overcommitting_does_not_reach_reserved_resources():
+    given = state([holder("x", "", 1, cpus=12)], reservations=[reservation(2, 3, kind=shape(cpus=12))])
+    admission = admit(given, request("large", shape(0, cpus=8)))
+    assert (admission.cause, admission.refused) == (Cause.BUSY, {"a": Cause.RESERVED})
+
+
+def test_a_device_that_is_being_freed_does_not_count_as_promised():
+    deleted = holder("x", "g0", 0, leaving=True)
+    assert admit(state([deleted], reservations=[reservation(0, 2)]), request("other")).cause is Cause.RESERVED
+    given = state([deleted._replace(reservation="r"), holder("y", "g1")], reservations=[reservation(0, 2)])
+    assert admit(given, request("mine", project="owner", flavor="f")).refused == {}
+    assert admit(given, request("other")).refused == {"a": Cause.RESERVED}
+
+
 def test_a_wider_alias_is_refused_only_while_it_could_get_the_reserved_card():
     given = state(reservations=[reservation(2, 3, kind=shape(1, "g0"))])
     assert admit(given, request("any")).cause is Cause.RESERVED
