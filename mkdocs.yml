@@ -28,6 +28,7 @@ nav:
       - how-to/volume-storage.md
       - how-to/resize-and-move.md
       - how-to/share-gpus.md
+      - how-to/take-turns.md
       - how-to/queue.md
       - how-to/bad-devices.md
       - how-to/drain-a-host.md

@@ -25,7 +25,7 @@ MAX_EXAMINED = 100
 MAX_NAMED = 3
 
 _DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
-_CAPACITY_RULES = ("cpu", "ram", "numa", "placement.conflict")
+_CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
 
 def advice(conn: Connection, context: RequestContext, spec: RequestSpec, rules: Collection[str]) -> str:

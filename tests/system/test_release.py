@@ -179,7 +179,7 @@ def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
     guest = released(cloud)
     Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on="h2")
     try:
-        assert run(["drain", "h1", "--yes", "--url", cloud.url]) == 0
+        assert run(["hosts", "drain", "h1", "--yes", "--url", cloud.url]) == 0
     finally:
         cloud.change("UPDATE services SET disabled = :no", no=False)
     assert (guest.host, footprint(guest), guest.read()) == ("h2", "disks_only", guest.id)
