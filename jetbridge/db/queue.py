@@ -15,7 +15,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import locks, request_specs
 from jetbridge.db.batches import one_of
 from jetbridge.db.codec import canonical, decoded
-from jetbridge.db.tables import builds, claims, instances, queue_entries
+from jetbridge.db.tables import builds, claims, instances, queue_entries, reservations
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
@@ -65,6 +65,7 @@ _ONE = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(
     _UNFINISHED, _t.instance_uuid == sa.bindparam("server")
 )
 _ANY = sa.select(_t.operation_id).where(_IN_FORCE, _t.since.is_not(None)).limit(1)
+_PROMISES = sa.select(_ANY.exists() | sa.exists().where(reservations.c.end_at > sa.bindparam("now")))
 _CHECKSUM = sa.select(
     sa.func.count(),
     sa.func.sum(_t.operation_id),
@@ -85,6 +86,11 @@ def lock(conn: Connection) -> None:
 def is_in_use(conn: Connection) -> bool:
     """Return whether a request waits, or has waited and has yet to claim."""
     return conn.execute(_ANY).first() is not None
+
+
+def has_promises(conn: Connection, now: datetime) -> bool:
+    """Return whether the queue is in use or a reservation has yet to end. Every boot asks, so this is one query."""
+    return bool(conn.execute(_PROMISES, {"now": now}).scalar())
 
 
 def checksum(conn: Connection) -> tuple[Any, ...]:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import logging
+from datetime import timedelta
 from uuid import uuid4
 
 from jetbridge.db import actions, operations, servers
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import OverQuota
 from jetbridge.model import states
@@ -22,6 +24,9 @@ logger = logging.getLogger(__name__)
 USER = "preemption"
 """The user ID in the server's action history, which shows the owner why the server was stopped."""
 
+RETRY_AFTER = timedelta(minutes=1)
+"""The pause after a preemption that failed."""
+
 
 def begin(conn: Connection, server_uuid: str, grace_seconds: int) -> Operation | None:
     """Queue the shutdown, or a step towards it. Return None if the server is busy; a later pass tries again."""
@@ -32,6 +37,9 @@ def begin(conn: Connection, server_uuid: str, grace_seconds: int) -> Operation |
         return workflows.proceed(conn, _context(server), server, states.CONFIRM)
     if not is_preemptible(server.flavor) or operations.unfinished(conn, instance_uuid=server.uuid):
         return None
+    for action in actions.of_server(conn, server.uuid, limit=1):
+        if action.user_id == USER and action.message and utcnow() - (action.finish_time or utcnow()) < RETRY_AFTER:
+            return None
     logger.info("Preempting server %s", server.uuid, extra={"server": server.uuid})
     runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)  # a server that its owner has stopped stays stopped
     return turns.begin_release(conn, _context(server), server, grace_seconds=grace_seconds, preempted=runs)

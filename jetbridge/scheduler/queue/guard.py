@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.time_limit import LIMIT_KEY
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
@@ -13,6 +14,7 @@ from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Admission, Cause
 from jetbridge.queueing.state import Request
 from jetbridge.reasons import Reason
+from jetbridge.scheduler.queue.hosts import vacated
 from jetbridge.scheduler.queue.reader import View
 
 QUEUED = Reason(
@@ -42,6 +44,8 @@ class Guard:
         self._in_reservation = {each.server for each in view.state.holders if each.reservation}
         self._placed: list[str] = []
         self._starting = {hosts.get(node) for uuid, node in promised.items() if uuid not in self._kinds}
+        shapes = {each.shape for each in view.state.waiting if each.server not in self._kinds}
+        self._awaited = {host for shape in shapes for host in shape.demands}
 
     def admission(self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]] = ()) -> Admission:
         """Ask the policy, after placing the ``earlier`` servers of the request on their hosts."""
@@ -60,7 +64,7 @@ class Guard:
     def refusals(
         self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]]
     ) -> Mapping[Reason, Collection[str]]:
-        """Return the hosts to refuse if they pass the filters. A host that is only busy is left to the filters."""
+        """Return the hosts to refuse if they pass the filters. A busy host that nobody awaits is left to the filters."""
         admission, refused = self.admission(spec, earlier), defaultdict(list)
         for host in self._view.models.keys() - admission.hosts:
             if (cause := admission.refused.get(host)) is not None:
@@ -69,6 +73,8 @@ class Guard:
                 refused[ADMITTED].append(host)
             elif admission.reservation is not None:
                 refused[ELSEWHERE].append(host)
+            elif host in self._awaited:  # the policy counts the requests that it is about to start as holders
+                refused[QUEUED].append(host)
         return refused
 
     def can_ever_fit(self, spec: RequestSpec) -> bool:
@@ -77,17 +83,29 @@ class Guard:
     def fits_by_preempting(self, specs: Sequence[RequestSpec]) -> bool:
         """Return whether preemptible servers are all that keeps the request from starting."""
         state, requests = self._states[0], [self._request(spec) for spec in specs]
-        if len(specs) == 1:
-            return policy.admit(state, requests[0]).cause is Cause.PREEMPTING
-        if requests[0].preemptible or not any(each.preemptible for each in state.holders):
+        yielding = {each.host for each in state.holders if each.preemptible}
+        yielding.update(str(each.host) for each in state.waiting if each.preemptible)  # its devices may be in cleaning
+        if requests[0].preemptible or not any(self._has_disk(specs[0], host) for host in yielding):
             return False
-        state = replace(state, holders=[each for each in state.holders if not each.preemptible])
+        if len(specs) == 1 and (first := policy.admit(state, requests[0])).hosts:
+            return False  # the filters refuse it for another reason
+        if len(specs) == 1 and first.cause is Cause.PREEMPTING:
+            return True
+        staying = [each for each in state.holders if not (each.preemptible or (each.leaving and each.host in yielding))]
+        state = replace(state, holders=staying)
         for request in requests:
             admission = policy.admit(state, request)
             if not admission.hosts:
                 return False
             state = policy.with_started(state, request, min(admission.hosts), admission.reservation)
         return True
+
+    def _has_disk(self, spec: RequestSpec, host: str) -> bool:
+        """A preempted server keeps its disk, and a start has its own already."""
+        if (model := self._view.models.get(host)) is None:
+            return False
+        state = vacated(model, (), spec.instance_uuid)
+        return all(each.rule != "disk" for each in capacity_refusals(state, spec.flavor))
 
     def _request(self, spec: RequestSpec) -> Request:
         kind = self._kinds.get(spec.instance_uuid) or self._by_flavor[spec.flavor.flavorid]  # a query copies its specs
