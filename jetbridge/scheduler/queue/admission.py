@@ -28,10 +28,12 @@ from jetbridge.scheduler.coordinator import Request
 from jetbridge.scheduler.queue.guard import ADMITTED, ELSEWHERE, Guard
 from jetbridge.scheduler.queue.reader import StateReader, View
 from jetbridge.scheduler.queue.shapes import shape_key
-from jetbridge.scheduler.select import Outcome, Promised
+from jetbridge.scheduler.select import PROMISED, Outcome, Promised
 
 MAX_ATTEMPTS = 10
 """Each failed attempt means that another request was admitted to the chosen host first."""
+
+MAX_RECHECKS = 3
 
 PREEMPTION_MARGIN = timedelta(minutes=5)
 """A request that waits only for preemptible servers fails this long after their devices should have been free."""
@@ -47,7 +49,7 @@ class Admissions:
 
     def has_promises(self, conn: Connection) -> bool:
         """While this is false, scheduling reads nothing else of the queue and takes no lock."""
-        return self.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
+        return self.settings.reservations_enabled or queue.has_promises(conn, utcnow())
 
     def guard(self, specs: Sequence[RequestSpec]) -> Promised | None:
         """Return the promises that a query must respect."""
@@ -63,10 +65,20 @@ class Admissions:
         specs, limits = request.specs, request.limits
         if (granted := self._granted(request)) is not None:
             return self._schedule_granted(request, granted, select)
-        for _ in range(MAX_ATTEMPTS):
-            guard = Guard(self.reader.read(specs, limits.excluded), specs)
-            outcome = select(replace(request, limits=limits._replace(promised=guard.refusals)))
+        with self.database.read() as conn:
+            simple = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
+        if simple:  # the state is not read until there is a promise to keep
+            outcome = select(request)
+            if outcome.selections is None or self.database.write(partial(_record_first, request, outcome.selections)):
+                return outcome
+            undo(request)
+        for attempt in range(1, MAX_ATTEMPTS + 1):
+            view = self.reader.read(specs, limits.excluded)
+            outcome = select(replace(request, limits=limits._replace(promised=Guard(view, specs).refusals)))
             if outcome.selections is None:
+                promised = any(each.filter == PROMISED for each in outcome.last_verdicts)
+                if promised and attempt < MAX_RECHECKS and self.reader.hosts() is not view.fleet:
+                    continue  # selection may have waited for a delete
                 return outcome
             if self.reader.locked(partial(self._record, request, outcome.selections), specs, limits.excluded):
                 return outcome
@@ -153,7 +165,7 @@ class Admissions:
 
     def _record(self, request: Request, selections: Sequence[Selection], conn: Connection, view: View) -> bool:
         """Store the chosen hosts as promises, unless one of them is now promised to another request."""
-        guard, excluded = Guard(view, request.specs), request.limits.excluded
+        guard = Guard(view, request.specs)
         placed: list[tuple[RequestSpec, str]] = []
         used = []
         for spec, selection in zip(request.specs, selections, strict=True):
@@ -161,20 +173,34 @@ class Admissions:
                 return False
             used.append(guard.admission(spec, placed).reservation if view.state.reservations else None)
             placed.append((spec, selection.host))
-        for spec, selection, reservation in zip(request.specs, selections, used, strict=True):
-            uuid = spec.instance_uuid
-            if (operation := _scheduling(conn, uuid)) is None:
-                continue  # it was deleted meanwhile
-            entry = (queue.of_server(conn, uuid) or Entry(uuid, operation.id, spec.project_id, ""))._replace(
-                shape=shape_key(spec, excluded),
-                compute_node_id=selection.compute_node_id,
-                granted_at=view.state.now,
-                claim_uuid=request.move.claim if request.move else None,
-            )
-            queue.save(conn, entry, spec, excluded)
-            if uuid not in view.running:  # a move stays in its reservation, or outside all
-                reservations.enter(conn, uuid, reservation)
+        _store(conn, request, selections, used)
         return True
+
+
+def _record_first(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:
+    """Store the chosen hosts, unless something has been promised since they were chosen."""
+    queue.lock(conn)
+    if queue.has_promises(conn, utcnow()):
+        return False
+    _store(conn, request, selections, [None] * len(selections))
+    return True
+
+
+def _store(conn: Connection, request: Request, selections: Sequence[Selection], used: Sequence[str | None]) -> None:
+    """``used`` has the reservation of each server."""
+    for spec, selection, reservation in zip(request.specs, selections, used, strict=True):
+        uuid, excluded = spec.instance_uuid, request.limits.excluded
+        if (operation := _scheduling(conn, uuid)) is None:
+            continue  # it was deleted meanwhile
+        entry = (queue.of_server(conn, uuid) or Entry(uuid, operation.id, spec.project_id, ""))._replace(
+            shape=shape_key(spec, excluded),
+            compute_node_id=selection.compute_node_id,
+            granted_at=utcnow(),
+            claim_uuid=request.move.claim if request.move else None,
+        )
+        queue.save(conn, entry, spec, excluded)
+        if WAIT in WORKFLOWS[operation.kind].steps:  # a move stays in its reservation, or outside all
+            reservations.enter(conn, uuid, reservation)
 
 
 class NeverFits(Exception):

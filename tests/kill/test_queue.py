@@ -1,0 +1,93 @@
+"""SIGKILL while requests join and leave the queue. No request is lost, and none starts twice."""
+
+from contextlib import suppress
+
+import httpx
+import pytest
+
+from jetbridge.steps.observer import Moment
+from tests.system.child import SENT, KillableCloud, KillPoint
+from tests.system.cloud import fleet, gpu, host
+from tests.system.invariants import Journals, check_always
+from tests.system.moves import check_agreement
+from tests.system.queues import PREEMPTIBLE, WAIT, gpus
+
+# A regular request preempts a server, which joins the queue.
+PREEMPTING = {
+    "stored-but-not-parked": KillPoint("select_destinations", SENT),
+    "parked": KillPoint("serve_queue", SENT),
+    "preemption-sent": KillPoint("stop-guest", SENT),
+    "guest-stopped": KillPoint("stop-guest", Moment.CHANGED),
+    "devices-released": KillPoint("give-back", Moment.CHANGED),
+    "before-the-requeue": KillPoint("requeue", Moment.RECORDED),
+    "after-the-requeue": KillPoint("requeue", Moment.CHANGED),
+    "start-stored-but-not-parked": KillPoint("select_move", SENT),
+    "granted": KillPoint("select-host", Moment.RECORDED, skip=1),
+    "allocated": KillPoint("select_destinations", SENT, skip=1),
+    "claimed": KillPoint("claim", Moment.CHANGED),
+}
+# The regular server is deleted, and the preempted one returns.
+RETURNING = {
+    "freed": KillPoint("stop", Moment.CHANGED),
+    "start-granted": KillPoint("schedule", Moment.RECORDED),
+    "start-allocated": KillPoint("select_move", SENT),
+    "start-claimed": KillPoint("claim-again", Moment.CHANGED),
+}
+
+
+@pytest.fixture
+def cloud(tmp_path):
+    cloud = KillableCloud(tmp_path)
+    cloud.write_fleet(
+        fleet(host("h1", [gpu(1)]), pci={"report_in_placement": True}, filter_scheduler={"pci_in_placement": True})
+    )
+    cloud.start()
+    yield cloud
+    cloud.stop()
+
+
+def killed(cloud, journals, point, action):
+    """Run the action, and restart the service if there is a kill point."""
+    if point is None:
+        action()
+        return
+    cloud.arm(point)
+    with suppress(httpx.TransportError):
+        action()
+    cloud.wait_killed()
+    journals.killed()
+    check_always(cloud)
+    cloud.start()
+
+
+def parked(cloud):
+    return [uuid for (uuid,) in cloud.sql("SELECT instance_uuid FROM builds WHERE step = 'wait' AND state = 'waiting'")]
+
+
+@pytest.mark.parametrize("point", [*PREEMPTING, *RETURNING])
+def test_two_servers_take_their_turns_despite_a_kill(cloud, point):
+    journals, flavor = Journals(cloud), cloud.flavor("regular", gpus(1) | WAIT)
+    spot = cloud.wait(cloud.boot(cloud.flavor("spot", gpus(1) | PREEMPTIBLE)), "ACTIVE")["id"]
+
+    killed(cloud, journals, PREEMPTING.get(point), lambda: cloud.boot(flavor, "regular"))
+    [(regular,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'regular'")
+    cloud.wait(regular, "ACTIVE")
+    cloud.until(lambda: parked(cloud) == [spot], "the preempted server waits")
+
+    killed(cloud, journals, RETURNING.get(point), lambda: cloud.delete(regular))
+    cloud.wait(spot, "ACTIVE")
+    check_agreement(cloud)
+    journals.check()
+    kinds = ["build", "build", "stop-and-release", "claim-and-start", "delete"]
+    assert cloud.sql("SELECT kind, state FROM builds ORDER BY id") == [(kind, "done") for kind in kinds]
+    assert cloud.sql("SELECT instance_uuid FROM device_holdings ORDER BY id") == [(spot,), (regular,), (spot,)]
+
+
+@pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])
+def test_a_wait_that_times_out_fails_despite_a_kill(cloud, moment):
+    cloud.wait(cloud.boot(cloud.flavor("holder", gpus(1))), "ACTIVE")
+    brief = cloud.flavor("brief", gpus(1) | {"jetbridge:wait": "1s"})
+    killed(cloud, Journals(cloud), KillPoint("fail", moment), lambda: cloud.boot(brief, "brief"))
+    [(server,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'brief'")
+    assert "none became available" in cloud.wait(server, "ERROR")["fault"]["message"]
+    check_agreement(cloud)

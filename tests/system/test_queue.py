@@ -1,0 +1,269 @@
+"""Requests wait for devices, take their turns, and keep what the queue has promised them."""
+
+import json
+from datetime import datetime, timedelta
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.db.clock import utcnow
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.queues import QUEUE, RELEASE, WAIT, Queue, gpus, limit
+from tests.system.teams import host_of, with_users
+from tests.system.test_quotas import T4_CLASS
+
+PROMISED = "promised to requests in the queue"
+FLAVORS = {
+    "cpu": {},
+    "one": gpus(1),
+    "two": gpus(2),
+    "one-8h": gpus(1) | limit("8h"),
+    "wait-one": gpus(1) | WAIT | RELEASE,
+    "wait-one-1h": gpus(1) | WAIT | limit("1h"),
+    "wait-one-9h": gpus(1) | WAIT | limit("9h"),
+    "wait-two": gpus(2) | WAIT,
+    "wait-three": gpus(3) | WAIT,
+    "wait-trait": gpus(1) | WAIT | {"trait:HW_CPU_X86_AMD_SEV": "required"},
+}
+
+
+@pytest.fixture(scope="module")
+def started(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("queue")
+    with running(folder, fleet(host("h1", [gpu(1), gpu(2)])), with_users(folder)) as cloud:
+        queue = Queue(cloud)
+        for name, specs in FLAVORS.items():
+            cloud.flavor(name, specs, id=name)
+        yield queue
+
+
+@pytest.fixture
+def queue(started):
+    yield started
+    for server in started.listed():
+        started.remove(server)
+    started.delete_all()
+    for table in "quotas", "device_holdings":
+        started.cloud.change(f"DELETE FROM {table}")
+
+
+def command(queue, capsys, *arguments, user="ana"):
+    capsys.readouterr()
+    code = run(["queue", *arguments, "--url", queue.cloud.url, "--user", user, "--password", "secret"])
+    return code, "".join(capsys.readouterr())
+
+
+def metrics(queue):
+    lines = queue.send("GET", f"{queue.cloud.url}/metrics").text.splitlines()
+    return {line.rpartition(" ")[0]: float(line.split()[-1]) for line in lines if line.startswith("jetbridge_queue")}
+
+
+def test_without_the_keys_a_refusal_is_final_and_nothing_is_recorded(queue):
+    queue.run("two")
+    assert "No valid host" in queue.refusal("one")
+    assert (
+        queue.cloud.sql(
+            "SELECT q.* FROM queue_entries q JOIN instances i ON i.uuid = q.instance_uuid AND i.deleted = 0"
+        )
+        == []
+    )
+
+
+def test_a_waiting_create_shows_in_the_metrics_its_events_and_its_journey(queue):
+    served = 'jetbridge_queue_wait_seconds_count{outcome="served"}'
+    before, holder = metrics(queue)[served], queue.run("two")
+    server = queue.join("wait-one")
+    assert queue.status(server) == "BUILD"
+    assert metrics(queue)["jetbridge_queue_length"] == 1
+    assert metrics(queue)["jetbridge_queue_oldest_seconds"] > 0
+    queue.remove(holder)
+    queue.active(server)
+    assert (metrics(queue)["jetbridge_queue_length"], metrics(queue)[served]) == (0, before + 1)
+    (action,) = queue.ok("GET", f"/servers/{server}/os-instance-actions")["instanceActions"]
+    events = queue.ok("GET", f"/servers/{server}/os-instance-actions/{action['request_id']}")["instanceAction"][
+        "events"
+    ]
+    assert {each["event"]: each["result"] for each in events}["conductor_wait_for_devices"] == "Success"
+    journeys = queue.ok("GET", f"/jetbridge/v1/servers/{server}/journey")["requests"]
+    (journey,) = (json.dumps(each) for each in journeys if each["request_id"] == action["request_id"])
+    assert [step for step in ("serve_queue", "select_destinations", "claim") if step not in journey] == []
+
+
+def test_the_command_shows_position_reason_and_expected_start_and_hides_other_projects(queue, capsys):
+    queue.run("one-8h", "bo")
+    queue.run("one-8h", "bo")
+    theirs, ours = queue.join("wait-two", "ana", name="theirs"), queue.join("wait-two", "bo", name="ours")
+    first = queue.listed()[theirs]
+    assert (first["position"], first["reason"], first["devices"]) == (1, "the devices are in use", 2)
+    expected = datetime.fromisoformat(first["expected_start"]).replace(tzinfo=None)
+    assert timedelta(hours=7.9) < expected - utcnow() < timedelta(hours=8.1)
+    (shown,) = json.loads(command(queue, capsys, "--json", user="bo")[1])
+    assert (shown["server_id"], shown["position"], shown["expected_start"]) == (ours, 2, None)
+    table = command(queue, capsys, user="bo")[1]
+    assert "ours" in table
+    assert "theirs" not in table
+    assert command(queue, capsys, "--cancel", theirs, user="bo")[0] != 0
+    assert theirs in queue.listed()
+
+
+def test_a_cancelled_create_fails_and_a_deleted_one_leaves_nothing(queue, capsys):
+    holder = queue.run("two")
+    cancelled, deleted = queue.join("wait-one", name="mine"), queue.join("wait-one")
+    assert command(queue, capsys, "--cancel", "mine") == (0, "Server mine no longer waits for devices.\n")
+    assert "it was cancelled" in queue.cloud.wait(cancelled, "ERROR")["fault"]["message"]
+    queue.remove(deleted)
+    assert queue.listed() == {}
+    assert queue.send("DELETE", f"{QUEUE}/{holder}", user="ana").status_code == 409
+    queue.audit()
+
+
+def test_a_cancelled_start_or_unshelve_leaves_the_server_as_it_was(queue):
+    stopped, shelved = queue.run("wait-one"), queue.run("wait-one")
+    cases = (stopped, "os-stop", "os-start", "SHUTOFF"), (shelved, "shelve", "unshelve", "SHELVED_OFFLOADED")
+    for server, action, _, status in cases:
+        queue.act(server, action)
+        queue.cloud.wait(server, status)
+    holder = queue.run("two")
+    for server, _, action, status in cases:
+        queue.act(server, action)
+        queue.waiting(server)
+        queue.ok("DELETE", f"{QUEUE}/{server}", user="ana")
+        queue.cloud.wait(server, status)
+    queue.remove(holder)
+    for server, _, action, _ in cases:
+        queue.act(server, action)
+        queue.active(server)
+    queue.audit()
+
+
+def test_a_hint_shortens_the_wait_and_cannot_extend_it(queue):
+    queue.run("two")
+    assert "none became available within 1s" in queue.refusal("wait-one", hints={"wait": "1s"})
+    assert "No valid host" in queue.refusal("wait-one", hints={"wait": "0"})
+    for value in "2d", "soon":
+        response = queue.create("wait-one", hints={"wait": value})
+        assert (response.status_code, "at most 1d" in response.text) == (400, True)
+
+
+@pytest.mark.parametrize("flavor", ["wait-three", "wait-trait"])
+def test_a_request_that_can_never_fit_is_refused_at_once(queue, flavor):
+    queue.run("two")
+    assert "even if that host were empty" in queue.refusal(flavor)
+
+
+def test_waiting_requests_count_in_quotas(queue):
+    queue.run("two", "bo")
+    queue.limit(**{T4_CLASS: 1})
+    server = queue.join("wait-one")
+    assert queue.create("wait-one").status_code == 403
+    queue.remove(server)
+    queue.join("wait-one")
+
+
+def test_the_project_with_fewer_device_hours_goes_first(queue):
+    holder = queue.run("two", "ana")
+    earlier, later = queue.join("wait-two", "ana"), queue.join("wait-two", "bo")
+    queue.remove(holder)
+    queue.active(later)
+    assert queue.waiting(earlier)["position"] == 1
+
+
+def test_the_servers_of_one_request_take_their_turns_one_by_one(queue):
+    queue.request("wait-two", min_count=2, max_count=2)
+    (second,) = queue.cloud.until(lambda: [key for key, row in queue.listed().items() if row["position"]], "one waits")
+    (first,) = {each["id"] for each in queue.ok("GET", "/servers", user="ana")["servers"]} - {second}
+    queue.active(first)
+    queue.remove(first)
+    queue.active(second)
+
+
+def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(queue):
+    holder = queue.run("one-8h")
+    large = queue.join("wait-two")
+    too_long = queue.join("wait-one-9h")
+    short = queue.run("wait-one-1h")
+    queue.remove(short)
+    queue.remove(holder)
+    queue.active(large)
+    assert queue.status(too_long) == "BUILD"
+
+
+def test_no_request_that_does_not_wait_takes_a_promised_device(queue):
+    shelved = queue.run("one")
+    queue.act(shelved, "shelve")
+    queue.cloud.wait(shelved, "SHELVED_OFFLOADED")
+    released = queue.run("one")
+    queue.act(released, "os-stop")
+    queue.cloud.wait(released, "SHUTOFF")
+    queue.act(released, "jetbridge:release")
+    queue.cloud.wait(released, "SHUTOFF")
+    holder = queue.run("one")
+    large = queue.join("wait-two", "bo")
+
+    assert PROMISED in queue.refusal("one")
+    small = queue.run("cpu")
+    for server, action, argument in (
+        (small, "resize", {"flavorRef": "one"}),
+        (shelved, "unshelve", None),
+        (released, "os-start", None),
+    ):
+        response = queue.send("POST", f"/servers/{server}/action", {action: argument}, "ana")
+        assert (response.status_code, PROMISED in response.text) == (409, True), response.text
+    assert PROMISED in json.dumps(queue.ok("GET", "/jetbridge/v1/dry-run?flavor=one", user="ana"))
+    assert (queue.capacity("one")["fits"], PROMISED in queue.capacity("one")["reason"]) == (0, True)
+    queue.remove(holder)
+    queue.active(large)
+
+
+def test_a_time_limit_is_not_extended_into_a_promise(queue):
+    holder = queue.run("one-8h")
+    other = queue.run("one-8h")
+    path = f"/jetbridge/v1/servers/{holder}/deadline"
+    queue.ok("POST", path, {"extend": "1h"})
+    queue.join("wait-two", "bo")
+    queue.ok("POST", f"/jetbridge/v1/servers/{other}/deadline", {"extend": "30m"})
+    response = queue.send("POST", path, {"extend": "1h"})
+    assert (response.status_code, "promised" in response.text) == (409, True)
+
+
+@pytest.mark.slow
+def test_boots_and_migrations_are_steered_around_a_promised_host(tmp_path):
+    hosts = host("big", [gpu(1), gpu(2)]), host("h2", [gpu(1)]), host("h3", [gpu(1)])
+    with running(tmp_path, fleet(*hosts), with_users(tmp_path)) as cloud:
+        queue = Queue(cloud)
+        one = queue.flavor(gpus(1))
+        queue.run(one, "admin", host="big")
+        queue.join(queue.flavor(gpus(2) | WAIT))
+        moving, other = queue.run(one), queue.run(one)
+        assert {host_of(cloud.show(each)) for each in (moving, other)} == {"h2", "h3"}
+        source = host_of(cloud.show(moving))
+        assert PROMISED in json.dumps(queue.ok("GET", f"/jetbridge/v1/hosts/{source}/drain-plan"))
+        target = host_of(cloud.show(other))
+        queue.remove(other)
+        queue.act(moving, "migrate")
+        assert host_of(cloud.wait(moving, "VERIFY_RESIZE")) == target
+
+
+@pytest.mark.slow
+def test_the_queue_survives_a_restart(tmp_path):
+    with running(tmp_path, fleet(host("h1", [gpu(1)])), with_users(tmp_path)) as cloud:
+        queue = Queue(cloud)
+        flavor = queue.flavor(gpus(1) | WAIT)
+        holder, first, second = queue.run(flavor), queue.join(flavor), queue.join(flavor)
+        cloud.stop()
+        cloud.start()
+        queue = Queue(cloud)
+        assert list(queue.listed()) == [first, second]
+        queue.remove(holder)
+        queue.active(first)
+        assert list(queue.listed()) == [second]
+
+
+@pytest.mark.slow
+def test_a_request_waits_for_a_disabled_host(queue):
+    [(service,)] = queue.cloud.sql("SELECT uuid FROM services WHERE binary = 'nova-compute'")
+    queue.ok("PUT", f"/os-services/{service}", {"status": "disabled"})
+    server = queue.join("wait-one")
+    assert "out of service" in queue.listed()[server]["reason"]
+    queue.ok("PUT", f"/os-services/{service}", {"status": "enabled"})
+    queue.active(server)
