@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -36,9 +36,9 @@ def config_folder() -> Path:
     return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "openstack"
 
 
-def standard_file(name: str) -> Path | None:
-    """Return the first clouds.yaml in openstacksdk's search path that defines the cloud."""
-    for folder in (Path.cwd(), config_folder(), SYSTEM_CLOUDS.parent):
+def standard_file(name: str, folders: Sequence[Path] = ()) -> Path | None:
+    """Return the first clouds.yaml in the folders, or else in openstacksdk's search path, that defines the cloud."""
+    for folder in folders or (Path.cwd(), config_folder(), SYSTEM_CLOUDS.parent):
         for path in (folder / "clouds.yaml", folder / "clouds.yml"):
             with suppress(CliError):
                 if read_cloud(path, name) is not None:

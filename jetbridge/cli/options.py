@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.clouds import DEFAULT_CLOUD, standard_file
+from jetbridge.cli.clouds import DEFAULT_CLOUD, config_folder, standard_file
 from jetbridge.cli.failures import USAGE, CliError
 
 
@@ -44,7 +44,8 @@ def clouds_to_query(state_dir: Path | None) -> Path:
         return in_state
     if of_clients := _clouds_of_clients():
         return of_clients
-    return in_state if in_state.exists() else standard_file(DEFAULT_CLOUD) or in_state
+    own = standard_file(DEFAULT_CLOUD, [config_folder()])  # only OS_CLOUD selects a file in the current folder
+    return own if own and not in_state.exists() else in_state
 
 
 def selected_cloud(state_dir: Path | None) -> str:

@@ -144,8 +144,7 @@ def open_users(
     if path := _password_file(files):
         settings = settings_in(files)
     else:
-        other_cloud = os.environ.get("OS_CLOUD", DEFAULT_CLOUD) != DEFAULT_CLOUD
-        if not (config_files or state_dir or other_cloud) and os.access(SYSTEM_CONFIG, os.R_OK):
+        if not (config_files or state_dir) and os.access(SYSTEM_CONFIG, os.R_OK):
             config_files = [SYSTEM_CONFIG]
         if not config_files and (client := connect_as_user(state_dir)).user and client.password:
             with closing(client):
