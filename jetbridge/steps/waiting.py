@@ -30,7 +30,7 @@ def park(job: Job, **changes: Any) -> None:
         if not job.details.waited:
             actions.start_event(conn, uuid, request_id, WAIT_EVENT)
         # The user's token would not outlive the wait, so the later steps run as the service user.
-        cleared = {"target_host": None, "error": None, "error_code": None, "has_token": False}
+        cleared: dict[str, Any] = {"target_host": None, "error": None, "error_code": None, "has_token": False}
         job.complete(conn, following=WAIT, waited=True, **cleared, **changes)
 
     job.database.write(write)

@@ -189,7 +189,7 @@ class QueueService:
         return True
 
     def _with_refusals(self, view: View) -> State:
-        state, by_shape = view.state, defaultdict(frozenset[str])
+        state, by_shape = view.state, defaultdict[str, frozenset[str]](frozenset)
         for (key, host), (generation, until) in list(self._refused.items()):
             if host in view.models and view.models[host].state.generation == generation and state.now < until:
                 by_shape[key] |= {host}
