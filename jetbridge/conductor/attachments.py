@@ -70,11 +70,10 @@ class Attachments:
 
     def keep(self, device: BlockDevice, nodes: Collection[int]) -> None:
         """Delete the attachments of all other compute nodes. Without nodes, keep the volume reserved."""
-        if not nodes:
-            device = self.reserve(device, None)
+        device = self.save(replace(device, pending=True), "pending") if nodes else self.reserve(device, None)
         existing = self._existing(device)
         kept = {key: each for key, each in device.attachments.items() if key in (nodes or (None,))}
-        device = self.save(replace(device, attachments=kept, pending=True), "attachments", "pending")
+        device = self.save(replace(device, attachments=kept), "attachments")
         if existing.isdisjoint(each.id for each in kept.values()):
             return  # after a restore of the database, only an unrecorded attachment may protect the volume
         for spare in existing.difference(each.id for each in kept.values()):

@@ -11,6 +11,7 @@ from jetbridge import limits
 from jetbridge.compute.operations import volumes as volume_steps
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.simulated.disks import read_data
+from tests.system.cloud import fleet, host
 from tests.system.conftest import deployed, on_every_database
 from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, Volume, boot, check_attachments, create, held_volumes, hosts, new, volume_files
@@ -235,6 +236,13 @@ def test_a_failed_build_frees_its_volumes_and_deletes_only_those_made_for_it(lau
     cloud.wait_gone(guest.id)
     check_agreement(cloud)
     assert volume_files(cloud).keys() == {volume.id}
+
+
+def test_a_build_tries_another_host_if_its_new_volume_does_not_fit(launch):
+    cloud = launch(fleet(host("h1", [], disk_gb=10, memory_mb=1 << 20), host("h2", [], disk_gb=100, memory_mb=4096)))
+    guest = boot(cloud, new("blank", volume_size=50))
+    assert cloud.sql("SELECT attempts FROM builds WHERE kind = 'build'") == [(1,)]
+    assert (guest.host, [each.status for each in Volume.of(guest)]) == ("h2", ["in-use"])
 
 
 def test_invalid_mappings_are_refused_and_change_nothing(cloud):

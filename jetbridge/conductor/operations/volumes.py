@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -56,7 +57,8 @@ class VolumeSteps:
         assert device.source is not None
         if (claim := job.current) is None:
             raise Interrupted  # the server was deleted
-        volume = self.volumes.create(job.context, replace(device.source, host=claim.host))
+        with _blaming_host(job):
+            volume = self.volumes.create(job.context, replace(device.source, host=claim.host))
         device = replace(device, volume_id=volume.id, compute_node_id=claim.compute_node_id if volume.host else None)
         self._attachments(job).save(device, "volume_id", "compute_node_id")
         return volume
@@ -72,7 +74,8 @@ class VolumeSteps:
                 device = attachments.reserve(device, None)
                 attachments.save(replace(device, state=BlockDeviceState.ATTACHED), "state")
                 continue
-            device = attachments.connect(device, claim)
+            with _blaming_host(job):
+                device = attachments.connect(device, claim)
             if device.state is BlockDeviceState.ATTACHED:
                 self.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
             if job.operation.kind == "build":  # it has no last step that would settle them
@@ -95,6 +98,16 @@ class VolumeSteps:
 
     def _attachments(self, job: Job) -> Attachments:
         return Attachments(self.volumes, job.context, job.server.uuid, job.commit)
+
+
+@contextmanager
+def _blaming_host(job: Job) -> Iterator[None]:
+    """Let a build try another host if a local volume does not fit on this one."""
+    try:
+        yield
+    except Conflict:
+        job.notes["failure"] = "host_failed"
+        raise
 
 
 def _devices(job: Job, devices: tuple[BlockDevice, ...]) -> list[BlockDevice]:
