@@ -18,6 +18,7 @@ nav:
       - tutorials/gpu-machine.md
   - How-to guides:
       - how-to/remote-access.md
+      - how-to/reach-a-guest.md
       - how-to/images.md
       - how-to/console.md
       - how-to/consoles.md
@@ -25,6 +26,7 @@ nav:
       - how-to/accelerators.md
       - how-to/sriov-ports.md
       - how-to/volumes.md
+      - how-to/shares.md
       - how-to/volume-storage.md
       - how-to/resize-and-move.md
       - how-to/share-gpus.md

@@ -13,7 +13,6 @@ from functools import partial
 from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
-from jetbridge.compute.devices.port.tunnels import open_tunnel
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import export, power, recovery, resume
@@ -181,7 +180,7 @@ class ComputeAgent:
             "list_consoles": partial(queries.list_consoles, self.host),
             "open_console": partial(queries.open_console, self.host),
             "open_export": partial(export.open_export, self.host),
-            "open_tunnel": partial(open_tunnel, self.host),
+            "open_tunnel": partial(queries.open_tunnel, self.host),
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,

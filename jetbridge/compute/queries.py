@@ -1,8 +1,9 @@
-"""Serves the API's requests for a guest's consoles and for the host's uptime."""
+"""Serves the API's requests for a guest's consoles and tunnels, and for the host's uptime."""
 
 from __future__ import annotations
 
 from jetbridge.compute import ownership, store
+from jetbridge.compute.devices.base import CarriesTunnels, having
 from jetbridge.compute.host import AgentHost
 from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
@@ -17,6 +18,12 @@ def open_console(host: AgentHost, context: RequestContext, payload: payloads.Ope
     address, kind = host.settings.console_relay_address, ConsoleKind(payload["kind"])
     with host.hypervisor_span(context, "open_console", payload["server_uuid"]):
         port, secret = host.connection.consoles.relay(_domain(host, payload), kind, address)
+    return {"address": address, "port": port, "secret": secret}
+
+
+def open_tunnel(host: AgentHost, context: RequestContext, payload: payloads.OpenTunnel) -> replies.ConsoleEndpoint:
+    address, (driver,) = host.settings.console_relay_address, having(CarriesTunnels, host.drivers)
+    port, secret = driver.open_tunnel(store.current_claim(host, payload["server_uuid"]), payload["port"], address)
     return {"address": address, "port": port, "secret": secret}
 
 

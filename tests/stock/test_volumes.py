@@ -1,4 +1,4 @@
-"""A file on a volume outlives a confined Linux guest that has a passed device."""
+"""A file on a volume outlives a confined Linux guest that has a passed device and reads a share."""
 
 import pytest
 
@@ -12,6 +12,7 @@ pytestmark = pytest.mark.timeout(3 * SECONDS)
 # Waits for the volume, prints the file that an earlier boot left on it, and writes the file if there is none.
 USER_DATA = """/usr/bin/lspci -n
 modprobe -a crc32c_generic ext4
+modprobe virtiofs; mkdir /set; mount -t virtiofs set /set; echo share: $(cat /set/file)
 use() {
     until [ -e /dev/sda ]; do sleep 1; done
     mount -t ext4 /dev/sda /mnt || { mke2fs /dev/sda 8192 && mount -t ext4 /dev/sda /mnt; }
@@ -39,7 +40,8 @@ def attach(server, guest, volume):
 
 def check(server, guest):
     """Each of these operations gives the guest a new folder, and so an empty console log."""
-    assert GPU_IDS in boot_log(guest)
+    assert GPU_IDS in (log := boot_log(guest))
+    assert "share: sample" in log
     assert SURVIVED in guest.log("unmounted")
     server.assert_confined(guest)
 
@@ -54,6 +56,8 @@ class TestVolumes:
         server.shell(
             rf"""sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}  # the emulated AMD-V is less reliable
             printf '[jetbridge]\nvolume_dir = /data/volumes\n' >>{CONFIG}
+            mkdir /data/set; echo sample >/data/set/file
+            printf '[share_set]\npath = /data/set\nprojects = *\n' >>{CONFIG}
             install -d -o jetbridge -m 711 /data/volumes"""
         )
         server.follow("systemctl", "export OS_")
@@ -65,7 +69,7 @@ class TestVolumes:
     @pytest.fixture(scope="class")
     @staticmethod
     def guest(server, image):
-        return server.boot("first", server.flavor("one", server.gpu), image, USER_DATA)
+        return server.boot("first", server.flavor("one", server.gpu), image, USER_DATA, hints={"share": "set"})
 
     @pytest.fixture(scope="class")
     @staticmethod
@@ -78,7 +82,8 @@ class TestVolumes:
         assert server.denials() == []
 
     def test_the_guest_writes_to_a_hot_plugged_volume(self, server, guest, volume):
-        assert GPU_IDS in boot_log(guest)
+        assert GPU_IDS in (log := boot_log(guest))
+        assert "share: sample" in log
         attach(server, guest, volume)
         assert "result: end" in guest.log("unmounted")
         assert f"/data/volumes/{volume}" in guest.virsh("dumpxml")
@@ -106,6 +111,6 @@ class TestVolumes:
 
     def test_another_server_finds_the_file_after_the_first_is_deleted(self, server, guest, image, volume):
         guest.delete()
-        heir = server.boot("second", "one", image, USER_DATA)
+        heir = server.boot("second", "one", image, USER_DATA, hints={"share": "set"})
         attach(server, heir, volume)
         check(server, heir)

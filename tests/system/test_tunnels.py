@@ -183,6 +183,18 @@ class TestAntiSpoofing:
         assert not teams.ok("PUT", path, body)["port"]["port_security_enabled"]
         assert self.held_to(teams, server) is None
 
+    def test_the_filter_follows_an_address_that_the_host_had_to_change(self, teams, guest):
+        server, port = guest
+        teams.cloud.act(server, "os-stop")
+        teams.cloud.wait(server, "SHUTOFF")
+        old, dhcp = port["fixed_ips"][0]["ip_address"], teams.cloud.service.agents["h1"].host.connection.dhcp
+        dhcp.release("default", port["mac_address"])
+        dhcp.reserve("default", "52:54:00:00:00:01", old)
+        teams.cloud.update_resources("h1")
+        teams.cloud.act(server, "os-start")
+        (new,) = teams.cloud.wait(server, "ACTIVE")["addresses"]["default"]
+        assert self.held_to(teams, server, reboot=False) == new["addr"] != old
+
     def test_a_guest_from_before_the_filter_gets_none(self, teams, guest):
         server, port = guest
         teams.cloud.change("update ports set port_security = null where id = :id", id=port["id"])

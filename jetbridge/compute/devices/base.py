@@ -311,6 +311,13 @@ class Connects(Protocol):
         """Log what the service changed while the agent was down. Runs once, in the background."""
 
 
+class CarriesTunnels(Protocol):
+    """The kind through which the host reaches a guest's TCP ports."""
+
+    def open_tunnel(self, claim: Claim, port: int, relay_address: str) -> tuple[int, str]:
+        """Return the port and secret of a relay to the guest. Raise ``Conflict`` to refuse."""
+
+
 @runtime_checkable
 class Replaces(Protocol):
     """A kind whose unhealthy devices can be exchanged while the server is stopped."""

@@ -176,7 +176,8 @@ class LibvirtConnection:
             defined = domain.XMLDesc(self._libvirt.VIR_DOMAIN_XML_INACTIVE | self._libvirt.VIR_DOMAIN_XML_SECURE)
             live = with_backing(defined, self.disks.backing_of)
             try:
-                provide_filter(virt, defined)
+                with self._session.optional():
+                    provide_filter(virt, defined)
                 if live is None or domain.isActive() or domain.hasManagedSaveImage():
                     domain.create()
                 else:  # the domain stays persistent, and keeps its definition
@@ -268,7 +269,8 @@ class LibvirtConnection:
         def attach(virt: Any) -> None:
             found = virt.lookupByName(domain)
             flags: int = self._libvirt.VIR_DOMAIN_AFFECT_CONFIG if found.isPersistent() else 0
-            provide_filter(virt, xml)
+            with self._session.optional():
+                provide_filter(virt, xml)
             found.attachDeviceFlags(xml, flags | (self._libvirt.VIR_DOMAIN_AFFECT_LIVE if found.isActive() else 0))
 
         self._session.call("attach_device", attach, subject=domain)

@@ -9,7 +9,7 @@ from dataclasses import replace
 from jetbridge.compute import store
 from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import interfaces, ports
+from jetbridge.db import interfaces, ports, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DomainNotFound, HypervisorError, PortBindingFailed
 from jetbridge.model.network import Port
@@ -80,6 +80,16 @@ def _adopt(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subne
     else:
         # A running guest keeps the address that it has leased.
         assign(host, replace(nic, automatic_ips=True) if subnet.address_of(nic.mac) else nic)
+        port = host.ports.port(str(nic.port_id))
+        if port.port_security and host.settings.anti_spoofing and port.fixed_ips != nic.fixed_ips:
+            # The filter in its definition names the old address.
+            host.database.write(lambda conn: servers.update(conn, server_uuid, stale_definition=True))
+            logger.warning(
+                "Server %s has the new address %s. If it is running, reboot it to update its anti-spoofing filter",
+                server_uuid,
+                port.fixed_ips[0],
+                extra=log_fields(None, server_uuid),
+            )
 
 
 def on_bridge(host: AgentHost, domain: str, nic: NetworkRequest) -> str | None:
@@ -98,7 +108,7 @@ def only_address(host: AgentHost, nic: NetworkRequest, port: Port) -> str | None
     if not (port.port_security and host.settings.anti_spoofing):
         return None
     subnet = host.connection.dhcp.subnet(nic.network)
-    return subnet and (subnet.address_of(nic.mac) or next(iter(nic.fixed_ips), None))
+    return None if subnet is None else subnet.address_of(nic.mac) or next(iter(nic.fixed_ips), None)
 
 
 def require_own_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> None:

@@ -8,8 +8,8 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import AuditFinding, Connects, DeviceDriver, HostView
-from jetbridge.compute.devices.port import addresses, binding, plugging
+from jetbridge.compute.devices.base import AuditFinding, CarriesTunnels, Connects, DeviceDriver, HostView
+from jetbridge.compute.devices.port import addresses, binding, plugging, tunnels
 from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim
@@ -20,7 +20,7 @@ from jetbridge.virt.guest import GuestDevices
 logger = logging.getLogger(__name__)
 
 
-class PortDriver(DeviceDriver, Connects):
+class PortDriver(DeviceDriver, Connects, CarriesTunnels):
     kind = "port"
     step = "ports"
     single_binding = True
@@ -42,6 +42,9 @@ class PortDriver(DeviceDriver, Connects):
 
     def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         plugging.wait_until_active(self.host, claim.server.uuid, check_cancelled)
+
+    def open_tunnel(self, claim: Claim, port: int, relay_address: str) -> tuple[int, str]:
+        return tunnels.open_tunnel(self.host, claim.server, port, relay_address)
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
         nics = [
