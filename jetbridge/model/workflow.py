@@ -421,6 +421,9 @@ DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: HALT}
 MAY_STAY = ("resize", "recovery", CLAIM_AND_START)
 """The workflows whose new claim may be on the server's own host."""
 
+CONFINED_BY_QUOTA = "The quota does not cover devices on two hosts at once, so only the server's own host was tried."
+"""Explains the refusal of a resize that names a host."""
+
 MIGRATION_KINDS = ("resize", "migration", "evacuation")
 
 

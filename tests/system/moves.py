@@ -127,7 +127,7 @@ class Guest:
     """A server whose disk holds its own UUID."""
 
     def __init__(self, cloud, uuid):
-        self.cloud, self.id = cloud, uuid
+        self.cloud, self.id, self._refusal = cloud, uuid, None
 
     @classmethod
     def boot(cls, cloud, specs, port=None, on="h1", **size):
@@ -141,13 +141,17 @@ class Guest:
         return self.cloud.wait(self.id, *STABLE)["status"]
 
     def attempt(self, action, argument=None):
-        """Run an action to its end and return the server's status."""
-        self.cloud.act(self.id, action, argument)
+        """Run an action to its end and return the server's status. If no host fits, the refusal becomes ``message``."""
+        response = self.cloud.client.post(f"/servers/{self.id}/action", json={action: argument})
+        assert response.is_success or (response.status_code, "No valid host" in response.text) == (409, True), (
+            response.text
+        )
+        self._refusal = None if response.is_success else f"Error: {response.json()['conflictingRequest']['message']}"
         return self.settle()
 
     def do(self, action, argument=None):
         status = self.attempt(action, argument)
-        assert not self.message.startswith("Error"), self.cloud.sql(
+        assert not self.message.startswith("Error"), self._refusal or self.cloud.sql(
             "SELECT reason FROM builds ORDER BY id DESC LIMIT 1"
         )
         return status
@@ -158,7 +162,8 @@ class Guest:
     @property
     def message(self):
         return (
-            self.cloud.client.get(f"/servers/{self.id}/os-instance-actions").json()["instanceActions"][0]["message"]
+            self._refusal
+            or self.cloud.client.get(f"/servers/{self.id}/os-instance-actions").json()["instanceActions"][0]["message"]
             or ""
         )
 

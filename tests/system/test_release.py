@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from jetbridge.cli.main import run
-from tests.system.allocations import allocation
+from tests.system.allocations import allocation, check_allocations
 from tests.system.cloud import running
 from tests.system.moves import (
     EVERYTHING,
@@ -34,7 +35,6 @@ RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
 def shared(tmp_path_factory):
     with running(tmp_path_factory.mktemp("release"), every_kind()) as started:
         prepare(started)
-        started.deadline = 25
         yield started
 
 
@@ -233,3 +233,21 @@ def test_the_commands_release_and_start(cloud, capsys):
     assert run(["start", "s", "--without-gpus", "--json", *url]) == 0
     assert json.loads(capsys.readouterr().out)["footprint"] == "without_gpus"
     assert run(["release", "no-such-server", *url]) == 3
+
+
+def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
+    guests = [released(cloud, {"pci_passthrough:alias": "GPU:4"}) for _ in range(2)]
+    with ThreadPoolExecutor() as pool:
+        statuses = list(pool.map(lambda guest: guest.attempt("os-start"), guests))
+    assert sorted(statuses) == ["ACTIVE", "SHUTOFF"]
+    loser = guests[statuses.index("SHUTOFF")]
+    assert (footprint(loser), loser.devices, "No valid host" in loser.message) == ("disks_only", set(), True)
+    check_agreement(cloud)
+
+
+@pytest.mark.parametrize("action", ["os-stop", "os-start"])
+def test_a_delete_during_a_release_or_a_start_leaves_nothing(cloud, action):
+    guest = released(cloud, EVERYTHING) if action == "os-start" else Guest.boot(cloud, EVERYTHING | RELEASING)
+    cloud.act(guest.id, action)
+    delete_all(cloud)
+    check_allocations(cloud, ())

@@ -225,10 +225,9 @@ def test_a_resize_leaves_its_host_only_with_quota_for_both_sets_of_devices(teams
     )
     teams.servers()
     teams.limit(GPU=8)
-    act(teams, server["id"], "resize", {"flavorRef": "eight"}).raise_for_status()
-    assert teams.cloud.wait(server["id"], "ACTIVE", "VERIFY_RESIZE")["status"] == "ACTIVE"
-    latest = teams.ok("GET", f"/servers/{server['id']}/os-instance-actions", user="ana")["instanceActions"][0]
-    assert "quota does not cover devices on two hosts" in latest["message"]
+    assert (
+        "quota does not cover devices on two hosts" in act(teams, server["id"], "resize", {"flavorRef": "eight"}).text
+    )
     teams.limit(GPU=9)
     resize(teams, server["id"], "eight")
     assert teams.used()[T4_CLASS] == 9
@@ -260,7 +259,5 @@ def test_a_migration_keeps_anti_affinity(teams):
     body = {"server_group": {"name": "g", "policy": "anti-affinity"}}
     hints = {"group": teams.ok("POST", "/os-server-groups", body, "ana")["server_group"]["id"]}
     server, _ = (teams.boot("one", hints=hints)["id"] for _ in range(2))
-    teams.cloud.act(server, "migrate")
-    assert teams.cloud.wait(server, "ACTIVE", "VERIFY_RESIZE")["status"] == "ACTIVE"
-    latest = teams.ok("GET", f"/servers/{server}/os-instance-actions")["instanceActions"][0]
-    assert "ServerGroupAntiAffinityFilter" in latest["message"]
+    refused = teams.send("POST", f"/servers/{server}/action", {"migrate": None})
+    assert (refused.status_code, "ServerGroupAntiAffinityFilter" in refused.text) == (409, True)

@@ -16,7 +16,7 @@ from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import CLAIM_AND_START, MAY_STAY, WAIT, WORKFLOWS
+from jetbridge.model.workflow import CLAIM_AND_START, CONFINED_BY_QUOTA, MAY_STAY, WAIT, WORKFLOWS
 
 logger = logging.getLogger(__name__)
 
@@ -45,6 +45,8 @@ def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> Non
         f"{refusal.rstrip('.')}.",
         holders,
     ]
+    if kind == "resize" and spec.force_host is not None:
+        sentences.insert(1, CONFINED_BY_QUOTA)
     if kind == CLAIM_AND_START and spec.footprint is Footprint.FULL and spec.pins_memory:
         sentences.append(f"To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`.")
     raise Conflict(" ".join(filter(None, sentences)))

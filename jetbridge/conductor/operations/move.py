@@ -15,7 +15,7 @@ from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
-from jetbridge.model.workflow import MAY_STAY, Allocation, is_deleting, surplus
+from jetbridge.model.workflow import CONFINED_BY_QUOTA, MAY_STAY, Allocation, is_deleting, surplus
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting
 from jetbridge.steps.runner import Job
@@ -61,8 +61,7 @@ class MoveSteps:
                 return
             if not isinstance(error, NoValidHost) or job.operation.kind != "resize" or not details.spec["force_hosts"]:
                 raise
-            cause = "The quota does not cover devices on two hosts at once, so only the server's own host was tried."
-            raise NoValidHost(f"{cause} {error.message}") from error
+            raise NoValidHost(f"{CONFINED_BY_QUOTA} {error.message}") from error
         job.commit(
             lambda conn: waiting.scheduled(conn, job),
             selection=chosen["selection"],
