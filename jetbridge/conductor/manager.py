@@ -15,11 +15,14 @@ from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
+from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import operations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image.snapshots import Snapshots
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
+from jetbridge.model.events import HopKind
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc import payloads
@@ -46,6 +49,7 @@ class Conductor:
     owner: str
     observe: Observer
     later: Later = lambda name, seconds, work: None
+    hops: HopTracer = field(default_factory=HopTracer)
 
     @cached_property
     def volumes(self) -> Volumes:
@@ -57,7 +61,8 @@ class Conductor:
     def _runner(self) -> Runner:
         build = BuildSteps(self.settings, self.placement, self.bindings)
         move = MoveSteps(self.settings, self.placement, self.snapshots)
-        volumes = VolumeSteps(self.volumes, self.later)
+        hop_kind = HopKind.REST if uses_cinder(self.settings) else HopKind.LIBRARY
+        volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind)
         steps: Mapping[str, Callable[[Job], None]] = {
             "select-host": build.select_host,
             "bind-arqs": build.bind_arqs,

@@ -14,6 +14,7 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.image.store import ImageDirectory
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.network.ports import Ports
 from jetbridge.placement.aggregates import MirrorRepair
@@ -50,6 +51,7 @@ class ConductorTasks:
         images: ImageDirectory,
         ports: Ports,
         later: Later,
+        hops: HopTracer,
     ) -> None:
         self._database = database
         self._placement = placement
@@ -57,7 +59,17 @@ class ConductorTasks:
         self._dead_owners = dead_owners
         self._aggregates = MirrorRepair(database, placement.by("conductor"))
         self._conductor = Conductor(
-            database, bus, settings, placement, bindings, Snapshots(settings, images), ports, owner, observe, later
+            database,
+            bus,
+            settings,
+            placement,
+            bindings,
+            Snapshots(settings, images),
+            ports,
+            owner,
+            observe,
+            later,
+            hops,
         )
 
     def handlers(self) -> Mapping[str, Handler]:

@@ -327,6 +327,7 @@ class Process:
             ports=self.neutron or EmbeddedPorts(self.database),
             dead_owners=self._dead_owners,
             later=self.ticker.once,
+            hops=self.hops,
         )
 
     def _settle_reports(self) -> None:

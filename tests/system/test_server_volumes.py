@@ -14,6 +14,7 @@ from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import fleet, host
 from tests.system.conftest import deployed, on_every_database
 from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.test_journey import parents, wait_for_spans
 from tests.system.volumes import GPU, Volume, boot, check_attachments, create, held_volumes, hosts, new, volume_files
 
 UNKNOWN = "11111111-2222-4333-8444-555555555555"
@@ -110,6 +111,7 @@ def test_volumes_that_are_attached_at_once_share_one_controller_and_keep_their_p
     assert cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"] == []
 
 
+@pytest.mark.slow
 @on_every_database
 def test_of_several_servers_that_ask_for_a_volume_at_once_one_gets_it(launch):
     cloud = launch(hosts())
@@ -117,6 +119,19 @@ def test_of_several_servers_that_ask_for_a_volume_at_once_one_gets_it(launch):
     with ThreadPoolExecutor(3) as pool:
         assert sorted(each.status_code for each in pool.map(volume.attach, guests)) == [200, 400, 400]
     check_attachments(cloud)
+
+
+def test_the_journey_of_an_attach_shows_the_volume_service_and_libvirt(cloud):
+    guest = Guest.boot(cloud, {})
+    Volume.marked(guest)
+    caused_by = parents(wait_for_spans(cloud, guest.id, "complete_attachment", "attach_device"))
+    calls = ("create_attachment", "connect_attachment", "attach_device", "complete_attachment")
+    assert [caused_by[each] for each in calls] == [
+        "connect-volumes",
+        "connect-volumes",
+        "plug-volume",
+        "settle-volumes",
+    ]
 
 
 def test_refusals_name_the_cause(cloud):
@@ -144,6 +159,7 @@ def test_a_failed_attach_frees_the_volume_and_never_deletes_it(launch):
     check_attachments(cloud)
 
 
+@pytest.mark.slow
 @pytest.mark.all_in_one
 def test_a_volume_stays_attached_until_the_guest_has_released_it(launch, monkeypatch):
     monkeypatch.setattr(volume_steps, "UNPLUG_SECONDS", 0.1)
@@ -196,7 +212,7 @@ def test_a_server_boots_from_a_volume_and_takes_no_root_disk(cloud):
         assert (response.status_code, "boots from a volume" in response.text) == (400, True)
     images = cloud.sql("SELECT id FROM images")
     guest.resize(GPU, disk=0)
-    for action in ("confirmResize", "shelve"):
+    for action in ("confirmResize", "os-stop", "jetbridge:release", "os-start", "shelve"):
         guest.do(action)
     assert cloud.sql("SELECT id FROM images") == images
     assert (guest.do("unshelve"), root.read_in(guest), len(parse_domain(guest.xml).disks)) == ("ACTIVE", "system", 1)
@@ -238,6 +254,7 @@ def test_a_failed_build_frees_its_volumes_and_deletes_only_those_made_for_it(lau
     assert volume_files(cloud).keys() == {volume.id}
 
 
+@pytest.mark.slow
 def test_a_build_tries_another_host_if_its_new_volume_does_not_fit(launch):
     cloud = launch(fleet(host("h1", [], disk_gb=10, memory_mb=1 << 20), host("h2", [], disk_gb=100, memory_mb=4096)))
     guest = boot(cloud, new("blank", volume_size=50))

@@ -55,6 +55,7 @@ def test_no_operation_copies_or_erases_a_volume(cloud):
         [("rebuild", {"imageRef": cloud.image()})],
         [("reboot", {"type": "HARD"})],
         [("os-stop", None), ("os-start", None)],
+        [("os-stop", None), ("jetbridge:release", None), ("os-start", None)],
         [("shelve", None), ("unshelve", None)],
     ):
         for action in actions:
@@ -93,6 +94,19 @@ def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host
     assert (guest.do("unshelve"), guest.host) == ("ACTIVE", "h2")
 
 
+def test_a_server_that_has_released_its_gpu_takes_and_gives_volumes(cloud):
+    guest = Guest.boot(cloud, GPU)
+    first = Volume.marked(guest)
+    guest.do("os-stop")
+    guest.do("jetbridge:release")
+    assert (cloud.owned(guest.id), first.status) == ([], "in-use")
+    second = Volume.marked(guest)
+    assert first.detach(guest).status_code == 202
+    assert (guest.do("os-start"), len(guest.devices), second.read_in(guest)) == ("ACTIVE", 1, second.id)
+    check_attachments(cloud)
+
+
+@pytest.mark.slow
 @pytest.mark.all_in_one
 def test_a_guest_gets_its_volume_back_after_a_host_reboot_and_after_losing_its_domain(cloud):
     guest = Guest.boot(cloud, GPU)
@@ -117,6 +131,7 @@ def simulator(cloud):
     return closing(open_fleet_host(load_fleet(cloud.fleet_file).hosts[0], cloud.state / "sim")[0])
 
 
+@pytest.mark.slow
 @pytest.mark.all_in_one
 def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for_that_host(launch):
     cloud = launch(hosts(), replace(Settings(), update_resources_interval=1))

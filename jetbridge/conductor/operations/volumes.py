@@ -8,12 +8,16 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from jetbridge.conductor.attachments import Attachments, Situation, settle
+from jetbridge.conductor.orphans import SOURCE
 from jetbridge.db import operations
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict
+from jetbridge.journey.spans import HopTracer
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
+from jetbridge.model.events import HopKind
 from jetbridge.model.volume import Volume, VolumeStatus
 from jetbridge.steps.runner import Interrupted, Job
+from jetbridge.volume.traced import TracedVolumes
 from jetbridge.volume.volumes import Volumes
 
 Later = Callable[[str, float, Callable[[], None]], None]
@@ -28,6 +32,8 @@ _POLL_SECONDS = (0.1, 5.0)
 class VolumeSteps:
     volumes: Volumes
     later: Later
+    hops: HopTracer
+    hop_kind: HopKind
 
     def reserve(self, job: Job) -> None:
         """Reserve the existing volumes of a new server, which may have to wait for a host."""
@@ -58,7 +64,7 @@ class VolumeSteps:
         if (claim := job.current) is None:
             raise Interrupted  # the server was deleted
         with _blaming_host(job):
-            volume = self.volumes.create(job.context, replace(device.source, host=claim.host))
+            volume = self._traced(job).create(job.context, replace(device.source, host=claim.host))
         device = replace(device, volume_id=volume.id, compute_node_id=claim.compute_node_id if volume.host else None)
         self._attachments(job).save(device, "volume_id", "compute_node_id")
         return volume
@@ -76,10 +82,10 @@ class VolumeSteps:
                 continue
             with _blaming_host(job):
                 device = attachments.connect(device, claim)
-            if device.state is BlockDeviceState.ATTACHED:
-                self.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
             if job.operation.kind == "build":  # it has no last step that would settle them
                 attachments.keep(device, {claim.compute_node_id})
+            elif device.state is BlockDeviceState.ATTACHED:
+                attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
         del job.notes["failure"]
 
     def release(self, job: Job) -> None:
@@ -97,7 +103,13 @@ class VolumeSteps:
             settle(self._attachments(job), now, devices, build_failed=job.operation.kind == "build")
 
     def _attachments(self, job: Job) -> Attachments:
-        return Attachments(self.volumes, job.context, job.server.uuid, job.commit)
+        return Attachments(self._traced(job), job.context, job.server.uuid, job.commit)
+
+    def _traced(self, job: Job) -> Volumes:
+        span = partial(
+            self.hops.span, self.hop_kind, SOURCE, "volume", request_id=job.context.request_id, server=job.server.uuid
+        )
+        return TracedVolumes(self.volumes, lambda what, attributes: span(what, attributes=attributes))
 
 
 @contextmanager

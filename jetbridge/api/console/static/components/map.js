@@ -53,13 +53,18 @@ const SERVICES = {
     at: [3, 2],
     job: "Neutron or the embedded service. It binds ports, including those of SR-IOV functions.",
   },
+  volume: {
+    name: "Volumes",
+    at: [1, 2],
+    job: "Cinder or the embedded service. It records which server has each volume, and how the host reaches it.",
+  },
 };
 
 /** Parses "a>b c>d". @param {string} text @returns {Edge[]} */
 export const edges = (text) => [...text.matchAll(/(\w+)>(\w+)/g)].map(([, from, to]) => ({ from, to }));
 
 const WIRES = edges(
-  "client>api api>conductor conductor>scheduler scheduler>placement conductor>compute compute>libvirt compute>placement conductor>accelerator compute>network",
+  "client>api api>conductor conductor>scheduler scheduler>placement conductor>compute compute>libvirt compute>placement conductor>accelerator compute>network conductor>volume",
 );
 const [WIDTH, HEIGHT, MARGIN] = [92, 64, 8];
 const NARROW = matchMedia("(max-width: 720px)");
