@@ -11,6 +11,7 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.queues import QUEUE, RELEASE, WAIT, Queue, gpus, limit
 from tests.system.teams import host_of, with_users
 from tests.system.test_quotas import T4_CLASS
+from tests.system.volumes import new
 
 PROMISED = "promised to requests in the queue"
 FLAVORS = {
@@ -74,6 +75,7 @@ def test_a_waiting_create_shows_in_the_metrics_its_events_and_its_journey(queue)
     before, holder = metrics(queue)[served], queue.run("two")
     server = queue.join("wait-one")
     assert queue.status(server) == "BUILD"
+    assert "waits for devices" in queue.ok("GET", f"/jetbridge/v1/servers/{server}/verdicts")["warnings"][0]
     assert metrics(queue)["jetbridge_queue_length"] == 1
     assert metrics(queue)["jetbridge_queue_oldest_seconds"] > 0
     queue.remove(holder)
@@ -267,3 +269,22 @@ def test_a_request_waits_for_a_disabled_host(queue):
     assert "out of service" in queue.listed()[server]["reason"]
     queue.ok("PUT", f"/os-services/{service}", {"status": "enabled"})
     queue.active(server)
+
+
+@pytest.mark.slow
+def test_equal_requests_wait_for_the_hosts_of_their_own_volumes(tmp_path):
+    with running(tmp_path, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))) as cloud:
+        queue = Queue(cloud)
+        flavor, one = queue.flavor(gpus(1) | WAIT), queue.flavor(gpus(1))
+        volume = [new("blank", boot_index=-1)]
+        shelved = {name: queue.run(flavor, host=name, block_device_mapping_v2=volume) for name in ("h1", "h2")}
+        holders = {}
+        for name, server in shelved.items():
+            queue.act(server, "shelve")
+            cloud.wait(server, "SHELVED_OFFLOADED")
+            holders[name] = queue.run(one, host=name)
+            queue.act(server, "unshelve")
+            queue.waiting(server)
+        queue.remove(holders["h2"])
+        assert host_of(queue.active(shelved["h2"])) == "h2"
+        assert list(queue.listed()) == [shelved["h1"]]

@@ -17,7 +17,7 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import kinds, spans, verdicts
+from jetbridge.db import kinds, queue, spans, verdicts
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Conflict
@@ -80,6 +80,8 @@ def router(services: ApiServices) -> APIRouter:
                 *ineffective(server.flavor.extra_specs),
                 *unattached_devices(conn, services.aliases, server.flavor),
             ]
+            entry = queue.of_server(conn, server.uuid)
+        waits = ["it waits for devices: see `jetbridge queue`"] if entry and entry.since and entry.parked else []
         return {
             "server": server.uuid,
             "name": server.display_name,
@@ -87,7 +89,7 @@ def router(services: ApiServices) -> APIRouter:
             "host": server.host if policy.allowed(context, SHOW_HOST) else None,
             "fault": fault.message if fault else None,
             "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
-            "warnings": [f"flavor {server.flavor.name}: {text}" for text in warnings],
+            "warnings": [*waits, *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
             "verdicts": [
                 verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(for_caller, context))
                 for each in stored

@@ -100,7 +100,7 @@ class Admissions:
             if not (waits or operation.details.get("waited") or holders.any_preemptible_flavor(conn)):
                 return False
             earlier = queue.of_server(conn, spec.instance_uuid)
-        key, now = shape_key(spec, excluded), utcnow()
+            key, now = shape_key(conn, spec, excluded), utcnow()
         if earlier is not None and earlier.since is not None:
             if earlier.shape != key:  # a host has failed. The request keeps its place, but not that host.
                 entry = earlier._replace(shape=key, compute_node_id=None, granted_at=None)
@@ -149,9 +149,9 @@ class Admissions:
         spec = request.specs[0]
         with self.database.read() as conn:
             entry = queue.of_server(conn, spec.instance_uuid)
-        if entry is None or entry.since is None or entry.compute_node_id is None:
-            return None
-        return entry if entry.shape == shape_key(spec, request.limits.excluded) else None
+            if entry is None or entry.since is None or entry.compute_node_id is None:
+                return None
+            return entry if entry.shape == shape_key(conn, spec, request.limits.excluded) else None
 
     def _schedule_granted(self, request: Request, entry: Entry, select: Callable[[Request], Outcome]) -> Outcome:
         """Select the host that the queue has promised. The promise holds until the server claims or waits again."""
@@ -193,7 +193,7 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
         if (operation := _scheduling(conn, uuid)) is None:
             continue  # it was deleted meanwhile
         entry = (queue.of_server(conn, uuid) or Entry(uuid, operation.id, spec.project_id, ""))._replace(
-            shape=shape_key(spec, excluded),
+            shape=shape_key(conn, spec, excluded),
             compute_node_id=selection.compute_node_id,
             granted_at=utcnow(),
             claim_uuid=request.move.claim if request.move else None,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple, TypeVar
 
@@ -114,11 +115,11 @@ class StateReader:
             self._update_hosts(conn, fleet)
             entries = {each.instance_uuid: each for each in queue.entries(conn)}
             booked = reservations.current(conn, now)
-            stored = {
-                key: self._stored.get(key) or queue.request(conn, server)
-                for key, server in {each.shape: server for server, each in entries.items()}.items()
-            }
-            asked = [shape_key(spec, excluded) for spec in specs]
+            stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}
+            for key, server in {each.shape: server for server, each in entries.items()}.items():
+                spec, avoided = self._stored.get(key) or queue.request(conn, server)
+                stored[key] = replace(spec, instance_uuid=server), avoided  # the constraints are those of a present one
+            asked = [shape_key(conn, spec, excluded) for spec in specs]
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
             stored |= {each.id: (each.spec, ()) for each in booked}
             self._stored = stored

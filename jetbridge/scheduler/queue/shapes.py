@@ -8,8 +8,9 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from jetbridge.db import request_specs
+from jetbridge.db import block_devices, request_specs
 from jetbridge.db.codec import canonical
+from jetbridge.db.connection import Connection
 from jetbridge.errors import PlacementUnknownName
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
@@ -26,13 +27,12 @@ TRAITS_SECONDS = 30.0
 """How long the providers of a trait or an aggregate are cached."""
 
 
-def shape_key(spec: RequestSpec, excluded: Collection[str]) -> str:
+def shape_key(conn: Connection, spec: RequestSpec, excluded: Collection[str]) -> str:
     """Return a digest that is equal for requests that differ only in generated IDs. It is the same in every process."""
     hints = {name: values for name, values in spec.hints.items() if name != WAIT_HINT}
     groups = tuple(replace(group, providers=()) for group in spec.groups)
-    text = canonical(
-        [request_specs.to_json(replace(spec, instance_uuid="", hints=hints, groups=groups)), sorted(excluded)]
-    )
+    anonymous = request_specs.to_json(replace(spec, instance_uuid="", hints=hints, groups=groups))
+    text = canonical([anonymous, sorted(excluded), sorted(block_devices.volume_hosts(conn, spec.instance_uuid))])
     for number, request in enumerate(spec.pci_requests):
         text = text.replace(request.request_id, str(number))
     return hashlib.sha256(text.encode()).hexdigest()
