@@ -116,7 +116,7 @@ class TestIsolation(Isolation):
         (port,) = network(machine, "GET", f"/ports?device_id={guest.id}")["ports"]
         machine.shell(f"openstack port set --disable-port-security {port['id']}")
         guest.act("reboot", {"type": "HARD"})
-        machine.until(lambda: attempts(guest.wait("ACTIVE").log())["other-address"], 300)
+        assert attempts(guest.wait("ACTIVE").log(READY))["other-address"]
         assert port["mac_address"] in machine.shell(f"ip neigh show {NEIGHBOUR}")
         assert guest.virsh("dumpxml").count("<filesystem") == 2
         guest.delete()
