@@ -83,7 +83,7 @@ def list_reservations(
         print_json(found["reservations"])
         return
     rows = [
-        (one["name"], one["flavor"]["name"], one["count"], one["start"], one["end"], _status(one), one["id"])
+        (one["name"] or None, one["flavor"]["name"], one["count"], one["start"], one["end"], _status(one), one["id"])
         for one in found["reservations"]
     ]
     empty = "no reservations" if found["enabled"] else "no reservations; an admin can set [reservations]enabled=true"
@@ -168,11 +168,11 @@ def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
         print_json(view)
         return
     fields = {
-        **{name: view[name] for name in ("id", "name")},
+        **{name: view[name] or None for name in ("id", "name")},
         "flavor": view["flavor"]["name"],
         **{name: view[name] for name in ("count", "start", "end")},
         "status": _status(view),
-        "servers": ", ".join(each["name"] for each in view["servers"]),
+        "servers": ", ".join(each["name"] for each in view["servers"]) or None,
         **({"hosts": ", ".join(dict.fromkeys(view["hosts"]))} if "hosts" in view else {}),
     }
     print_table(("FIELD", "VALUE"), fields.items(), empty="")
