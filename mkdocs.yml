@@ -32,6 +32,7 @@ nav:
       - how-to/share-gpus.md
       - how-to/take-turns.md
       - how-to/queue.md
+      - how-to/reservations.md
       - how-to/bad-devices.md
       - how-to/drain-a-host.md
       - how-to/authentication.md
@@ -68,6 +69,7 @@ nav:
       - concepts/networking.md
       - concepts/scheduling.md
       - concepts/packing.md
+      - concepts/queueing.md
       - concepts/placement.md
       - concepts/journeys.md
       - concepts/security.md
