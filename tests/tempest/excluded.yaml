@@ -1,5 +1,9 @@
 # Pattern of test ids: the reason for leaving them out.
-'(?i:volume|bfv)': There are no volumes.
+'compute\.volumes\.test_volume(_snapshots|s_get|s_list|s_negative)\.': The deprecated proxy for volumes is not served.
+'(?i:multi_?attach)': Multi-attach volumes are refused.
+'test_volume_swap|test_update_attached_volume_with_nonexistent_volume_in_body': Swapping an attached volume is refused.
+test_assisted_volume_snapshots: Only Cinder's NFS drivers use assisted snapshots, and NFS volumes are refused.
+test_rebuild_volume_backed_server: The rebuild of a volume-backed server is refused.
 '(?i:floating)': The deprecated proxy for floating IPs is not served.
 '(?i:security_?group|secgroup)': The embedded networks have no security groups, and the deprecated proxy is not served.
 'admin\.test_hosts': The deprecated os-hosts API is not served.

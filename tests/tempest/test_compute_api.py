@@ -94,7 +94,8 @@ def configuration(cloud):
         "image": dict.fromkeys(("http_image", "http_qcow2_image"), cloud.url),
         "network-feature-enabled": {"floating_ips": False, "api_extensions": ",".join(EXTENSIONS)},
         "validation": {"run_validation": False},
-        "service_available": dict.fromkeys(("cinder", "swift", "horizon"), False),
+        "service_available": {"cinder": True, "swift": False, "horizon": False},
+        "volume": {"build_timeout": 60},
     }
 
 
