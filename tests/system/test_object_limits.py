@@ -50,6 +50,7 @@ def requests(teams, name):
             {"port": {"network_id": teams.network["network"]["id"]}},
         ),
         "unbound_arqs_per_project": ("ana", 3, "/accelerator/v2/accelerator_requests", {"device_profile_name": "p"}),
+        "volumes_per_project": ("ana", 3, f"{teams.cloud.url}/volume/v3/volumes", {"volume": {"size": 1}}),
         "key_pairs_per_user": ("ana", 3, "/os-keypairs", {"keypair": {"name": name, "public_key": KEY}}),
         "tokens_per_user": ("ana", 3, f"{teams.cloud.url}/identity/v3/auth/tokens", {"auth": LOGIN}),
         "console_tickets_per_user": ("ana", 3, f"/servers/{teams.server}/remote-consoles", SERIAL),

@@ -57,6 +57,7 @@ def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
         "image": f"{URL}/image",
         "identity": f"{URL}/identity/v3",
         "network": f"{URL}/network",
+        "block-storage": f"{URL}/volume/v3",
         "accelerator": f"{URL}/accelerator/v2",
     }
     headers = {"X-Auth-Token": response.headers["x-subject-token"]}
