@@ -80,7 +80,8 @@ def test_the_volume_modules_work_and_the_inventory_shows_the_volume(cloud):
     source = {"plugin": "openstack.cloud.openstack", "only_clouds": ["jetbridge"], "expand_hostvars": True}
     (cloud.folder / "openstack.yaml").write_text(yaml.safe_dump({**source, "fail_on_errors": True}))
     found = json.loads(ansible(cloud, "inventory", "-i", cloud.folder / "openstack.yaml", "--host", "trainer"))
-    assert [(each["name"], each["device"]) for each in found["openstack"]["volumes"]] == [("data", "/dev/sda")]
+    [volume] = found["openstack"]["volumes"]
+    assert (volume["name"], volume["attachments"][0]["device"]) == ("data", "/dev/sda")
 
     doomed = [("server_volume", attachment), ("volume_snapshot", snapshot)]
     doomed += [("volume", {"name": name}) for name in ("data", "copy")]
