@@ -12,7 +12,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.model.workflow import POWER, VOLUME_CHANGES, WORKFLOWS
+from jetbridge.model.workflow import CLAIM_AND_START, POWER, STOP_AND_RELEASE, VOLUME_CHANGES, WORKFLOWS
 from tests.kill.steps import AROUND, PARTS, kill_points
 from tests.system import points
 from tests.system.allocations import check_allocations
@@ -78,7 +78,7 @@ def test_every_flow_has_a_kill_test() -> None:
     """A new flow needs its own kill test."""
     short = {kind for kind, workflow in WORKFLOWS.items() if not workflow.long}  # test_moves has the others
     # attach and detach are in test_ports, drain in test_drain, and the volume changes in test_volumes
-    assert short == {*PARTS, *POWER, *VOLUME_CHANGES, "drain"}
+    assert short == {*PARTS, *POWER, *VOLUME_CHANGES, "drain", STOP_AND_RELEASE, CLAIM_AND_START}  # and test_release
     assert set(ACTIONS) == set(POWER)
 
 
