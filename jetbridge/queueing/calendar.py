@@ -100,10 +100,12 @@ class Calendar:
         """Return a booking that would lack resources if the server held its own in this interval."""
         for booking in self.bookings:
             if booking.start < end and start < booking.end:
-                for resource in required(booking.demand):
-                    taken = self.cards.taken(demand, resource)
-                    if taken and taken > self.least(resource, max(start, booking.start), min(end, booking.end)):
-                        return booking
+                for resource, amount in required(booking.demand).items():
+                    if taken := self.cards.taken(demand, resource):
+                        left = self.least(resource, max(start, booking.start), min(end, booking.end))
+                        # The booking's own worst choice does not count against it: its claim finds what fits.
+                        if left + self.cards.taken(booking.demand, resource) - taken < amount:
+                            return booking
         return None
 
     def obstacle(self, demand: Demand, end: float) -> Cause | None:

@@ -115,6 +115,18 @@ class Planner:
                 return slot.start
         return before
 
+    def hosts_for(self, request: Request, length: float, slot: Slot | None = None) -> list[str]:
+        """Return the hosts on which the request can start now. A slot's own host is preferred to all others."""
+        hosts = [host for host, cause in self.obstacles(request, length).items() if cause is None]
+        if slot is None:
+            return hosts
+        return [slot.host] if slot.host in hosts else [host for host in hosts if self._may_move(slot, host)]
+
+    def _may_move(self, slot: Slot, host: str) -> bool:
+        """A slot moves with its server, so the host needs room until the reservation's end, also after that server."""
+        start = max(slot.start, self.table.turnover)
+        return slot.missing or self.table.tightest(slot.reservation.shape, start, slot.end, host) is not None
+
     def _enter_reserved(self, request: Request) -> bool:
         """Start the request in a slot, or prepare one that is about to be usable. Return whether it has a slot."""
         slots = self.slots_for(request)
@@ -128,7 +140,7 @@ class Planner:
                 if promise is None or promise.start > self.table.turnover + 1:
                     return False
                 self._keep(request, promise, length - promise.start if length == slot.end else length)
-                length += promise.start
+                length, slot.host = length + promise.start, promise.host
             slot.start, slot.occupied = length, True
         self._slots[request.project, request.flavor].remove(slot)
         return True
@@ -136,10 +148,11 @@ class Planner:
     # --- starts and promises ---
 
     def _start(self, request: Request, length: float, slot: Slot | None = None) -> bool:
-        hosts = [host for host, cause in self.obstacles(request, length).items() if cause is None]
-        if not hosts:
+        if not (hosts := self.hosts_for(request, length, slot)):
             return False
-        host = slot.host if slot and slot.host in hosts else min(hosts, key=lambda each: self._fit(request, each))
+        host = min(hosts, key=lambda each: self._fit(request, each))
+        if slot is not None:
+            slot.host = host
         self.table.hold(
             Holder(request.server, host, request.shape.demands[host], preemptible=request.preemptible), length
         )
@@ -167,7 +180,13 @@ class Planner:
     def soonest(self, request: Request, length: float, slot: Slot | None = None) -> Promise | None:
         """Return the earliest known start. Of those that preemption could reach, it is the one with the fewest victims."""
         best, near = None, self.table.turnover + 1
+        if slot is not None and request.host is None:
+            best = self.soonest(request._replace(host=slot.host), length, slot)
+            if best and best.start <= near:
+                return best
         for host, demand in self.table.demands(request.shape, request.host):
+            if slot is not None and host != slot.host and not self._may_move(slot, host):
+                continue
             found = self._soonest_on(
                 request, host, demand, length, slot, max(best.start, near + 1) if best else UNDATED
             )

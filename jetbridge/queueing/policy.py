@@ -94,8 +94,8 @@ def admit(state: State, request: Request) -> Admission:
     if (slots := planner.slots_for(request)) and not (slot := slots[0]).start:
         with planner.released(slot):
             length = planner.length(request, slot)
-            if hosts := [host for host, cause in planner.obstacles(request, length).items() if cause is None]:
-                return Admission(frozenset([slot.host] if slot.host in hosts else hosts), slot.reservation.id)
+            if hosts := planner.hosts_for(request, length, slot):
+                return Admission(frozenset(hosts), slot.reservation.id)
             if (promise := planner.soonest(request, length, slot)) and promise.victims:
                 return Admission(frozenset(), None, Cause.PREEMPTING, table.time(promise.start))
     length = planner.length(request)

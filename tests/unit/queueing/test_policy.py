@@ -198,6 +198,21 @@ def test_the_owner_uses_each_slot_once_and_ahead_of_the_queue():
     assert plan(given).starts == (Start("first", "a", "r"),)
 
 
+def test_a_slot_follows_its_server_only_to_a_host_that_has_room_until_the_end():
+    mine = request("mine", TWO, 1, "owner", host="b", flavor="f")
+    booked = [reservation(0, 9, "a", TWO), reservation(5, 6, "b", name="later")._replace(project="other")]
+    assert admit(state(reservations=booked[:1], hosts=[host(), host("b")]), mine)[:2] == ({"b"}, "r")
+    assert admit(state(reservations=booked, hosts=[host(), host("b")]), mine)[:2] == ({"b"}, None)
+
+
+def test_a_reservation_with_overlapping_needs_does_not_block_one_granted_before_it():
+    mixed = Shape({"a": Demand((Need(1, frozenset({"g0", "g1"})), Need(1, frozenset({"g0", "g1", "g2"}))))})
+    given = state(reservations=[reservation(0, 2, kind=shape(1, "g0 g1 g2"))], hosts=[host(gpus=3)])
+    assert grant(given, mixed, 1, NOW, at(2)).hosts == ("a",)
+    given = replace(given, reservations=[*given.reservations, reservation(0, 2, "a", mixed, "m")._replace(project="m")])
+    assert admit(given, request("mine", shape(1, "g0 g1 g2"), project="owner", flavor="f")).reservation == "r"
+
+
 def test_a_request_that_waits_for_its_reservation_expects_its_start():
     given = state([holder("x", "g0")], [request("w", project="owner", flavor="f")], [reservation(3, 4)])
     assert forecast(given)["w"] == Wait(1, Cause.RESERVED, at(3))
