@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Any
 
 from jetbridge.db import claims, request_specs
 from jetbridge.db.connection import Connection
@@ -63,5 +64,10 @@ def begin_start(
     assert claim is not None
     assert server.footprint is not Footprint.FULL
     quotas.reserve(conn, server, spec, context.request_id)
-    details = {"spec": request_specs.to_json(spec), "source": claim.uuid, "start_guest": True, "preempted": preempted}
+    details: dict[str, Any] = {
+        "spec": request_specs.to_json(spec),
+        "source": claim.uuid,
+        "start_guest": True,
+        "preempted": preempted,
+    }
     return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)

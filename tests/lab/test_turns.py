@@ -103,3 +103,20 @@ def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) 
     cloud.sdk.compute.start_server(urgent.id)
     scenario.evidence.append(has_turn(urgent, 2))
     assert disks(cloud) == before
+
+
+def test_a_device_returns_to_its_place_in_the_guest(cloud: Cloud, scenario: Scenario) -> None:
+    """released, run without its NIC, started again: the NIC is on the same guest address behind its expander bus"""
+    guest = cloud.boot("near-nic")
+    before = re.findall(r"pci \S+ \S+", guest.console())
+    for without_gpus in (True, False):
+        cloud.sdk.compute.stop_server(guest.id)
+        cloud.state_is(guest.id, "SHUTOFF")
+        cloud.jetbridge("release", guest.id)
+        cloud.jetbridge("start", guest.id, *(["--without-gpus"] if without_gpus else []))
+        guest.wait_ready()
+        assert len(guest.report().of("nic")) == (0 if without_gpus else 1)
+    assert re.findall(r"pci \S+ \S+", guest.console().rpartition("guest: up")[2]) == before
+    (proof,) = guest.report().of("nic")
+    assert proof.dma
+    scenario.evidence.append(str(proof))
