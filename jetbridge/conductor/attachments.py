@@ -42,28 +42,32 @@ class Attachments:
     server_uuid: str
     commit: Commit
 
-    def reserve(self, device: BlockDevice, node: int | None) -> BlockDevice:
+    def reserve(self, device: BlockDevice, node: int | None, connector: Connector | None = None) -> BlockDevice:
         """Make sure that the volume has an attachment for this compute node, and none that is not recorded."""
         device = self.save(replace(device, pending=True), "pending")
         existing = self._existing(device)
         known = {key: each for key, each in device.attachments.items() if each.id in existing}
+        lost = existing.difference(each.id for each in known.values())
+        while known and lost:  # Cinder refuses a new attachment while another is half connected
+            self.volumes.release(None, lost.pop())
         if node not in known:
+            second = connector if known else None
             known[node] = known.pop(None, None) or HostAttachment(
-                self.volumes.reserve(self.context, str(device.volume_id), self.server_uuid).id
+                self.volumes.reserve(self.context, str(device.volume_id), self.server_uuid, second).id
             )
         device = self.save(replace(device, attachments=known), "attachments")
-        for lost in existing.difference(each.id for each in known.values()):
-            self.volumes.release(None, lost)
+        for attachment in lost:
+            self.volumes.release(None, attachment)
         return device
 
     def connect(self, device: BlockDevice, claim: Claim) -> BlockDevice:
         """Store how the claim's host reaches the volume. The host then starts the guest without the service."""
-        node = claim.compute_node_id
-        device = self.reserve(device, node)
+        node, connector = claim.compute_node_id, Connector(claim.host, device.device)
+        device = self.reserve(device, node, connector)
         if device.connection_on(node) is not None:
             return device
         attachment = device.attachments[node]
-        connection = self.volumes.connect(self.context, attachment.id, Connector(claim.host, device.device))
+        connection = self.volumes.connect(self.context, attachment.id, connector)
         connected = {**device.attachments, node: replace(attachment, connection=connection)}
         device = replace(device, attachments=connected, compute_node_id=node if connection.kind == LOCAL else None)
         return self.save(device, "attachments", "compute_node_id")

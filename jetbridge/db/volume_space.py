@@ -34,9 +34,8 @@ class VolumeFolder:
 
 @dataclass(frozen=True)
 class Capacity:
-    """The GiB that a host's volumes take, and that it has left for more."""
+    """The GiB that a host has left for volumes."""
 
-    used_gb: int
     free_gb: int
     folder: VolumeFolder
 
@@ -79,5 +78,5 @@ def capacities(conn: Connection, nodes: list[ComputeNode]) -> dict[str, Capacity
             free = (node.local_gb - node.reserved_disk_gb) * ratio - guests
         else:
             free = own.separate_gb * ratio - used.get(node.host, 0)
-        found[node.host] = Capacity(used.get(node.host, 0), max(int(free), 0), own)
+        found[node.host] = Capacity(max(int(free), 0), own)
     return found

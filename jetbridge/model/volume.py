@@ -21,7 +21,6 @@ class VolumeStatus(enum.StrEnum):
     EXTENDING = "extending"
     DELETING = "deleting"
     ERROR = "error"
-    ERROR_DELETING = "error_deleting"
 
 
 class AttachmentStatus(enum.StrEnum):

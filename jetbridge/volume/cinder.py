@@ -93,22 +93,23 @@ class CinderVolumes:
             if self.get(context, volume_id).status != VolumeStatus.DELETING:
                 self._client.request(context, "DELETE", _path("volumes", volume_id))
 
-    def reserve(self, context: RequestContext | None, volume_id: str, server_uuid: str) -> Attachment:
+    def reserve(
+        self, context: RequestContext | None, volume_id: str, server_uuid: str, connector: Connector | None = None
+    ) -> Attachment:
         volume = self.get(context, volume_id)
         for feature, used in (("encrypted", volume.encrypted), ("multi-attach", volume.multiattach)):
             if used:
                 raise NotSupported(reason=f"volume {volume_id} is {feature}. Use a volume of another type.")
-        body = {"attachment": {"volume_uuid": volume_id, "instance_uuid": server_uuid}}
+        fields = {"volume_uuid": volume_id, "instance_uuid": server_uuid}
+        body = {"attachment": {**fields, **(_connector(connector) if connector else {})}}
         return _attachment(self._client.request(context, "POST", "/attachments", json=body)["attachment"])
 
     def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
         path = _path("attachments", attachment_id)
         found = self._client.request(None, "GET", path)["attachment"]
         # A second update would take a finished attachment back to "attaching".
-        if not found.get("connection_info") or found["status"] == AttachmentStatus.RESERVED:
-            sent = {"host": connector.host, "platform": "x86_64", "os_type": "linux", "multipath": False}
-            body = {"attachment": {"connector": sent | ({"mountpoint": connector.device} if connector.device else {})}}
-            found = self._client.request(None, "PUT", path, json=body)["attachment"]
+        if "driver_volume_type" not in (found.get("connection_info") or {}):
+            found = self._client.request(None, "PUT", path, json={"attachment": _connector(connector)})["attachment"]
         return connection_of(found["volume_id"], found["connection_info"])
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
@@ -141,6 +142,11 @@ def connection_of(volume_id: str, info: Mapping[str, Any]) -> VolumeConnection:
         read_only=data.get("access_mode") == "ro",
         discard=bool(data.get("discard")),
     )
+
+
+def _connector(connector: Connector) -> dict[str, Any]:
+    fields = {"host": connector.host, "os_type": "linux", "multipath": False}
+    return {"connector": fields | ({"mountpoint": connector.device} if connector.device else {})}
 
 
 def _may_see(context: RequestContext | None, project: str | None) -> bool:

@@ -193,7 +193,9 @@ class EmbeddedVolumes:
         up = services.up(conn, utcnow(), self.settings.service_down_time)
         return volume.host not in up or volume_space.folder(conn, str(volume.host)).problem is not None
 
-    def reserve(self, context: RequestContext | None, volume_id: str, server_uuid: str) -> Attachment:
+    def reserve(
+        self, context: RequestContext | None, volume_id: str, server_uuid: str, connector: Connector | None = None
+    ) -> Attachment:
         attachment = Attachment(str(uuid4()), volume_id, server_uuid)
 
         def write(conn: Connection) -> None:

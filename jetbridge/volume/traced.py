@@ -38,9 +38,11 @@ class TracedVolumes:
         with self.span("delete_volume", {"volume": volume_id}):
             self.volumes.delete(context, volume_id)
 
-    def reserve(self, context: RequestContext | None, volume_id: str, server_uuid: str) -> Attachment:
+    def reserve(
+        self, context: RequestContext | None, volume_id: str, server_uuid: str, connector: Connector | None = None
+    ) -> Attachment:
         with self.span("create_attachment", {"volume": volume_id}):
-            return self.volumes.reserve(context, volume_id, server_uuid)
+            return self.volumes.reserve(context, volume_id, server_uuid, connector)
 
     def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
         with self.span("connect_attachment", {"attachment": attachment_id, "host": connector.host}):

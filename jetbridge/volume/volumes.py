@@ -34,9 +34,12 @@ class Volumes(Protocol):
     def delete(self, context: RequestContext | None, volume_id: str) -> None:
         """Start deleting a volume, unless it is gone. Raises ``Invalid`` if it is busy, attached or has snapshots."""
 
-    def reserve(self, context: RequestContext | None, volume_id: str, server_uuid: str) -> Attachment:
+    def reserve(
+        self, context: RequestContext | None, volume_id: str, server_uuid: str, connector: Connector | None = None
+    ) -> Attachment:
         """Create an attachment. A server that has one gets another, for the destination of a move.
 
+        That one needs its ``connector`` now, because Cinder refuses to connect a second attachment later.
         Raises ``NotFound``, and ``Invalid`` if another server has the volume or it is not ready.
         """
 
