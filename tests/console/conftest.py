@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -48,16 +49,22 @@ def demo():
     assert not Path(printed["state_dir"]).exists()
 
 
-@pytest.fixture(scope="session")
-def secured(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("secured")
+@contextmanager
+def with_users(folder, content, **options):
+    """Run a cloud with USERS. Its client acts as the admin."""
     hashed = bcrypt.hashpw(PASSWORD.encode(), bcrypt.gensalt(4)).decode()
     (folder / "users").write_text("".join(f"{user}:{hashed}:{rest}\n" for user, rest in USERS.items()))
-    settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=folder / "users")
-    hosts = host("secret-[1-2]", [gpu(0x3B), gpu(0x5E)], simulate={"delay": {"start_domain": 1}})
-    with running(folder, fleet(hosts), settings) as cloud:
+    settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=folder / "users", **options)
+    with running(folder, content, settings) as cloud:
         cloud.client.auth = ("admin", PASSWORD)
         cloud.reported()
+        yield cloud
+
+
+@pytest.fixture(scope="session")
+def secured(tmp_path_factory):
+    hosts = host("secret-[1-2]", [gpu(0x3B), gpu(0x5E)], simulate={"delay": {"start_domain": 1}})
+    with with_users(tmp_path_factory.mktemp("secured"), fleet(hosts)) as cloud:
         for count in (1, 2, 3):
             cloud.flavor(f"t4.x{count}", {"pci_passthrough:alias": f"GPU:{count}"}, id=f"t4.x{count}")
         yield cloud

@@ -57,9 +57,14 @@ def sign_in(page, cloud, user, path=""):
 def boot_as(cloud, user, name, flavor="t4.x1", status="ACTIVE", **more):
     cloud.client.auth = (user, PASSWORD)
     server = cloud.boot(flavor, name, **more)
-    cloud.wait(server, status)
+    if status:
+        cloud.wait(server, status)
     cloud.client.auth = ("admin", PASSWORD)
     return server
+
+
+def row(page, text):
+    return page.locator("tbody tr", has_text=text)
 
 
 def submit(page, label, fields=None):
@@ -84,6 +89,15 @@ def act(page, label, status=None):
     confirm(page, label)
     if status:
         expect(page.locator(".heading .badge")).to_have_text(status)
+
+
+def journey_of(page, cloud, title):
+    """Open the latest journey with this title as an admin, and return its timeline."""
+    visit(page, cloud, "journeys")
+    link(page, title).first.click()
+    expect(page.locator(".timeline")).to_be_visible()
+    expect(page.locator(".timeline")).not_to_contain_text("Run operation")  # a step without a description
+    return page.locator(".timeline")
 
 
 def layout_problems(page, name):

@@ -8,7 +8,7 @@ import yaml
 from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD
-from tests.console.steps import button, check_layout, confirm, link, loaded, submit, submit_password, visit
+from tests.console.steps import button, check_layout, confirm, link, loaded, row, submit, submit_password, visit
 from tests.system.test_machine_pages import Machine
 
 
@@ -23,10 +23,6 @@ def machine(tmp_path):
         yield SimpleNamespace(url=auth["auth_url"].partition("/identity")[0], password=auth["password"])
     finally:
         machine.close()
-
-
-def row(page, text):
-    return page.locator("tbody tr", has_text=text)
 
 
 def step(page, title):

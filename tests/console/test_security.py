@@ -56,7 +56,17 @@ def test_names_with_markup_stay_text(page, cloud):
     host = f"hosts/{cloud.show(server)['OS-EXT-SRV-ATTR:host']}"
     sign_in(page, cloud, "admin")
     device = f"{host}/devices/{cloud.owned(server)[0]}"
-    for path in ("fleet", "launch", "servers", f"servers/{server}", "journeys", f"journeys/{server}", host, device):
+    for path in (
+        "fleet",
+        "flavors",
+        "launch",
+        "servers",
+        f"servers/{server}",
+        "journeys",
+        f"journeys/{server}",
+        host,
+        device,
+    ):
         visit(page, cloud, path)
         expect(page.locator("main")).to_contain_text(MARKUP)
         expect(page.locator("main img")).to_have_count(0)

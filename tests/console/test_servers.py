@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.console.steps import act, boot_as, button, link, sign_in, visit
+from tests.console.steps import act, boot_as, button, link, sign_in, submit, visit
 from tests.system.cloud import fleet, host, running
 from tests.system.test_paused_on_full_disk import STUCK
 
@@ -107,10 +107,11 @@ def test_a_paused_server_can_be_hard_rebooted(page, cloud):
     act(page, "Hard reboot", "Active")
 
 
-def test_a_resize_that_fits_nowhere_says_why_on_the_unchanged_server(page, cloud):
-    server = boot_as(cloud, "member", "stays")
-    cloud.act(server, "resize", {"flavorRef": "t4.x3"})
-    sign_in(page, cloud, "admin", f"servers/{server}")
-    expect(page.locator(".notice", has_text="Resize failed")).to_contain_text("No valid host")
-    link(page, "See where it stopped").click()
-    expect(page.locator(".hop h2")).to_have_text("Choose a host")
+def test_a_resize_that_fits_nowhere_is_refused_in_its_dialog(page, cloud):
+    sign_in(page, cloud, "member", f"servers/{boot_as(cloud, 'member', 'stays')}")
+    button(page, "More actions").click()
+    button(page, "Resize").click()
+    page.get_by_label("New flavor").select_option("t4.x3")
+    submit(page, "Resize")
+    expect(page.get_by_role("dialog")).to_contain_text("3 wanted")
+    expect(page.locator(".heading .badge")).to_have_text("Active")

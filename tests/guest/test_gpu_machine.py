@@ -4,6 +4,7 @@ import re
 
 import pycdlib
 import pytest
+import yaml
 from lxml import etree
 from playwright.sync_api import expect, sync_playwright
 
@@ -11,6 +12,7 @@ from jetbridge.image import tiny
 from lab.cache import PROJECT
 from lab.cloud_image import cloud_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.console.steps import submit_password
 from tests.guest.installed import Guest, Machine, until
 from tests.system.transcript import commands_of, matches
 
@@ -19,6 +21,7 @@ pytestmark = pytest.mark.timeout(2400)
 TUTORIAL = commands_of(PROJECT / "docs/tutorials/gpu-machine.md", "console machine")
 CLOUD_INIT_DONE = "finished at"
 COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt/boots; echo boots: $(wc -l </mnt/boots); umount /mnt; ip -4 a"
+SHOWS_TEXT = "c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some((v, at) => at % 4 < 3 && v)"
 FIXED = [{"uuid": "default", "fixed_ip": "192.168.122.50"}]
 
 
@@ -153,12 +156,22 @@ def test_the_serial_console_runs_a_command(machine, guest):
 
 def test_novnc_connects_in_a_browser(machine, guest):
     url = machine.shell("openstack console url show guest -f value -c url").strip()
+    password = yaml.safe_load(machine.shell("cat /etc/jetbridge/clouds.yaml"))["clouds"]["jetbridge"]["auth"][
+        "password"
+    ]
 
     def visit():
         with sync_playwright() as playwright:
             page = playwright.chromium.launch(executable_path="/usr/bin/chromium").new_page()
             page.goto(url, timeout=120_000)
             expect(page.locator("#status")).to_contain_text("Connected to QEMU", timeout=120_000)
+
+            page.set_default_timeout(120_000)
+            page.goto(f"http://127.0.0.1:8774/ui/#/servers/{guest.id}/console?kind=vnc")
+            submit_password(page, "admin", password)
+            expect(page.locator(".heading .badge")).to_have_text("Connected", timeout=120_000)
+            canvas = page.frame_locator("iframe").locator("canvas")
+            until(lambda: canvas.evaluate(SHOWS_TEXT), 120)
 
     machine.inside(visit)
 

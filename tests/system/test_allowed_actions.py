@@ -17,7 +17,7 @@ def test_a_paused_server_offers_a_hard_reboot_and_on_a_dead_host_an_evacuation(l
     cloud = launch(fleet(host("h1", [])))
     guest = Guest.boot(cloud, {})
     guest.do("pause")
-    paused = {"hard-reboot", "unpause", "snapshot", "shelve", *ALWAYS}
+    paused = {"hard-reboot", "unpause", "snapshot", "export", "shelve", *ALWAYS}
     assert allowed(cloud, guest.id) == paused
     force_down(cloud, "h1")
     assert allowed(cloud, guest.id) == {*paused, "evacuate"}
@@ -49,5 +49,5 @@ def test_the_role_and_a_lock_limit_the_actions(tmp_path):
         assert allowed_for("reader") == set()
         assert allowed_for("admin") - allowed_for("member") == {"migrate", "reset-state"}
         cloud.act(server, "lock")
-        assert allowed_for("member") == {"snapshot"}
+        assert allowed_for("member") == {"snapshot", "export"}
         assert "stop" in allowed_for("admin")

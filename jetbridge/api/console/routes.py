@@ -16,7 +16,9 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
+from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, holdings
+from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.ports import visible_networks
 
@@ -42,6 +44,7 @@ def router(services: ApiServices) -> APIRouter:
             "embedded": {
                 "images": services.glance is None,
                 "networks": services.neutron is None,
+                "volumes": not uses_cinder(services.settings),
                 "users": services.settings.auth_strategy == "http_basic",
             },
         }
@@ -53,9 +56,12 @@ def router(services: ApiServices) -> APIRouter:
         # The launch form preselects the first image, and admins also see the private images of other projects.
         ordered = sorted(
             active,
-            key=lambda each: each.owner != context.project and each.visibility is not Visibility.PUBLIC,
+            key=lambda each: (
+                each.owner != context.project and each.visibility is not Visibility.PUBLIC,
+                each.id == TINY_ID,
+            ),
         )
-        return {"images": [{"id": each.id, "name": each.name} for each in ordered]}
+        return {"images": [{"id": each.id, "name": each.name, "builtin": each.id == TINY_ID} for each in ordered]}
 
     @routes.get("/networks", dependencies=[needs("get_network")])
     def networks(context: ContextOf) -> Any:

@@ -10,10 +10,12 @@ from starlette.responses import JSONResponse, PlainTextResponse, RedirectRespons
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from jetbridge.api.console import downloads
+
 HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none';"
-        " form-action 'none'; frame-src 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+        " form-action 'self'; frame-src 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'"
     ),
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
@@ -43,6 +45,8 @@ class ConsoleSite:
         path = scope["path"] if scope["type"] == "http" else ""
         if path == "/" and "text/html" in Headers(scope=scope).get("accept", ""):
             await RedirectResponse("/ui/", 302)(scope, receive, send)
+        elif path == downloads.PATH and scope["method"] == "POST":
+            await downloads.forward(self.app, scope, receive, send)
         elif path == "/ui" or path.startswith("/ui/"):
             response = await self._file(path.removeprefix("/ui").lstrip("/") or "index.html", scope)
             response.headers.update(HEADERS | GUEST_POLICY if path == f"/ui/{GUEST_PAGE}" else HEADERS)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from fastapi import APIRouter
@@ -17,19 +17,22 @@ from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import ServerInvalidState
 from jetbridge.model import states
-from jetbridge.model.server import Server, VmState
+from jetbridge.model.server import Footprint, Server, VmState
 
 _RULES = {name: rule for name, (rule, _) in ACTIONS.items()}
 
 REQUIREMENTS: Mapping[str, tuple[str, states.Transition | None]] = {
     # action: policy rule, and the transition that must be possible (None: any state)
     "start": (_RULES["os-start"], states.START),
+    "start-without-gpus": (_RULES["jetbridge:startWithoutGpus"], states.START),
+    "release": (_RULES["jetbridge:release"], states.STOP_AND_RELEASE),
     "stop": (_RULES["os-stop"], states.STOP),
     "reboot": (_RULES["reboot"], states.SOFT_REBOOT),
     "hard-reboot": (_RULES["reboot"], states.HARD_REBOOT),
     "pause": (_RULES["pause"], states.PAUSE),
     "unpause": (_RULES["unpause"], states.UNPAUSE),
     "snapshot": (_RULES["createImage"], states.SNAPSHOT),
+    "export": ("jetbridge:servers:export", states.EXPORT),
     "shelve": (_RULES["shelve"], states.SHELVE),
     "unshelve": (_RULES["unshelve"], states.UNSHELVE),
     "resize": (_RULES["resize"], states.RESIZE),
@@ -43,7 +46,15 @@ REQUIREMENTS: Mapping[str, tuple[str, states.Transition | None]] = {
     "delete": ("os_compute_api:servers:delete", None),
     "force-delete": (_RULES["forceDelete"], None),
 }
-IGNORE_LOCK = ("snapshot", "replace-devices", "reset-state")
+IGNORE_LOCK = ("snapshot", "export", "replace-devices", "reset-state")
+CONDITIONS: Mapping[str, Callable[[Server], bool]] = {
+    "start-without-gpus": lambda server: server.footprint is not Footprint.FULL,
+    "release": lambda server: server.vm_state is VmState.STOPPED and not server.is_released,
+    "replace-devices": lambda server: not server.is_released,
+    "snapshot": lambda server: not server.flavor.volume_backed,
+    "rebuild": lambda server: not server.flavor.volume_backed,
+}
+"""What an action needs besides its transition."""
 
 
 def router(services: ApiServices) -> APIRouter:
@@ -66,6 +77,8 @@ def _is_allowed(call: Call, server: Server, name: str) -> bool:
     if not policy.allowed(call.context, rule, server.project_id, server.user_id):
         return False
     if server.locked and name not in IGNORE_LOCK and not call.context.is_admin:
+        return False
+    if name in CONDITIONS and not CONDITIONS[name](server):
         return False
     if transition is None:
         return True

@@ -15,6 +15,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import flavors, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.waiting import WAIT_KEY
 from jetbridge.products import product_name
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
@@ -38,6 +39,7 @@ def router(services: ApiServices) -> APIRouter:
                 "name": flavor.name,
                 "vcpus": flavor.vcpus,
                 "memory_mb": flavor.memory_mb,
+                "waits": WAIT_KEY in flavor.extra_specs,
             }
             try:
                 specs.append(request_for(call, flavor))

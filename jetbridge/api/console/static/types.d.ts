@@ -89,6 +89,7 @@ type Capacity = Named & {
   memory_mb: number;
   models: Record<string, number>;
   fits: number;
+  waits: boolean;
   limited_by: string;
   reason: string | null;
 };
@@ -102,7 +103,10 @@ type Server = Named & {
   created: string;
   locked: boolean;
   key_name: string | null;
-  image: { id: string };
+  /** Empty for a server that boots from a volume. */
+  image: { id?: string };
+  "os-extended-volumes:volumes_attached": { id: string }[];
+  "jetbridge:footprint"?: "without_gpus" | "disks_only";
   fault?: { message: string; details?: string };
   flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
   addresses: Record<string, { addr: string }[]>;
@@ -110,6 +114,29 @@ type Server = Named & {
   "OS-EXT-AZ:availability_zone": string;
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
+type Waiting = {
+  server_id: string;
+  server_name: string;
+  project_id: string;
+  flavor: string;
+  action: string;
+  position: number | null;
+  state: string;
+  reason: string;
+  since: string;
+  expires_at: string | null;
+  expected_start: string | null;
+  preempted: boolean;
+};
+type Volume = Named & {
+  status: string;
+  size: number;
+  bootable: string;
+  fault: string | null;
+  created_at: string;
+  attachments: { server_id: string; device: string }[];
+};
+type Share = { name: string; writable: boolean; description: string; mount_point: string; available?: boolean };
 type ServerEvent = {
   action: string;
   request_id: string;

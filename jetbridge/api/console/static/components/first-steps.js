@@ -2,20 +2,22 @@
 
 import { COMPUTE, CONSOLE, can, get, OURS, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { launchButton } from "./flavors.js";
+import { launchButton, loadCapacity } from "./flavors.js";
 import { addImageButton, loadImages } from "./images.js";
 import { addKey, loadKeys } from "./keys.js";
 import { live, refreshAll } from "./live.js";
 import { badge, button, card, hint, linkButton, mono } from "./ui.js";
 
-const hasServer = async () => (await get(`${COMPUTE}/servers`, { limit: 1 })).servers.length > 0;
+const hasServer = async () =>
+  (await get(`${COMPUTE}/servers`, { limit: 1, all_tenants: can("os_compute_api:servers:index:get_all_tenants") }))
+    .servers.length > 0;
 
 async function progress() {
   const admin = can("jetbridge:hosts:list");
   const [devices, flavors, images, keys, server, users] = await Promise.all([
     admin && get(`${CONSOLE}/fleet`).then(({ models }) => models.length > 0),
-    get(`${COMPUTE}/flavors`, { limit: 1 }).then(({ flavors }) => flavors.length > 0),
-    loadImages().then((all) => all.length > 0),
+    admin && loadCapacity().then((all) => all.some((each) => Object.keys(each.models).length > 0)),
+    loadImages().then((all) => all.some((each) => !each.builtin)), // the built-in one has no operating system
     loadKeys().then((all) => all.length > 0),
     hasServer(),
     managesUsers() && get(`${OURS}/users`).then(({ users }) => users.length > 1),
@@ -37,7 +39,7 @@ function checklist({ admin, devices, flavors, images, keys, server, users }) {
     admin &&
       step(
         flavors,
-        "Create a flavor",
+        "Create a GPU flavor",
         "A flavor is a server size with its GPUs.",
         linkButton("Open flavors", ["flavors"]),
       ),
@@ -49,7 +51,7 @@ function checklist({ admin, devices, flavors, images, keys, server, users }) {
       "A server receives the key when it is launched.",
       button("Add SSH key", () => addKey(refreshAll)),
     ),
-    step(server, "Launch a server", "Its page then shows how to connect.", images && flavors && launchButton()),
+    step(server, "Launch a server", "Its page then shows how to connect.", launchButton()),
     managesUsers() &&
       step(
         users,
@@ -64,7 +66,7 @@ function checklist({ admin, devices, flavors, images, keys, server, users }) {
 /** @param {AbortSignal} signal */
 export const firstSteps = (signal) => live(signal, progress, checklist);
 
-/** The list for the start page, until the project has a server or the user hides it. @param {AbortSignal} signal */
+/** The list for the start page, until the user can see a server or hides it. @param {AbortSignal} signal */
 export function firstStepsCard(signal) {
   const hidden = `jetbridge.first-steps.${session.user_id}`;
   function hide() {

@@ -8,6 +8,10 @@ import { icon } from "./icons.js";
 import { live } from "./live.js";
 import { badge, card, empty, hint, link, linkButton } from "./ui.js";
 
+/** Whether a stop gives back the server's GPUs, CPUs and memory. @param {Server} server */
+export const releasesOnStop = ({ flavor }) =>
+  /^(true|t|yes|y|on|1)$/i.test(flavor.extra_specs?.["jetbridge:release_on_stop"] ?? "");
+
 const CREATE = "os_compute_api:servers:create";
 
 /** @returns {Promise<Capacity[]>} */
@@ -27,10 +31,10 @@ export const flavorSummary = (flavor) =>
   [deviceList(flavor.models), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
 
 /** @param {Capacity} flavor */
-export const fitBadge = ({ fits, limited_by }) =>
+export const fitBadge = ({ fits, limited_by, waits }) =>
   fits
     ? badge(`${fits.toLocaleString("en")} more${limited_by === "quota" ? " in quota" : ""}`, "good")
-    : badge(limited_by === "quota" ? "Over quota" : "None fit", "warn");
+    : badge(limited_by === "quota" ? "Over quota" : waits ? "None free, can wait" : "None fit", "warn");
 
 export function noFlavors() {
   return empty(

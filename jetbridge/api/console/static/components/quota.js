@@ -7,14 +7,22 @@ import { live } from "./live.js";
 import { card, hint, table } from "./ui.js";
 
 /** @type {Record<string, string>} */
-const NAMES = { instances: "Servers", cores: "vCPUs", ram: "Memory", image_size_total: "Image storage" };
+const NAMES = {
+  instances: "Servers",
+  cores: "vCPUs",
+  ram: "Memory",
+  image_size_total: "Image storage",
+  volumes: "Volumes",
+  snapshots: "Volume snapshots",
+  gigabytes: "Volume storage in GiB",
+};
 
 /** @param {Quota} quota */
 export const resourceName = ({ resource, aliases }) =>
   aliases.length ? [aliases.join(", "), hint(resource)] : (NAMES[resource] ?? resource);
 
 /** @param {Quota} quota @param {number} value */
-export const amount = ({ unit }, value) => (unit ? size(unit === "GiB" ? value * 1024 : value) : decimal(value));
+export const amount = ({ unit }, value) => (unit ? size(value) : decimal(value));
 
 /** Shows nothing for a project without limits. @param {AbortSignal} signal */
 export function quotaCard(signal) {

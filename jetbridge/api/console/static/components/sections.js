@@ -19,6 +19,8 @@ export function sections() {
   return Object.entries({
     fleet: can("jetbridge:hosts:list") ? "Fleet" : "Capacity",
     servers: "Servers",
+    queue: can("jetbridge:queue:list") && "Queue",
+    volumes: session.embedded.volumes && "Volumes",
     images: session.embedded.images && "Images",
     journeys: can("jetbridge:servers:journey") && "Journeys",
     usage: can("jetbridge:usage") && "Usage",

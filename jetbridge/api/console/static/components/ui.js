@@ -63,6 +63,9 @@ export const card = (title, body, aside) =>
 /** @param {string} label @param {Child} value @param {Child} detail */
 export const stat = (label, value, detail) => h("div", "card stat", hint(label), h("strong", "", value), hint(detail));
 
+/** The API's messages put commands between backticks. @param {string} text */
+const withCommands = (text) => text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? mono(part) : part));
+
 /** @param {Tone} tone @param {string} title @param {Child[]} body */
 export const notice = (tone, title, ...body) =>
   h(
@@ -73,7 +76,7 @@ export const notice = (tone, title, ...body) =>
       "div",
       "",
       h("strong", "", title),
-      body.map((each) => each && h("div", "", each)),
+      body.map((each) => each && h("div", "", typeof each === "string" ? withCommands(each) : each)),
     ),
   );
 

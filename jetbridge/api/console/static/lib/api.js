@@ -8,9 +8,10 @@ const TOKENS = `${IDENTITY}/auth/tokens`;
 const TOKEN = "jetbridge.token";
 
 export class ApiError extends Error {
-  /** @param {number} status @param {string} message */
-  constructor(status, message) {
+  /** @param {number} status @param {string} message @param {Record<string, string>} details the fault's other fields */
+  constructor(status, message, details = {}) {
     super(message);
+    this.details = details;
     this.status = status;
   }
 }
@@ -40,7 +41,8 @@ export function authorization() {
 export function refusal(status, text) {
   try {
     const fault = JSON.parse(text);
-    return new ApiError(status, [fault, ...Object.values(fault)].find((each) => each?.message).message);
+    const details = [fault, ...Object.values(fault)].find((each) => each?.message);
+    return new ApiError(status, details.message, details);
   } catch {
     return new ApiError(status, `The API responded with status ${status}.`);
   }

@@ -34,3 +34,22 @@ export function upload(method, path, file, { progress, signal }) {
     request.send(file);
   });
 }
+
+/** Has the browser download a large file of the API by itself. @param {string} path @param {(error: Error) => void} failed */
+export function downloadFromApi(path, failed) {
+  const frame = h("iframe", { name: `download-${Date.now()}`, hidden: true });
+  const values = Object.entries({ path, token: authorization()["X-Auth-Token"] ?? "" });
+  const form = h(
+    "form",
+    { method: "post", action: "/ui/download", target: frame.name, hidden: true },
+    values.map(([name, value]) => h("input", { type: "hidden", name, value })),
+  );
+  document.body.append(frame, form);
+  // The frame loads a document only if the response is an error.
+  frame.addEventListener("load", () => {
+    const shown = frame.contentDocument;
+    if (shown?.URL !== "about:blank") failed(refusal(500, shown?.body.textContent ?? ""));
+  });
+  form.submit();
+  form.remove();
+}

@@ -1,6 +1,6 @@
 // The dialog that creates a flavor.
 
-import { dialog, field, number, select } from "../components/forms.js";
+import { checkbox, dialog, field, number, select } from "../components/forms.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { toast } from "../components/ui.js";
 import { COMPUTE, CONSOLE, get, send, url } from "../lib/api.js";
@@ -50,7 +50,14 @@ function fields(devices) {
       field("Memory (GiB)", number("ram", 16, { min: 0.25, step: 0.25 })),
       field("Disk (GiB)", number("disk", 50, { min: 0 })),
     ),
-    field("Time limit (optional)", h("input", { name: "jetbridge:time_limit", placeholder: "8h" })),
+    h(
+      "div",
+      "columns keep",
+      field("Time limit (optional)", h("input", { name: "jetbridge:time_limit", placeholder: "8h" })),
+      field("Wait for GPUs (optional)", h("input", { name: "jetbridge:wait", placeholder: "1d" })),
+    ),
+    checkbox("jetbridge:release_on_stop", "A stopped server gives back its GPUs", true),
+    checkbox("jetbridge:preemptible", "Preemptible: it uses idle GPUs, and stops when others need them"),
     field(
       "More extra specs (optional)",
       h("textarea", { name: "specs", rows: 2, placeholder: "KEY=VALUE", spellcheck: "false" }),

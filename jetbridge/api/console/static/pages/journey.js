@@ -3,6 +3,7 @@
 import { icon } from "../components/icons.js";
 import { live } from "../components/live.js";
 import { jobPanel, serviceMap, serviceOf } from "../components/map.js";
+import { loadQueue, waitingNotice } from "../components/queue.js";
 import { button, card, empty, heading, hint, link, mono, tag } from "../components/ui.js";
 import { CONSOLE, get, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -17,11 +18,16 @@ const POLLS_AFTER_END = 3;
 
 /** @param {Visit} visit */
 export default function journeyPage(visit) {
-  const load = () => get(url(CONSOLE, "journeys", visit.params[0]), { request: visit.query.get("request") });
+  async function load() {
+    /** @type {Journey} */
+    const journey = await get(url(CONSOLE, "journeys", visit.params[0]), { request: visit.query.get("request") });
+    const queue = journey.outcome === "running" ? await loadQueue() : [];
+    return { ...journey, waiting: queue.find((each) => each.server_id === journey.server && each.state === "waiting") };
+  }
   /** @type {ReturnType<typeof player> | undefined} */
   let replay;
   let pollsLeft = POLLS_AFTER_END;
-  /** @param {Journey} journey */
+  /** @param {Journey & {waiting?: Waiting}} journey */
   function render(journey) {
     if (journey.hops.length) replay ??= player(visit, journey);
     return [
@@ -37,6 +43,7 @@ export default function journeyPage(visit) {
         actions: h("a", { class: "button", href: href(["servers", journey.server]) }, "Open server"),
       }),
       failureNotice(journey),
+      journey.waiting && waitingNotice(journey.waiting),
       replay?.(journey) ??
         card(
           "Journey",
@@ -46,7 +53,9 @@ export default function journeyPage(visit) {
         ),
     ];
   }
-  return live(visit.signal, load, render, ({ outcome }) => (outcome === "running" || pollsLeft-- > 0 ? 1 : 0));
+  return live(visit.signal, load, render, ({ outcome, waiting }) =>
+    waiting ? 5 : outcome === "running" || pollsLeft-- > 0 ? 1 : 0,
+  );
 }
 
 /** Returns a function that takes the journey's latest state and gives its view. @param {Visit} visit @param {Journey} journey */

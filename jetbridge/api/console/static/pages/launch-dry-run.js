@@ -4,6 +4,7 @@ import { valuesOf } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { notice } from "../components/ui.js";
 import { get, OURS } from "../lib/api.js";
+import { VOLUME } from "./launch-storage.js";
 
 /** @typedef {{fits: boolean, summary: string, placements: {host: string, servers: number}[], findings: Finding[]}} DryRun */
 
@@ -13,7 +14,7 @@ const MAX_HOSTS = 8;
 export function dryRun(form, signal) {
   async function load() {
     const { flavor, image, count } = valuesOf(form);
-    return (await get(`${OURS}/dry-run`, { flavor, image, count })).dry_run;
+    return (await get(`${OURS}/dry-run`, { flavor, image: !image.startsWith(VOLUME) && image, count })).dry_run;
   }
   const result = live(signal, load, render, () => 0);
   form.addEventListener("input", ({ target }) => {

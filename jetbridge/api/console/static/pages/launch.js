@@ -10,9 +10,10 @@ import { COMPUTE, CONSOLE, can, get, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
+import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
 
-/** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {name: string}[]]>} */
-const load = () => Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), loadKeys()]);
+/** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {name: string}[], Awaited<ReturnType<typeof loadStorage>>]>} */
+const load = () => Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), loadKeys(), loadStorage()]);
 
 /** @param {Visit} visit */
 export default function launchPage(visit) {
@@ -28,7 +29,7 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query, signal }, [flavors, images, { networks }, keys]) {
+function launchForm({ query, signal }, [flavors, images, { networks }, keys, storage]) {
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
@@ -69,7 +70,7 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys]) {
         h("input", { name: "count", type: "number", min: 1, max: 1000, value: 1, required: true }),
       ),
     ),
-    field("Image", select("image", byId(images), query.get("image"))),
+    field("Image", select("image", [...byId(images), ...bootVolumes(storage.volumes)], query.get("image"))),
     h(
       "div",
       "columns",
@@ -90,7 +91,12 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys]) {
   const fields = h(
     "div",
     "columns",
-    card("Flavor", h("div", { class: "choices", role: "radiogroup", "aria-label": "Flavor" }, flavors.map(choice))),
+    h(
+      "div",
+      "stack",
+      card("Flavor", h("div", { class: "choices", role: "radiogroup", "aria-label": "Flavor" }, flavors.map(choice))),
+      storageCard(storage),
+    ),
     card("Server", h("div", "stack", settings, verdict)),
   );
   const element = form(fields, "Launch", launch, {
@@ -110,17 +116,20 @@ function userData(text, password) {
 }
 
 /** @param {Record<string, string>} values */
-async function launch({ name, flavor, image, network, key, count, password, user_data }) {
+async function launch(values) {
+  const { name, flavor, network, key, count, password, user_data } = values;
+  const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
       name: name.trim(),
       flavorRef: flavor,
-      imageRef: image,
+      ...disks,
       networks: network ? [{ uuid: network }] : "none",
       min_count: Number(count),
       key_name: key || undefined,
       user_data: userData(user_data, password),
     },
+    "os:scheduler_hints": hints,
   });
   if (Number(count) > 1) location.assign(href(["servers"]));
   else

@@ -10,6 +10,8 @@ import { CONSOLE, get, OURS, send, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { current } from "../lib/route.js";
 
+const VOLUME_RESOURCES = ["volumes", "snapshots", "gigabytes"];
+
 /** @param {Visit} visit */
 export default function quotasPage({ query, signal }) {
   async function load() {
@@ -19,7 +21,11 @@ export default function quotasPage({ query, signal }) {
   }
   /** @param {{path: string, project?: string, quotas: Quota[]}} data */
   function render({ path, project, quotas }) {
-    const rows = quotas.map((quota) => [
+    // The API lists these only once they have a limit or are in use.
+    const unlisted = (session.embedded.volumes ? VOLUME_RESOURCES : [])
+      .filter((resource) => !quotas.some((each) => each.resource === resource))
+      .map((resource) => ({ resource, limit: -1, used: 0, unit: null, aliases: [] }));
+    const rows = [...quotas, ...unlisted].map((quota) => [
       resourceName(quota),
       quota.limit < 0 ? "Unlimited" : amount(quota, quota.limit),
       ...(project

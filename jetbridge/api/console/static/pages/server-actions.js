@@ -1,6 +1,6 @@
 // The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
-import { flavorSummary, loadCapacity } from "../components/flavors.js";
+import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
 import { byId, dialog, field, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
@@ -8,12 +8,13 @@ import { button, toast } from "../components/ui.js";
 import { COMPUTE, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
+import { exportFields, exportServer } from "./server-backup.js";
 
 /**
  * @typedef {object} Action
  * @property {string} label
- * @property {string} effect shown before the user confirms
- * @property {(server: Server, values: Record<string, string>) => Promise<unknown>} run
+ * @property {string | ((server: Server) => string)} effect shown before the user confirms
+ * @property {(server: Server, values: Record<string, string>, closed: AbortSignal) => Promise<unknown>} run
  * @property {(server: Server) => Promise<Child>} [fields]
  * @property {boolean} [prominent] has its own button outside the menu
  * @property {boolean} [destroys]
@@ -26,7 +27,10 @@ const post = (name, fixed) => (server, values) =>
   });
 
 /** @param {Action["run"]} run @returns {Action["run"]} */
-const thenLeave = (run) => (server, values) => run(server, values).then(() => location.assign(href(["servers"])));
+const thenLeave =
+  (run) =>
+  (...all) =>
+    run(...all).then(() => location.assign(href(["servers"])));
 
 /** @param {Server} server */
 async function flavorField(server) {
@@ -46,13 +50,32 @@ const ACTIONS = {
   start: {
     label: "Start",
     prominent: true,
-    effect: "The guest boots with the devices it holds.",
+    effect: (server) =>
+      server["jetbridge:footprint"]
+        ? "The server claims GPUs on its host and boots. If they are busy, it waits or is refused, as its flavor says."
+        : "The guest boots with the devices it holds.",
     run: post("os-start"),
+  },
+  "start-without-gpus": {
+    label: "Start without GPUs",
+    prominent: true,
+    effect: "The guest boots with its CPUs and memory only, for example to copy results.",
+    run: post("jetbridge:startWithoutGpus"),
+  },
+  release: {
+    label: "Release",
+    prominent: true,
+    effect:
+      "Its GPUs, CPUs and memory become free for others. It keeps its disks and address, and can start when GPUs are free.",
+    run: post("jetbridge:release"),
   },
   stop: {
     label: "Stop",
     prominent: true,
-    effect: "The guest shuts down. It keeps its devices and its disk.",
+    effect: (server) =>
+      releasesOnStop(server)
+        ? "The guest shuts down, and its GPUs become free for others. It keeps its disks and address."
+        : "The guest shuts down. It keeps its devices and its disk.",
     run: post("os-stop"),
   },
   reboot: {
@@ -82,6 +105,12 @@ const ACTIONS = {
     run: post("createImage"),
     fields: async (server) =>
       field("Image name", h("input", { name: "name", required: true, value: `${server.name}-snapshot` })),
+  },
+  export: {
+    label: "Export",
+    effect: "The server's disks, UEFI variables and TPM are saved from one point in time, as a file on your computer.",
+    run: exportServer,
+    fields: exportFields,
   },
   shelve: {
     label: "Shelve",
@@ -123,8 +152,8 @@ const ACTIONS = {
     destroys: true,
     effect:
       "The root disk and the UEFI variables are erased and created again from the image. The ephemeral disk and the TPM are erased too, unless you keep them; no snapshot contains them. The server keeps its devices.",
-    run: (server, { imageRef, ephemeral }) =>
-      post("rebuild", { imageRef, preserve_ephemeral: ephemeral === "keep" })(server, {}),
+    run: (server, { imageRef, ephemeral }, closed) =>
+      post("rebuild", { imageRef, preserve_ephemeral: ephemeral === "keep" })(server, {}, closed),
     fields: async (server) => [
       field(
         "Image",
@@ -175,7 +204,8 @@ const ACTIONS = {
   delete: {
     label: "Delete",
     destroys: true,
-    effect: "The server and its disk are deleted permanently. Its devices become free.",
+    effect:
+      "The server and its disk are deleted permanently. Its devices become free. Its volumes stay, unless marked otherwise.",
     run: thenLeave((server) => send("DELETE", url(COMPUTE, "servers", server.id))),
   },
   "force-delete": {
@@ -188,16 +218,16 @@ const ACTIONS = {
 
 /** @param {Server} server @param {Action} action */
 async function ask(server, { label, effect, fields, run, destroys }) {
-  /** @param {Record<string, string>} values */
-  async function submit(values) {
-    await run(server, values);
+  /** @param {Record<string, string>} values @param {AbortSignal} closed */
+  async function submit(values, closed) {
+    await run(server, values, closed);
     toast(`${label} requested for ${server.name}`);
     refreshAll();
   }
   try {
     dialog(
       `${label}: ${server.name}`,
-      [h("p", "", effect), await fields?.(server)],
+      [h("p", "", typeof effect === "string" ? effect : effect(server)), await fields?.(server)],
       label,
       submit,
       destroys ? "primary danger" : "primary",

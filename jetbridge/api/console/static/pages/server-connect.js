@@ -40,7 +40,12 @@ export function connectCard(server) {
         ["For scp, rsync and editors, run this once. The guest is then ", mono(`${name}.jetbridge`), "."],
         "jetbridge ssh --config >> ~/.ssh/config",
       ),
-      session.embedded.users && hint("On a new computer, first run ", mono("jetbridge login"), "."),
+      session.embedded.users &&
+        hint(
+          "On your own computer, first run ",
+          mono(`jetbridge login 'INVITATION' --user ${session.user}`),
+          " with your invitation's link.",
+        ),
     ),
   );
 }

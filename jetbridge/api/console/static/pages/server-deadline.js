@@ -1,5 +1,6 @@
 // A server's time limit, and its extension.
 
+import { releasesOnStop } from "../components/flavors.js";
 import { dialog, field } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import { button, notice } from "../components/ui.js";
@@ -24,7 +25,11 @@ export function deadlineNotice(server, signal) {
       notice(
         "info",
         "This server has a time limit",
-        ["It will be shelved on ", time(deadline), ". Its devices are then released and its disk is kept."],
+        [
+          `It will be ${releasesOnStop(server) ? "stopped" : "shelved"} on `,
+          time(deadline),
+          ". Its devices are then released and its disk is kept.",
+        ],
         can("jetbridge:servers:extend") && button("Extend", extend),
       )
     );

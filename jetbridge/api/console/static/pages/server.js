@@ -3,6 +3,7 @@
 import { kindName } from "../components/devices.js";
 import { loadImages } from "../components/images.js";
 import { live, refreshAll } from "../components/live.js";
+import { waitingNotice } from "../components/queue.js";
 import {
   badge,
   button,
@@ -25,7 +26,8 @@ import { href } from "../lib/route.js";
 import { actionBar } from "./server-actions.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice } from "./server-deadline.js";
-import { hostLink, isBusy, loadHoldings, statusBadge } from "./servers.js";
+import { sharesCard, volumesCard } from "./server-storage.js";
+import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
 const JOURNEY = "jetbridge:servers:journey";
 
@@ -43,17 +45,18 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @returns {Promise<[Server, string[], ServerEvent | undefined]>} */
+  /** @returns {Promise<[Server, string[], ServerEvent | undefined, Waiting[]]>} */
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
     const { actions } = await get(url(OURS, "servers", id, "allowed-actions"));
-    if (!can(TABS.events.rule)) return [server, actions, undefined];
+    const waiting = await loadWaiting([server]);
+    if (!can(TABS.events.rule)) return [server, actions, undefined, waiting];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, actions, failed ? latest : undefined];
+    return [server, actions, failed ? latest : undefined, waiting];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, actions, latest]) {
+  function render([server, actions, latest, waiting]) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -61,10 +64,11 @@ export default function serverPage({ params: [id], query, signal }) {
     return [
       heading(server.name, {
         trail: [link("Servers", ["servers"])],
-        badges: [statusBadge(server), server.locked && badge("Locked", "quiet")],
+        badges: [statusBadge(server, waiting), server.locked && badge("Locked", "quiet")],
         text: server.description,
         actions: [consoleButton(server), journey, actionBar(server, actions)],
       }),
+      waiting.map(waitingNotice),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
       deadlineNotice(server, shown),
@@ -72,7 +76,7 @@ export default function serverPage({ params: [id], query, signal }) {
       TABS[selected].view(server, shown),
     ];
   }
-  return live(signal, load, render, ([server]) => (isBusy(server) ? 1 : 5));
+  return live(signal, load, render, ([server, , , waiting]) => pollSeconds([server], waiting));
 }
 
 /** @param {Server} server */
@@ -108,7 +112,7 @@ function overview(server, signal) {
       hint(`${counted(flavor.vcpus, "vCPU")} · ${size(flavor.ram)} memory · ${flavor.disk} GiB disk`),
       Object.entries(flavor.extra_specs ?? {}).map((pair) => hint(mono(pair.join("=")))),
     ],
-    Image: imageName(server.image.id),
+    Image: server.image.id ? imageName(server.image.id) : "Boots from a volume",
     Host: hostLink(server),
     Zone: server["OS-EXT-AZ:availability_zone"],
     Project: session.projects[server.tenant_id] ?? mono(server.tenant_id),
@@ -129,7 +133,12 @@ function overview(server, signal) {
               time(each.started_at),
             ]),
           )
-        : empty("This server holds no device", "A server gets the devices of its flavor when a host builds it."),
+        : empty(
+            "This server holds no device",
+            server["jetbridge:footprint"]
+              ? "It gets the GPUs of its flavor at its next normal start."
+              : "A server gets the devices of its flavor when a host builds it.",
+          ),
   );
   const networks = Object.entries(server.addresses).map(([name, all]) => [
     name,
@@ -147,7 +156,15 @@ function overview(server, signal) {
   return h(
     "div",
     "columns wide-left",
-    h("div", "stack", connectCard(server), card("Devices", devices), card("Addresses", addresses)),
+    h(
+      "div",
+      "stack",
+      connectCard(server),
+      card("Devices", devices),
+      card("Addresses", addresses),
+      volumesCard(server, signal),
+      sharesCard(server, signal),
+    ),
     card("Details", details),
   );
 }

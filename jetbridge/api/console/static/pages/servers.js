@@ -3,11 +3,13 @@
 import { deviceList, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
+import { loadQueue } from "../components/queue.js";
 import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
+import { importButton } from "./server-backup.js";
 
 /** @type {Record<string, [string, Tone]>} */
 const STATUSES = {
@@ -24,9 +26,21 @@ const ALL_PROJECTS = "os_compute_api:servers:detail:get_all_tenants";
 /** @param {Server} server */
 export const isBusy = (server) => server.status === "BUILD" || Boolean(server["OS-EXT-STS:task_state"]);
 
-/** @param {Server} server */
-export function statusBadge(server) {
-  const task = server["OS-EXT-STS:task_state"];
+/** Returns the queue's entries for these servers. @param {Server[]} servers */
+export const loadWaiting = async (servers) =>
+  (servers.some(isBusy) ? await loadQueue() : []).filter(
+    ({ state, server_id }) => state === "waiting" && servers.some(({ id }) => id === server_id),
+  );
+
+/** @param {Server[]} servers @param {Waiting[]} waiting */
+export const pollSeconds = (servers, waiting) => (servers.filter(isBusy).length > waiting.length ? 1 : 5);
+
+/** @param {Server} server @param {Waiting[]} waiting */
+export function statusBadge(server, waiting = []) {
+  const [task, footprint] = [server["OS-EXT-STS:task_state"], server["jetbridge:footprint"]];
+  if (waiting.some((each) => each.server_id === server.id)) return badge("Waiting", "warn");
+  if (!task && footprint === "disks_only" && server.status === "SHUTOFF") return badge("Stopped and released", "quiet");
+  if (!task && footprint === "without_gpus" && server.status === "ACTIVE") return badge("Active without GPUs", "good");
   return task
     ? badge(`${words(task)}${server.progress ? ` ${server.progress}%` : "…"}`, "info")
     : badge(...(STATUSES[server.status] ?? [words(server.status), "quiet"]));
@@ -56,6 +70,7 @@ async function load() {
   return {
     servers,
     holdings: await loadHoldings(servers.map((each) => each.id)),
+    waiting: await loadWaiting(servers),
     marker,
     filtered: Boolean(q || status || host || marker),
   };
@@ -63,7 +78,7 @@ async function load() {
 
 /** @param {Visit} visit */
 export default function serversPage({ query, signal }) {
-  const list = live(signal, load, serverTable, ({ servers }) => (servers.some(isBusy) ? 1 : 10));
+  const list = live(signal, load, serverTable, ({ servers, waiting }) => pollSeconds(servers, waiting));
   const controls = [
     h("input", {
       type: "search",
@@ -83,13 +98,16 @@ export default function serversPage({ query, signal }) {
   ];
   const scope = can(ALL_PROJECTS) ? "All projects" : `Project ${session.project}`;
   return [
-    heading("Servers", { text: "Virtual machines and the devices they hold.", actions: launchButton() }),
+    heading("Servers", {
+      text: "Virtual machines and the devices they hold.",
+      actions: [importButton(), launchButton()],
+    }),
     card(query.has("host") ? `On host ${query.get("host")}` : scope, list, filters(controls, list.refresh)),
   ];
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function serverTable({ servers, holdings, marker, filtered }) {
+function serverTable({ servers, holdings, waiting, marker, filtered }) {
   if (!servers.length)
     return filtered
       ? empty("No server matches", link("Clear the filters", ["servers"]))
@@ -102,7 +120,7 @@ function serverTable({ servers, holdings, marker, filtered }) {
     );
     return [
       [h("strong", "", link(server.name, ["servers", server.id])), hint(server.description)],
-      statusBadge(server),
+      statusBadge(server, waiting),
       server.flavor.original_name,
       deviceList(Object.fromEntries([...models].map(([model, held]) => [model, held.length]))),
       ...(withHosts ? [hostLink(server)] : []),

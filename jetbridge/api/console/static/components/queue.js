@@ -1,0 +1,38 @@
+// Requests that wait for devices.
+
+import { can, get, OURS, url } from "../lib/api.js";
+import { time } from "../lib/format.js";
+import { deleteButton } from "./forms.js";
+import { notice } from "./ui.js";
+
+/** @returns {Promise<Waiting[]>} */
+export const loadQueue = async () => (can("jetbridge:queue:list") ? (await get(`${OURS}/queue`)).queue : []);
+
+/** @param {Waiting} entry */
+export const reasonOf = ({ reason }) => reason.charAt(0).toUpperCase() + reason.slice(1).replace(/\.?$/, ".");
+
+/** @param {Waiting} entry */
+export function cancelButton({ server_id, server_name, action, state }) {
+  const effect =
+    action === "create"
+      ? "The server is not built. It stays listed as failed until you delete it."
+      : "The server stays off and keeps its disks.";
+  return (
+    state === "waiting" &&
+    can("jetbridge:queue:cancel") &&
+    deleteButton(server_name, effect, url(OURS, "queue", server_id), "Leave queue")
+  );
+}
+
+/** @param {Waiting} entry */
+export const waitingNotice = (entry) =>
+  notice(
+    "info",
+    `${entry.preempted ? "This server was preempted and waits" : "This server waits"} for devices, at position ${entry.position}`,
+    reasonOf(entry),
+    [
+      entry.expected_start ? ["Expected start: ", time(entry.expected_start), "."] : "Its start time is not known yet.",
+      entry.expires_at && [" It waits until ", time(entry.expires_at), "."],
+    ],
+    cancelButton(entry),
+  );

@@ -1,0 +1,47 @@
+// The requests that wait for devices, and the reservations.
+
+import { live } from "../components/live.js";
+import { cancelButton, loadQueue, reasonOf } from "../components/queue.js";
+import { actions, badge, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
+import { session } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { time, words } from "../lib/format.js";
+import { reservationsCard } from "./reservations.js";
+
+/** @param {Visit} visit */
+export default function queuePage({ signal }) {
+  return [
+    heading("Queue and reservations", { text: "Whose turn it is on the GPUs." }),
+    card(
+      "Queue",
+      live(signal, loadQueue, queueTable, () => 5),
+      hint("Projects that used less recently go first"),
+    ),
+    reservationsCard(signal),
+  ];
+}
+
+/** @param {Waiting[]} queue */
+function queueTable(queue) {
+  if (!queue.length)
+    return empty("No request is waiting", [
+      "A server waits for busy GPUs if its flavor has ",
+      mono("jetbridge:wait"),
+      ".",
+    ]);
+  const rows = queue.map((entry) => [
+    entry.position ?? badge("Starting", "good"),
+    [
+      h("strong", "", link(entry.server_name, ["servers", entry.server_id])),
+      hint(session.projects[entry.project_id] ?? entry.project_id),
+    ],
+    [`${words(entry.action)} ${entry.flavor}`, entry.preempted && hint("Preempted"), hint("Since ", time(entry.since))],
+    reasonOf(entry),
+    [
+      entry.expected_start ? time(entry.expected_start) : "Not known",
+      entry.expires_at && hint("Waits until ", time(entry.expires_at)),
+    ],
+    actions(cancelButton(entry)),
+  ]);
+  return table(["Position", "Server", "Request", "Reason", "Expected start", ""], rows);
+}

@@ -1,0 +1,154 @@
+// The timeline of reservations, and the dialogs that create and delete one.
+
+import { flavorSummary, loadCapacity } from "../components/flavors.js";
+import { changeButton, deleteButton, field, number, select } from "../components/forms.js";
+import { live } from "../components/live.js";
+import { actions, badge, card, empty, hint, link, mono } from "../components/ui.js";
+import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { counted, duration, time } from "../lib/format.js";
+
+/** @typedef {Named & {project_id: string, flavor: Named, count: number, start: string, end: string, status: string, at_risk: boolean, missing: number, servers: Named[]}} Reservation */
+/** @typedef {{enabled: boolean, max_duration_seconds: number | null, max_advance_seconds: number | null, reservations: Reservation[]}} Calendar */
+
+const RESERVATIONS = `${OURS}/reservations`;
+const [MINUTE, HOUR] = [60_000, 3_600_000];
+/** The lengths of one of the timeline's four columns, in hours. Longer timelines use whole weeks. */
+const STEPS = [1, 3, 6, 12, 24, 48, 72];
+const COLUMNS = 4;
+
+/** @param {AbortSignal} signal */
+export function reservationsCard(signal) {
+  // The minute is part of the data, so that the timeline moves.
+  const load = async () => ({ ...(await get(RESERVATIONS)), now: Math.floor(Date.now() / MINUTE) * MINUTE });
+  /** @param {Calendar & {now: number}} calendar */
+  function render(calendar) {
+    const { enabled, reservations, now } = calendar;
+    const none = enabled
+      ? empty("Nothing is reserved", "Reserve GPUs to be sure of them at a set time.")
+      : empty("Reservations are turned off", [
+          "An administrator allows them with ",
+          mono("[reservations]enabled"),
+          ".",
+        ]);
+    const create = enabled && can("jetbridge:reservations:create") && createButton(calendar);
+    return card("Reservations", reservations.length ? timeline(reservations, now) : none, create);
+  }
+  return can("jetbridge:reservations:list") && live(signal, load, render);
+}
+
+/** @param {Reservation[]} reservations @param {number} now */
+function timeline(reservations, now) {
+  const first = new Date(now).setMinutes(0);
+  const needed = (Math.max(...reservations.map((each) => Date.parse(each.end))) - first) / COLUMNS / HOUR;
+  const step = (STEPS.find((hours) => hours >= needed) ?? Math.ceil(needed / 168) * 168) * HOUR;
+  const percent = (/** @type {number} */ moment) => `${Math.max(0, (100 * (moment - first)) / (step * COLUMNS))}%`;
+  /** @type {Intl.DateTimeFormatOptions} */
+  const format = step < 24 * HOUR ? { weekday: "short", hour: "numeric" } : { month: "short", day: "numeric" };
+  const ticks = Array.from({ length: COLUMNS }, (_, at) =>
+    h("span", "", new Date(first + at * step).toLocaleString([], format)),
+  );
+  const rows = reservations
+    .toSorted((a, b) => Date.parse(a.start) - Date.parse(b.start))
+    .map((each) => {
+      const [label, tone] = stateOf(each);
+      const bar = h("i", {
+        class: tone,
+        css: { left: percent(Date.parse(each.start)), right: `calc(100% - ${percent(Date.parse(each.end))})` },
+      });
+      return h(
+        "li",
+        "",
+        h(
+          "div",
+          "",
+          h("div", "row", h("strong", "", each.name || each.flavor.name), badge(label, tone)),
+          hint(`${each.count} × ${each.flavor.name} · ${session.projects[each.project_id] ?? each.project_id}`),
+          each.at_risk && hint(`No device can be found for ${counted(each.missing, "server")}.`),
+          h(
+            "div",
+            "row hint",
+            each.servers.map(({ id, name }) => link(name, ["servers", id])),
+          ),
+        ),
+        h(
+          "div",
+          "",
+          h("div", { class: "span", css: { "--now": percent(now) } }, bar),
+          hint(time(each.start), " – ", time(each.end)),
+        ),
+        actions(removeButton(each)),
+      );
+    });
+  return h("ol", "calendar", h("li", { "aria-hidden": "true" }, h("div"), h("div", "ticks hint", ticks)), rows);
+}
+
+/** @param {Reservation} reservation @returns {[string, Tone]} */
+const stateOf = ({ at_risk, status }) =>
+  at_risk ? ["At risk", "bad"] : status === "active" ? ["Active", "good"] : ["Scheduled", "info"];
+
+/** @param {Reservation} reservation */
+function removeButton({ id, name, flavor, status }) {
+  const effect =
+    status === "active"
+      ? "Its running servers are stopped and released. They keep their disks."
+      : "Its GPUs become free for others.";
+  return can("jetbridge:reservations:delete") && deleteButton(name || flavor.name, effect, url(RESERVATIONS, id));
+}
+
+/** @param {Calendar} calendar */
+function createButton({ max_duration_seconds: longest, max_advance_seconds: furthest }) {
+  const start = h("input", { name: "start", type: "datetime-local" });
+  async function fields() {
+    const flavors = (await loadCapacity()).filter((each) => Object.keys(each.models).length);
+    start.value = "";
+    return [
+      field("Reservation name (optional)", h("input", { name: "name", maxlength: 255, autocomplete: "off" })),
+      h(
+        "div",
+        "columns wide-left",
+        field(
+          "Flavor",
+          select(
+            "flavor",
+            flavors.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`]),
+          ),
+        ),
+        field("Servers", number("count", 1)),
+      ),
+      h(
+        "div",
+        "columns wide-left",
+        field("Start", start, [
+          "Your local time, or empty for now.",
+          furthest && ` At most ${duration(furthest)} ahead.`,
+        ]),
+        field(
+          "Duration",
+          h("input", { name: "duration", value: "8h", required: true }),
+          longest && `At most ${duration(longest)}.`,
+        ),
+      ),
+      hint(
+        "Your project's servers of this flavor use the reservation. At its end they are stopped, and keep their disks.",
+      ),
+    ];
+  }
+  /** @param {Record<string, string>} values */
+  async function submit({ name, flavor, count, duration }) {
+    const begins = start.value ? new Date(start.value).toISOString() : "now";
+    try {
+      await send("POST", RESERVATIONS, {
+        reservation: { name: name || undefined, flavor, count: Number(count), start: begins, duration },
+      });
+    } catch (error) {
+      if (!(error instanceof ApiError && error.details.earliest)) throw error;
+      const earliest = new Date(Math.ceil(Date.parse(error.details.earliest) / MINUTE) * MINUTE);
+      start.value = new Date(+earliest - earliest.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
+      throw new Error(
+        "The GPUs are not free then. Start now shows the earliest possible time: reserve again to take it.",
+      );
+    }
+  }
+  return changeButton("Reserve GPUs", "", fields, submit, "Reserve");
+}

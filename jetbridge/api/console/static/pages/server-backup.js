@@ -1,0 +1,80 @@
+// Exports a server to a file, and creates a server from such a file.
+
+import { flavorSummary, loadCapacity } from "../components/flavors.js";
+import { byId, changeButton, checkbox, field, message, select } from "../components/forms.js";
+import { loadKeys } from "../components/keys.js";
+import { messageOf } from "../components/live.js";
+import { notice } from "../components/ui.js";
+import { CONSOLE, can, get, OURS, search, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { size } from "../lib/format.js";
+import { href } from "../lib/route.js";
+import { downloadFromApi, upload } from "../lib/transfer.js";
+
+/** The start of an export holds its description. */
+const MANIFEST_BYTES = 2 * 2 ** 20;
+
+/** @param {Server} server */
+export const exportFields = async (server) => [
+  server["os-extended-volumes:volumes_attached"].length > 0 && checkbox("volumes", "Include its volumes"),
+  h("progress", { hidden: true, max: 100, "aria-label": "Preparation" }),
+];
+
+/** @param {Server} server @param {Record<string, string>} values @param {AbortSignal} closed */
+export async function exportServer(server, values, closed) {
+  const exports = url(OURS, "servers", server.id, "exports");
+  const progress = document.querySelector("dialog progress") ?? {};
+  let job = (await send("POST", exports, { volumes: Boolean(values.volumes) })).export;
+  while (job.state === "preparing") {
+    Object.assign(progress, { hidden: false, value: job.progress });
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    closed.throwIfAborted();
+    job = (await get(`${exports}/${job.id}`)).export;
+  }
+  Object.assign(progress, { hidden: true });
+  if (job.state !== "ready") throw new Error(job.error);
+  downloadFromApi(`${exports}/${job.id}/file`, (error) => message("The download failed", messageOf(error)));
+  message(`Downloading ${server.name}.tar`, [
+    h(
+      "p",
+      "",
+      `Your browser saves ${size(Math.ceil(job.size / 2 ** 20))}. The file is not encrypted, so keep it private.`,
+    ),
+    job.left_out.length > 0 && notice("info", "The export leaves out", ...job.left_out),
+  ]);
+}
+
+export function importButton() {
+  const file = h("input", { type: "file", required: true, accept: ".tar" });
+  const progress = h("progress", { hidden: true, "aria-label": "Upload" });
+  async function fields() {
+    const [flavors, { networks }, keys] = await Promise.all([loadCapacity(), get(`${CONSOLE}/networks`), loadKeys()]);
+    const same = ["", "As in the export"];
+    return [
+      field("File", file, "A file that Export or jetbridge export wrote."),
+      field("Server name", h("input", { name: "name", maxlength: 255, placeholder: same[1] })),
+      field(
+        "Flavor",
+        select("flavor", [same, ...flavors.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`])]),
+      ),
+      field("Network", select("network", [same, ...byId(networks)])),
+      field("SSH key", select("key_name", [["", "Add no key"], ...keys.map(({ name }) => [name, name])])),
+      progress,
+    ];
+  }
+  /** @param {Record<string, string>} values @param {AbortSignal} signal */
+  async function submit(values, signal) {
+    const [content] = file.files ?? [];
+    const path = `${OURS}/imports`;
+    await upload("POST", path + search({ ...values, check: true }), content.slice(0, MANIFEST_BYTES), {
+      progress,
+      signal,
+    });
+    const created = JSON.parse(await upload("POST", path + search(values), content, { progress, signal })).import;
+    location.assign(href(["servers", created.id]));
+  }
+  return (
+    can("jetbridge:servers:import") &&
+    Object.assign(changeButton("Import server", "", fields, submit, "Import"), { className: "button" })
+  );
+}

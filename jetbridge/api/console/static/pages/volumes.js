@@ -1,0 +1,162 @@
+// The project's volumes and their snapshots.
+
+import { byId, changeButton, deleteButton, dialog, field, number, select } from "../components/forms.js";
+import { loadImages } from "../components/images.js";
+import { live, messageOf, refreshAll } from "../components/live.js";
+import { actions, button, card, empty, heading, hint, link, mono, table, toast } from "../components/ui.js";
+import {
+  ATTACH,
+  attach,
+  BLOCK_STORAGE,
+  detachButton,
+  isChanging,
+  loadVolumes,
+  volumeBadge,
+} from "../components/volumes.js";
+import { COMPUTE, can, get, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { time } from "../lib/format.js";
+
+/** @typedef {Named & {volume_id: string, status: string, size: number, created_at: string}} Snapshot */
+
+const [VOLUMES, SNAPSHOTS] = [`${BLOCK_STORAGE}/volumes`, `${BLOCK_STORAGE}/snapshots`];
+
+/** @returns {Promise<[Volume[], {snapshots: Snapshot[]}, {servers: Named[]}]>} */
+const load = () => Promise.all([loadVolumes(), get(`${SNAPSHOTS}/detail`), get(`${COMPUTE}/servers`)]);
+
+/** @param {Visit} visit */
+export default function volumesPage({ signal }) {
+  return [
+    heading("Volumes", {
+      text: "Disks that keep their data when a server is deleted.",
+      actions: can("volume:create") && button("Create volume", create, "primary"),
+    }),
+    live(signal, load, render, ([volumes, { snapshots }]) => ([...volumes, ...snapshots].some(isChanging) ? 1 : 5)),
+  ];
+}
+
+/** @param {Awaited<ReturnType<typeof load>>} data */
+function render([volumes, { snapshots }, { servers }]) {
+  /** @param {Named[]} items @param {string} id */
+  const nameOf = (items, id) => items.find((each) => each.id === id)?.name || id;
+  const rows = volumes.map((volume) => [
+    [h("strong", "", volume.name || volume.id), volume.bootable === "true" && hint("Bootable")],
+    [volumeBadge(volume), hint(volume.fault)],
+    `${volume.size} GiB`,
+    volume.attachments.map(({ server_id, device }) => [
+      link(nameOf(servers, server_id), ["servers", server_id]),
+      hint(mono(device)),
+    ]),
+    time(volume.created_at),
+    volumeActions(volume, servers),
+  ]);
+  const snapshotRows = snapshots.map((each) => [
+    h("strong", "", each.name || each.id),
+    volumeBadge(each),
+    nameOf(volumes, each.volume_id),
+    time(each.created_at),
+    snapshotActions(each),
+  ]);
+  return [
+    card(
+      "Volumes",
+      rows.length
+        ? table(["Name", "Status", "Size", "Attached to", "Created", ""], rows)
+        : empty("No volumes yet", "Create one for datasets and results, and attach it to a server."),
+    ),
+    snapshots.length > 0 && card("Snapshots", table(["Name", "Status", "Of volume", "Created", ""], snapshotRows)),
+  ];
+}
+
+/** @param {string} label @param {string} value */
+const nameField = (label, value = "") =>
+  field(label, h("input", { name: "name", required: true, maxlength: 255, autocomplete: "off", value }));
+
+async function create() {
+  try {
+    const content = select("image", [["", "Empty"], ...byId(await loadImages())]);
+    const fields = [
+      nameField("Volume name"),
+      field("Size (GiB)", number("size", 10)),
+      field("Content", content, "A server can boot from a volume that holds an image."),
+    ];
+    dialog("Create a volume", fields, "Create", ({ name, size, image }) =>
+      send("POST", VOLUMES, { volume: { name, size: Number(size), imageRef: image || undefined } }).then(refreshAll),
+    );
+  } catch (error) {
+    toast(messageOf(error));
+  }
+}
+
+/** @param {Volume} volume @param {Named[]} servers */
+function volumeActions(volume, servers) {
+  const { id, status, size } = volume;
+  const [name, path, settled] = [volume.name || id, url(VOLUMES, id), ["available", "in-use"].includes(status)];
+  return actions(
+    status === "available" &&
+      can(ATTACH) &&
+      servers.length > 0 &&
+      changeButton(
+        "Attach",
+        name,
+        () => field("Server", select("server", byId(servers))),
+        ({ server }) => attach(server, id),
+      ),
+    status === "in-use" && volume.attachments.map(({ server_id }) => detachButton(server_id, id, name)),
+    settled &&
+      can("volume:extend") &&
+      changeButton(
+        "Extend",
+        name,
+        () =>
+          field(
+            "New size (GiB)",
+            number("size", size + 1, { min: size + 1 }),
+            "Then grow the file system in the guest. A volume cannot shrink.",
+          ),
+        (values) =>
+          send(
+            "POST",
+            `${path}/action`,
+            { "os-extend": { new_size: Number(values.size) } },
+            { "OpenStack-API-Version": "volume 3.42" },
+          ),
+      ),
+    settled &&
+      can("volume:create_snapshot") &&
+      changeButton(
+        "Snapshot",
+        name,
+        () => [
+          nameField("Snapshot name", `${name}-snapshot`),
+          status === "in-use" && hint("Data that the guest has not yet written to the disk is missing from it."),
+        ],
+        (values) =>
+          send("POST", SNAPSHOTS, { snapshot: { name: values.name, volume_id: id, force: status === "in-use" } }),
+      ),
+    !volume.attachments.length &&
+      !isChanging(volume) &&
+      can("volume:delete") &&
+      deleteButton(name, "The volume and its data are deleted permanently.", path),
+  );
+}
+
+/** @param {Snapshot} snapshot */
+function snapshotActions(snapshot) {
+  const name = snapshot.name || snapshot.id;
+  return actions(
+    snapshot.status === "available" &&
+      can("volume:create") &&
+      changeButton(
+        "Copy to volume",
+        name,
+        () => nameField("Volume name"),
+        (values) =>
+          send("POST", VOLUMES, { volume: { name: values.name, snapshot_id: snapshot.id, size: snapshot.size } }),
+        "Create",
+      ),
+    !isChanging(snapshot) &&
+      can("volume:delete_snapshot") &&
+      deleteButton(name, "The snapshot is deleted permanently.", url(SNAPSHOTS, snapshot.id)),
+  );
+}

@@ -1,0 +1,97 @@
+"""Taking turns on one GPU: release, the queue and reservations."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.console.conftest import with_users
+from tests.console.steps import (
+    act,
+    boot_as,
+    button,
+    check_layout,
+    confirm,
+    journey_of,
+    link,
+    sign_in,
+    submit,
+)
+from tests.system.cloud import fleet, gpu, host
+
+GPU = {"pci_passthrough:alias": "GPU:1"}
+
+
+@pytest.fixture
+def cloud(tmp_path, page):
+    with with_users(tmp_path, fleet(host("secret", [gpu(1)])), reservations_enabled=True) as cloud:
+        cloud.flavor("t4.x1", GPU, id="t4.x1")
+        cloud.flavor("patient", GPU | {"jetbridge:release_on_stop": "true", "jetbridge:wait": "1d"}, id="patient")
+        yield cloud
+        page.goto("about:blank")
+
+
+def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_busy(page, cloud):
+    server = boot_as(cloud, "admin", "mine")
+    sign_in(page, cloud, "admin", f"servers/{server}")
+    act(page, "Stop", "Stopped")
+    act(page, "Release", "Stopped and released")
+    check_layout(page, "released")
+    other = boot_as(cloud, "outsider", "theirs")
+    button(page, "Start").click()
+    submit(page, "Start")
+    expect(page.locator(".notice", has_text="Start failed")).to_be_visible()
+    check_layout(page, "start-refused")
+    page.keyboard.press("Escape")
+    act(page, "Start without GPUs", "Active without GPUs")
+    assert (cloud.owned(server), len(cloud.owned(other))) == ([], 1)
+    expect(journey_of(page, cloud, "Release mine")).to_contain_text("Stop the server and release it")
+    expect(journey_of(page, cloud, "Start mine")).to_contain_text("Claim devices again")
+
+
+def test_a_member_waits_in_the_queue_cancels_one_request_and_the_other_starts(page, cloud):
+    holder = boot_as(cloud, "outsider", "secret-holder", "patient")
+    sign_in(page, cloud, "member", "launch?flavor=patient")
+    expect(page.locator(".choice .badge")).to_have_text(["None free, can wait", "None fit"])
+    page.get_by_label("Name").fill("first")
+    button(page, "Launch").click()
+    expect(page.locator(".heading .badge")).to_have_text("Waiting")
+    expect(page.locator(".notice")).to_contain_text("at position 1")
+    check_layout(page, "waiting")
+    second = boot_as(cloud, "member", "second", "patient", status=None)
+    link(page, "Queue").click()
+    expect(page.locator("td[data-label=Position]")).to_have_text(["1", "2"])
+    expect(page.locator("main")).not_to_contain_text("secret")
+    check_layout(page, "queue-of-two")
+    confirm(page, "Leave queue", "Leave queue: first")
+    expect(page.locator("td[data-label=Server] a")).to_have_text(["second"])
+    cloud.act(holder, "os-stop")
+    expect(page.locator(".empty").first).to_contain_text("No request is waiting")
+    cloud.wait(second, "ACTIVE")
+
+
+def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud):
+    holder = boot_as(cloud, "outsider", "holder", "patient")
+    server = boot_as(cloud, "member", "next", "patient", status=None)
+    sign_in(page, cloud, "admin", f"journeys/{server}")
+    expect(page.locator(".notice", has_text="waits for devices")).to_be_visible()
+    check_layout(page, "journey-waiting")
+    cloud.act(holder, "os-stop")
+    expect(page.locator(".heading .badge")).to_have_text("Succeeded")
+    expect(journey_of(page, cloud, "Create next")).to_contain_text("Start the guest")
+    check_layout(page, "journey-waited")
+
+
+def test_a_refused_reservation_offers_the_earliest_time_and_the_timeline_shows_both(page, cloud):
+    sign_in(page, cloud, "member", "queue")
+    confirm(page, "Reserve", "Reserve GPUs", **{"Reservation name (optional)": "paper", "Duration": "2h"})
+    button(page, "Reserve GPUs").click()
+    submit(page, "Reserve", {"Reservation name (optional)": "thesis", "Duration": "6h"})
+    expect(page.get_by_role("dialog")).to_contain_text("earliest possible time")
+    check_layout(page, "reserve")
+    submit(page, "Reserve")
+    expect(page.locator(".calendar .badge")).to_have_text(["Active", "Scheduled"])
+    check_layout(page, "timeline")
+    first, second = (bar.bounding_box() for bar in page.locator(".span i").all())
+    assert second["x"] >= first["x"] + first["width"] - 1
+    assert second["width"] == pytest.approx(3 * first["width"], rel=0.05)
+    confirm(page, "Delete", "Delete: paper")
+    expect(page.locator(".calendar strong")).to_have_text(["thesis"])
