@@ -85,6 +85,23 @@ def test_the_printed_proxy_command_carries_standard_input_and_output(teams, caps
     assert (done.returncode, done.stderr, done.stdout == DATA) == (0, b"", True)
 
 
+@pytest.mark.slow
+def test_ssh_gets_the_login_the_options_and_the_tunnel(teams):
+    def ssh(server, *arguments):
+        command = [*COMMAND, "ssh", server, *login(teams), "--", "-F", "/dev/null", *arguments]
+        return subprocess.run(command, input="", capture_output=True, text=True)
+
+    change = [{"op": "add", "path": "/os_admin_user", "value": "debian"}]
+    headers = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+    teams.ok("PATCH", f"/image/v2/images/{teams.image}", change, headers=headers)
+    settings = ssh("vm", "-G").stdout
+    assert {"user debian", f"hostname {teams.vm}.jetbridge"} <= set(settings.splitlines())
+    assert "secret" not in settings
+    assert "user root" in ssh("root@vm", "-G").stdout.splitlines()
+    refused = ssh("vm", "true")
+    assert (refused.returncode, "Nothing listens on port 22" in refused.stderr) == (255, True)
+
+
 @on_both_deployments
 def test_each_deployment_carries_a_tunnel(launch, deployment):
     cloud = launch(fleet(host("h1", [gpu(1)])))
