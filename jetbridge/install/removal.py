@@ -84,7 +84,8 @@ class Installation:
         controls_systemd = self.units and self.root == Path("/") and machine.has_systemd()
         if controls_systemd:
             machine.systemctl("disable", "--now", *(unit.name for unit in self.units))
-        for unit in self.units:
+        copies = (self.root / UNITS).glob("jetbridge.service.????????-??????*.bak")  # from `init --listen`
+        for unit in (*copies, *self.units):
             (self.root / KEPT_UNITS).mkdir(parents=True, exist_ok=True)
             shutil.copyfile(unit, self.root / KEPT_UNITS / unit.name)
             unit.unlink()
@@ -128,7 +129,6 @@ class Installation:
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])
         yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")
-        yield from (self.root / UNITS).glob("jetbridge.service.????????-??????*.bak")
         yield from (each for each in _entries(self.state) if _STATE_FILE.fullmatch(each.name))
         files = (
             each for folder in (self.config / "tls", self.config, self.root / KEPT_UNITS) for each in _entries(folder)

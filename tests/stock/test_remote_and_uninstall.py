@@ -33,11 +33,13 @@ class TestLifetime:
         assert "vm" in server.shell(
             f"cd /; runuser -u bob -- sh -ec \"jetbridge login '{invitation}' </dev/null; jetbridge servers\""
         )
-        assert server.shell("runuser -u jetbridge -- find /etc/jetbridge -writable -o -name ca.key -readable") == ""
+        assert (
+            server.shell("cd /; runuser -u jetbridge -- find /etc/jetbridge -writable -o -name ca.key -readable") == ""
+        )
 
     def test_the_guest_starts_with_its_gpu_after_an_uninstall(self, server, guest):
         assert "keep   guest vm" in server.shell("jetbridge uninstall")
-        server.shell("! pgrep -u jetbridge")
+        assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
         assert "jetbridge" not in server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
         guest.virsh("destroy")
         guest.virsh("start")
