@@ -205,6 +205,21 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
     yield Settle()
 
 
+def turns(seed: int, count: int) -> Iterator[Operation]:
+    """Yield operations on a few servers that release on stop. In ``operations``, most stops meet a busy server."""
+    rng, names = random.Random(seed), [f"s{number}" for number in range(4)]
+    yield from (Boot(name, rng.choice(RELEASING)) for name in names)
+    for _ in range(count // 5):
+        name, move = rng.choice(names), rng.choice(MOVES)
+        yield from (Settle(), Act(name, "os-stop"), Kill() if rng.random() < 0.1 else Settle())
+        if rng.random() < 0.4:
+            yield from (Act(name, move, rng.choice(RELEASING)), Settle())
+            if move in FOLLOW_UPS:
+                yield from (Act(name, rng.choice(FOLLOW_UPS[move])), Settle())
+        yield Act(name, rng.choice(("os-start", "os-start", "jetbridge:startWithoutGpus", "jetbridge:release")))
+    yield Settle()
+
+
 def content(hardware: dict[str, str], cleaner: Path | None = None) -> dict[str, Any]:
     """Return the fleet file's content. ``hardware`` maps each host to a key of ``HARDWARE``."""
     hosts = [host(name, **HARDWARE[hardware[name]]) for name in HOSTS]

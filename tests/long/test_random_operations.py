@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.long.driver import run
-from tests.long.operations import operations
+from tests.long.operations import operations, turns
 
 COUNT = 10_000
 
@@ -27,3 +27,14 @@ def test_the_invariants_hold_after_every_random_operation(request: pytest.Fixtur
     assert counts["ERROR"], counts
     assert counts["died"], counts
     assert counts["volume markers read"], counts
+
+
+@pytest.mark.timeout(0)
+def test_the_invariants_hold_while_servers_take_turns(request: pytest.FixtureRequest, tmp_path: Path) -> None:
+    seed_option = request.config.getoption("--seed")
+    seed = random.SystemRandom().randrange(1_000_000) if seed_option is None else seed_option
+    count = min(request.config.getoption("--operations") or 1000, 1000)
+    counts = run(tmp_path, list(turns(seed, count)), f"pytest tests/long -k turns --seed {seed} --operations {count}")
+    print(dict(counts))
+    assert counts["accepted os-stop"] > 0
+    assert counts["accepted os-start"] > 0
