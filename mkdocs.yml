@@ -34,6 +34,7 @@ nav:
       - how-to/queue.md
       - how-to/reservations.md
       - how-to/bad-devices.md
+      - how-to/add-a-host.md
       - how-to/drain-a-host.md
       - how-to/authentication.md
       - how-to/limits.md

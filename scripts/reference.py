@@ -14,6 +14,7 @@ from jetbridge.cli.main import app
 from jetbridge.config.named_sections import FAMILIES
 from jetbridge.config.options import SETTINGS, groups
 from jetbridge.config.setting import Setting, default_of
+from jetbridge.config.sides import side_of
 from jetbridge.extra_specs.key import Effect, Key
 from jetbridge.extra_specs.table import KEYS
 from jetbridge.policy.rules import RULES
@@ -44,11 +45,16 @@ def shown_default(setting: Setting) -> str:
 
 def options() -> Iterator[str]:
     yield "# Options"
+    yield "The side says where to set an option for a [joined host](../how-to/add-a-host.md#where-options-go)."
     settings = (*SETTINGS, *(setting for family in FAMILIES for setting in family.settings))
     for group in (*groups(), *(family.group for family in FAMILIES)):
         yield f"## [{group}]"
-        rows = ((f"`{each.name}`", shown_default(each), each.option.help) for each in settings if each.group == group)
-        yield table(("Option", "Default", "Meaning"), rows)
+        rows = (
+            (f"`{each.name}`", shown_default(each), side_of(each), each.option.help)
+            for each in settings
+            if each.group == group
+        )
+        yield table(("Option", "Default", "Side", "Meaning"), rows)
 
 
 def error_codes() -> Iterator[str]:

@@ -125,7 +125,7 @@ def _state_folder(named: Path | None) -> Path:
 def _this_machine(files: Sequence[Path] | None, state_dir: Path) -> tuple[Machine, Probe]:
     from jetbridge.diagnose.lint import read_machine
     from jetbridge.diagnose.probe import probe_this_machine
-    from jetbridge.service.host_identity import stored_host_name
+    from jetbridge.service.host_name_file import stored_host_name
 
     if not files and (files := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
         note(f"using {files[0]}")

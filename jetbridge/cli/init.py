@@ -94,14 +94,14 @@ def init(
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
-    state, gpus = root / state_in_units.relative_to(SYSTEM), _scan()
+    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus()
     try:
         if state_dir:
             machine.check_state(state_in_units, root)
         planned = plan.plan_files(root, gpus, kvm=machine.has_kvm(), port=port or DEFAULT_PORT, state=state_in_units)
         request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
         remote = request and plan_remote_access(root, request, _missing(planned, root))
-        files, changes = _show_files(planned, remote.files if remote else (), root)
+        files, changes = show_files(planned, remote.files if remote else (), root)
         restarts = bool(changes) and root == SYSTEM and machine.is_running("jetbridge")
         if restarts:
             typer.echo("restart the service jetbridge. Guests keep running")
@@ -113,12 +113,12 @@ def init(
         if needs_account:
             typer.echo(f"create the system user {plan.ACCOUNT}, in the group libvirt")
         if root == SYSTEM:
-            _check_programs(dry_run)
+            check_programs(dry_run)
         if not (files or changes or needs_account):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
-            _check_machine(dry_run)
+            check_machine(dry_run)
         if dry_run:
             return
         confirm(yes, "nothing was written")
@@ -148,7 +148,7 @@ def init(
             note("if clients reach this machine by another name or address, repeat the command with --name")
 
 
-def _scan() -> Sequence[Gpu]:
+def scan_gpus() -> Sequence[Gpu]:
     from jetbridge.install.gpus import find_gpus
     from jetbridge.install.machine import has_kvm
     from jetbridge.virt.libvirt.files import LocalHostFiles
@@ -177,7 +177,7 @@ def _missing(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
     return [file for file in planned if not os.path.lexists(file.path) and file.path not in skipped]
 
 
-def _show_files(
+def show_files(
     planned: Sequence[PlannedFile], remote: Sequence[PlannedFile], root: Path
 ) -> tuple[list[PlannedFile], list[PlannedFile]]:
     """Print the plan for each file. Return the files to create, and those that ``remote`` changes."""
@@ -228,7 +228,7 @@ def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
     return flavors
 
 
-def _check_programs(dry_run: bool) -> None:
+def check_programs(dry_run: bool) -> None:
     from jetbridge.virt.libvirt.files import LocalHostFiles
     from jetbridge.virt.programs import describe_missing, install_command, missing_programs
 
@@ -239,7 +239,7 @@ def _check_programs(dry_run: bool) -> None:
         warn(message)
 
 
-def _check_machine(dry_run: bool) -> None:
+def check_machine(dry_run: bool) -> None:
     from jetbridge.install.machine import obstacles
 
     problems = [*obstacles(), *(["writing to /etc needs root. Use sudo, or --root FOLDER"] if os.geteuid() else [])]

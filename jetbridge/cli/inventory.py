@@ -10,10 +10,13 @@ import typer
 from jetbridge.cli import completion
 from jetbridge.cli.devices import Host, shown_tags
 from jetbridge.cli.drain import drain
+from jetbridge.cli.host_tokens import revoke, token
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
 
 host_commands = typer.Typer(invoke_without_command=True)
 host_commands.command()(drain)
+host_commands.command()(token)
+host_commands.command()(revoke)
 
 
 def pools(

@@ -23,6 +23,7 @@ from jetbridge.cli import (
     images,
     init,
     inventory,
+    join,
     journey,
     lint,
     login,
@@ -69,6 +70,7 @@ _HARDWARE = "Hardware"
 
 app.command(rich_help_panel=_RUN)(init.init)
 app.command(rich_help_panel=_RUN)(up.up)
+app.command(rich_help_panel=_RUN)(join.join)
 app.command(rich_help_panel=_RUN)(init.files)
 app.command(rich_help_panel=_RUN)(helper.helper)
 app.command(rich_help_panel=_RUN)(demo.demo)

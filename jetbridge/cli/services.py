@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -99,7 +100,9 @@ def compute(
 ) -> None:
     """Serve as the agent of this machine, or of hosts of a simulated fleet.
 
-    SIGTERM stops it, SIGHUP reads the fleet file again.
+    After `jetbridge join` it needs only its link to a controller. Otherwise it
+    uses the database and RabbitMQ, and SIGHUP reads the fleet file again.
+    SIGTERM stops it.
 
     [bold]Examples[/bold]
 
@@ -108,6 +111,11 @@ def compute(
       jetbridge compute --config-file jetbridge.conf --fleet fleet.yaml --host 'gpu0*'
     """
     stop = StopSignal()
+    from jetbridge.service.host_process import stored_credentials
+
+    if stored_credentials(state := state_dir_or_default(state_dir)):
+        _serve_joined(config_file, fleet, host or (), state, stop)
+        return
     from jetbridge.service.compute import ComputeProcess
 
     settings, loaded = _load(config_file, fleet)
@@ -156,6 +164,27 @@ def _load(config_file: list[Path] | None, fleet: Path | None) -> tuple[Settings,
     simulated = load_fleet(fleet) if fleet else None
     warn_at_start(config_file, simulated)
     return settings, simulated
+
+
+def _serve_joined(
+    config_file: list[Path] | None, fleet: Path | None, patterns: Sequence[str], state: Path, stop: StopSignal
+) -> None:
+    from jetbridge.cli.configuration import settings_of
+    from jetbridge.cli.output import note, warn
+    from jetbridge.config.sides import unused_on_host
+    from jetbridge.service.host_process import HostProcess
+
+    settings = settings_of(config_file)
+    if unused := unused_on_host(settings):
+        warn(f"a joined host does not use {', '.join(unused)}. Remove them here; the controller's values apply")
+    process = HostProcess(settings, state, fleet, patterns)
+    try:
+        typer.echo(f"ready {process.start()}")
+        stop.wait(lambda: None)
+    finally:
+        process.stop()
+    note("stopped")
+    leave(at_once=True)
 
 
 def _serve(process: Process, stop: StopSignal) -> None:

@@ -74,6 +74,12 @@ def status(
     hosts = report["hosts"]
     unreported = f", {hosts['not_reported']} not reported to Placement yet" if hosts["not_reported"] else ""
     out.print(f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", style="red" if hosts["down"] else None)
+    if (links := report.get("links")) and links["joined"]:
+        out.print(f"hosts    {links['joined']} joined, {links['on_database']} on the database or in this process")
+        for name, hosts_of_version in links["other_versions"].items():
+            out.print(f"version  {name}: the agent on {some(hosts_of_version, 10)}", style="yellow", markup=False)
+        for host, problem in links["problems"].items():
+            out.print(f"{host} is refused: {problem}", style="red", markup=False)
     placement = report["placement"]
     reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
     where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")

@@ -174,6 +174,7 @@ class ComputeAgent:
         return {
             "run_operation": self._run_operation,
             "export_disks": partial(disks.handle_export, self.host),
+            "open_disk": partial(disks.handle_open, self.host),
             "measure_disks": partial(disks.handle_measure, self.host),
             "discard_disk": self._discard_disk,
             "console_output": self._console_output,

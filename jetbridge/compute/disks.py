@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import logging
+import re
+from collections.abc import Collection, Iterable
 from dataclasses import asdict
 from functools import partial
 
@@ -13,7 +15,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Payload
-from jetbridge.virt.storage import DiskExport, HostPath, Progress, Remote
+from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
@@ -27,7 +29,16 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
             "address": host.settings.migration_inbound_addr.replace("%s", host.name),
             "root": host.settings.migration_rsync_root,
             "files": [asdict(file) for file in host.connection.disks.export(payload["storage"])],
+            "joined": host.joined,
         }
+
+
+def handle_open(host: AgentHost, context: RequestContext, payload: payloads.OpenDisk) -> replies.ConsoleEndpoint:
+    """Serve ``open_disk``: offer one of those files on a one-time port."""
+    _require_owner(host, payload["server_uuid"], payload["storage"])
+    address = host.settings.console_relay_address
+    port, secret = host.connection.disks.relay(payload["storage"], payload["name"], payload["with_base"], address)
+    return {"address": address, "port": port, "secret": secret}
 
 
 def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.DiskUsage:
@@ -81,6 +92,10 @@ def copy(
         exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
     remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
     files = [file for each in exported["files"] if only in (None, (file := DiskExport(**each)).name)]
+    is_foreign = source_host not in (None, host.name)
+    untrusted = is_foreign and exported.get("joined", False)
+    if untrusted:
+        _require_own_files(host, source, files)
     disks, links = host.connection.disks, taken_from is not None and source_host == host.name
     host.connection.folders.create(target, server.uuid)
     _require_owner(host, server.uuid, target)
@@ -92,7 +107,7 @@ def copy(
     copied = disks.measure(target)  # a file gets its name only after it is verified
     for file in files:
         if file.name not in copied and not (links and disks.link(file, target)):
-            base = _same_image(host, context, HostPath(file.base)) if file.base else None
+            base = _same_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
             merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
             disks.clear_staging(target)
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
@@ -100,6 +115,12 @@ def copy(
                 space.copying(host, "copying the disks", needed),
                 host.hypervisor_span(context, "fetch_disk", server.uuid, file=file.name, bytes=str(file.size)),
             ):
+                if untrusted or (is_foreign and host.joined):  # a joined host has no SSH keys
+                    wanted = {**request, "name": file.name, "with_base": merged}
+                    port = host.bus.call(
+                        context, "compute", "open_disk", wanted, source=host.source, server=source_host
+                    )
+                    remote = Remote(str(source_host), relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
                 disks.fetch(file, remote, target, base, partial(report, file.size))
         done += file.size
     host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
@@ -171,11 +192,30 @@ def _require_owner(host: AgentHost, server_uuid: str, storage: str) -> None:
         )
 
 
-def _same_image(host: AgentHost, context: RequestContext, base: HostPath) -> HostPath | None:
-    """Return this host's copy of another host's image file, or None if the image was deleted or replaced."""
+def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport]) -> None:
+    """A joined source must not name another guest's folder, or a file with which this host tracks the guest."""
+    for file in files:
+        if HostPath(file.path).parent.name != storage or not re.fullmatch(r"\w[\w-]*\.[\w.-]+|disk", file.name):
+            reason = f"the source host offers {file.path!a}, which is not a file of this server"
+            raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
+
+
+def _same_image(
+    host: AgentHost, context: RequestContext, file: DiskExport, allowed: Collection[str | None] | None
+) -> HostPath | None:
+    """Return this host's copy of the image under another host's disk, or None if it was deleted or replaced.
+
+    ``allowed`` limits the images that the source can make this host fetch.
+    """
+    base = HostPath(file.base or "")
+    image_id = base.name.partition(".")[0]
+    if not image_id or (allowed is not None and image_id not in allowed):
+        return None
     try:
-        local = host.image_files.fetch(context, base.name.partition(".")[0]).path
+        local = host.image_files.fetch(context, image_id)
     except JetbridgeError as error:
         logger.info("Copying image %s from the source host instead: %s", base.name, error, extra=log_fields(context))
         return None
-    return local if local.name == base.name else None
+    # A cached file's name has the image's checksum. One in the image folder has only its ID, which is never reused.
+    same = local.path.name == base.name or image_id in (local.path.name, base.name)
+    return local.path if same and local.size == file.base_size else None

@@ -77,6 +77,7 @@ class AgentHost:
     cleaner: Cleaner = field(default_factory=Cleaner)
     fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root
+    joined: bool = False  # the host is reached over its link, and is not trusted
 
     @cached_property
     def drivers(self) -> tuple[DeviceDriver, ...]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from jetbridge.config.auth_options import AuthOptions
 from jetbridge.config.compute_options import ComputeOptions
 from jetbridge.config.device_options import DeviceOptions
+from jetbridge.config.host_options import HostOptions
 from jetbridge.config.limit_options import LimitOptions
 from jetbridge.config.neutron_options import NeutronOptions
 from jetbridge.config.process_options import ProcessOptions
@@ -25,6 +26,7 @@ from jetbridge.numa.networks import PhysnetOptions
 
 @dataclass(frozen=True)
 class Settings(
+    HostOptions,
     ReservationOptions,
     QueueOptions,
     VolumeOptions,

@@ -11,6 +11,7 @@ from jetbridge.db import (
     claims,
     compute_nodes,
     device_health,
+    host_credentials,
     servers,
     services,
     tables,
@@ -78,6 +79,7 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
             " good, use `openstack volume delete --force`."
         )
     volume_space.save_folder(conn, host, volume_space.VolumeFolder())
+    host_credentials.revoke(conn, host)
     if node is not None:
         claims.forget_node(conn, node.id)
         for kind in KINDS:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import one_of
+from jetbridge.db.batches import batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.connection import is_writer
@@ -103,6 +103,11 @@ def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> i
     """Refresh the heartbeat of all running operations of the process ``owner``, and return their number."""
     query = builds.update().where(_t.owner == owner, _t.state == "running")
     return conn.execute(query.values(heartbeat=now or utcnow())).rowcount
+
+
+def heartbeats(conn: Connection, owners: Sequence[str], now: datetime) -> None:
+    for batch in batches(owners):
+        conn.execute(builds.update().where(_t.owner.in_(batch), _t.state == "running").values(heartbeat=now))
 
 
 def purge(conn: Connection, older_than: datetime) -> int:

@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge import __version__
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import Rows, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
 from jetbridge.db.tables import services
@@ -83,6 +83,16 @@ def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> i
         services.update().where(_t.owner == owner, _t.deleted == 0).values(last_seen_up=now or utcnow())
     )
     return result.rowcount
+
+
+def heartbeats(conn: Connection, owners: Sequence[str], now: datetime) -> None:
+    for batch in batches(owners):
+        conn.execute(services.update().where(_t.owner.in_(batch), _t.deleted == 0).values(last_seen_up=now))
+
+
+def disown(conn: Connection, owner: str) -> None:
+    """Let another process take the services at once. Their last heartbeat stays."""
+    conn.execute(services.update().where(_t.owner == owner, _t.deleted == 0).values(owner=None))
 
 
 def withdraw(conn: Connection, owner: str, hosts: Sequence[str] | None = None) -> None:

@@ -1,4 +1,4 @@
-"""A compute host's cache of images downloaded through the Image API.
+"""A compute host's cache of downloaded images.
 
 An entry is the file ``ID.DIGEST.FORMAT``. It gets that name only after its checksum (or, without one, its size) and format are verified, and never changes.
 Its ``.lock`` file serialises download and removal, also between hosts on shared storage. The lock's mtime is the last use.
@@ -12,20 +12,18 @@ import logging
 import os
 import re
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
-from jetbridge.image.client import ImageClient
 from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect
 from jetbridge.image.permissions import restrict
-from jetbridge.model.context import RequestContext
 from jetbridge.space import measure
 from jetbridge.virt.image_conversion import convert_to_qcow2
-from jetbridge.virt.storage import HostPath, ImageFile
+from jetbridge.virt.storage import ImageFile
 
 logger = logging.getLogger(__name__)
 
@@ -33,16 +31,14 @@ _ENTRY = re.compile(r"[0-9a-fA-F-]{32,36}\.[0-9a-f]{16}\.\w+")
 
 
 @dataclass(frozen=True)
-class ImageCache:
-    """Implements ``ImageFiles``."""
-
-    client: ImageClient
+class CacheFolder:
     folder: Path
     keep_seconds: int
     min_free_mb: int | None = None
 
-    def fetch(self, context: RequestContext | None, image_id: str) -> ImageFile:
-        image = self.client.get(context, image_id)
+    def provide(self, image: Mapping[str, Any], download: Callable[[], Iterable[bytes]]) -> ImageFile:
+        """Return the file of an image that the Image API has described, after downloading it if it is missing."""
+        image_id = image["id"]
         if image["status"] != "active":
             raise NotFound(f"Image {image_id} is {image['status']}. Only an active image can be used.")
         disk_format = "qcow2" if image["disk_format"] in CONVERTED_FORMATS else image["disk_format"]
@@ -58,7 +54,7 @@ class ImageCache:
             self.folder.mkdir(parents=True, exist_ok=True)
             with _locked(entry) as lock:
                 if not entry.exists():
-                    self._download(context, image, entry)
+                    self._download(image, download, entry)
                 lock.touch()
                 return ImageFile(entry, disk_format, entry.stat().st_size)
         except OSError as error:
@@ -66,19 +62,6 @@ class ImageCache:
 
     def must_download(self, name: str) -> bool:
         return not (self.folder / name).exists()
-
-    def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
-        self.client.upload(context, image_id, Path(file.path), file.disk_format, claim)
-        stored = _checksum(self.client.get(context, image_id))
-        with open(file.path, "rb") as data:
-            if stored is None or hashlib.file_digest(data, stored[0]).hexdigest() != stored[1]:
-                raise ServiceUnavailable(reason=f"The Image service stored image {image_id} with a wrong checksum")
-
-    def has_data(self, context: RequestContext | None, image_id: str) -> bool:
-        return bool(self.client.get(context, image_id)["status"] == "active")
-
-    def delete(self, context: RequestContext | None, image_id: str) -> None:
-        self.client.delete(context, image_id)
 
     def cached(self) -> list[str]:
         return [lock.stem for lock in self.folder.glob("*.lock") if _ENTRY.fullmatch(lock.stem)]
@@ -94,22 +77,19 @@ class ImageCache:
                     entry.unlink(missing_ok=True)
                     lock.unlink()
 
-    def upload_folder(self) -> HostPath | None:
-        return None
-
     def _require_space(self, size: int) -> None:
         if refusal := measure(self.folder, self.min_free_mb).refusal(size):
             raise OSError(refusal)
 
-    def _download(self, context: RequestContext | None, image: Mapping[str, Any], entry: Path) -> None:
+    def _download(self, image: Mapping[str, Any], download: Callable[[], Iterable[bytes]], entry: Path) -> None:
         self._require_space(image["size"] or 0)
         logger.info("Downloading image %s (%s bytes) to %s", image["id"], image["size"], entry)
-        algorithm, expected = _checksum(image) or ("md5", None)
+        algorithm, expected = checksum_of(image) or ("md5", None)
         digest = hashlib.new(algorithm)
         partial = _partial(entry)
         try:
             with open(partial, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
-                for chunk in self.client.download(context, image["id"]):
+                for chunk in download():
                     digest.update(chunk)
                     self._require_space(len(chunk))
                     file.write(chunk)
@@ -133,7 +113,7 @@ class ImageCache:
             _discard_partials(entry)
 
 
-def _checksum(image: Mapping[str, Any]) -> tuple[str, str] | None:
+def checksum_of(image: Mapping[str, Any]) -> tuple[str, str] | None:
     """Return the algorithm and value of the image's strongest checksum. An image added by location has none."""
     if image.get("os_hash_value") and image["os_hash_algo"] in hashlib.algorithms_available:
         return image["os_hash_algo"], image["os_hash_value"]
@@ -144,7 +124,7 @@ def _checksum(image: Mapping[str, Any]) -> tuple[str, str] | None:
 
 def _fingerprint(image: Mapping[str, Any]) -> str:
     """Return hexadecimal digits that tell the image from an earlier one with the same ID."""
-    if checksum := _checksum(image):
+    if checksum := checksum_of(image):
         return checksum[1]
     return hashlib.sha256(f"{image['created_at']} {image['size']}".encode()).hexdigest()
 

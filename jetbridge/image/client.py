@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
@@ -38,8 +37,14 @@ class ImageClient:
             except requests.RequestException as error:
                 raise ServiceUnavailable(reason=f"The download of image {image_id} was interrupted: {error}") from error
 
-    def upload(
-        self, context: RequestContext | None, image_id: str, file: Path, disk_format: str, claim: str | None = None
+    def put(
+        self,
+        context: RequestContext | None,
+        image_id: str,
+        disk_format: str,
+        data: Iterable[bytes],
+        size: int,
+        claim: str | None,
     ) -> None:
         """Set the format of a queued image and send its data."""
         formats = {"disk_format": disk_format, "container_format": "bare"}
@@ -50,8 +55,7 @@ class ImageClient:
             json=[{"op": "replace", "path": f"/{name}", "value": value} for name, value in formats.items()],
             headers={"Content-Type": "application/openstack-images-v2.1-json-patch"},
         )
-        with file.open("rb") as data:
-            self.send_data(context, image_id, data, claim)
+        self.send_data(context, image_id, data, claim)
 
     def send_data(
         self, context: RequestContext | None, image_id: str, data: Iterable[bytes], claim: str | None = None

@@ -1,18 +1,73 @@
-"""A compute host's access to the API's own image folder."""
+"""An agent's access to image data, in the API's own folder or through the Image API."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+import hashlib
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import PosixPath
+from typing import Any, BinaryIO, Protocol
 
 from jetbridge.errors import ServiceUnavailable
-from jetbridge.image.client import CHUNK_BYTES
+from jetbridge.image.cache import CacheFolder, checksum_of
+from jetbridge.image.client import CHUNK_BYTES, ImageClient
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.virt.storage import HostPath, ImageFile
+
+
+class ImageStore(Protocol):
+    """``ImageClient`` implements and documents the methods."""
+
+    def get(self, context: RequestContext | None, image_id: str) -> Mapping[str, Any]: ...
+    def download(self, context: RequestContext | None, image_id: str) -> Iterator[bytes]: ...
+    def put(
+        self,
+        context: RequestContext | None,
+        image_id: str,
+        disk_format: str,
+        data: Iterable[bytes],
+        size: int,
+        claim: str | None,
+    ) -> None: ...
+    def delete(self, context: RequestContext | None, image_id: str) -> None: ...
+
+
+@dataclass(frozen=True)
+class FolderStore:
+    """The embedded store as an ``ImageStore``."""
+
+    directory: ImageDirectory
+
+    def get(self, context: RequestContext | None, image_id: str) -> Mapping[str, Any]:
+        image = self.directory.get(image_id)
+        return {**vars(image), "status": image.status.value, "created_at": image.created_at.isoformat()}
+
+    def download(self, context: RequestContext | None, image_id: str) -> Iterator[bytes]:
+        with self.directory.path(image_id).open("rb") as data:
+            yield from _chunks(data)
+
+    def put(
+        self,
+        context: RequestContext | None,
+        image_id: str,
+        disk_format: str,
+        data: Iterable[bytes],
+        size: int,
+        claim: str | None,
+    ) -> None:
+        def prepare(image: Image) -> Image:
+            # SAVING is left over from an agent that died during this upload.
+            status = ImageStatus.QUEUED if image.status is ImageStatus.SAVING else image.status
+            return replace(image, status=status, disk_format=disk_format, container_format="bare")
+
+        self.directory.update(image_id, prepare)
+        self.directory.upload(image_id, data, size, claim=claim)
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None:
+        self.directory.delete(image_id)
 
 
 @dataclass(frozen=True)
@@ -29,15 +84,9 @@ class FolderImages:
         return False
 
     def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
-        def prepare(image: Image) -> Image:
-            # SAVING is left over from an agent that died during this upload.
-            status = ImageStatus.QUEUED if image.status is ImageStatus.SAVING else image.status
-            return replace(image, status=status, disk_format=file.disk_format, container_format="bare")
-
-        self.directory.update(image_id, prepare)
         try:
             with open(file.path, "rb") as data:
-                self.directory.upload(image_id, iter(partial(data.read, CHUNK_BYTES), b""), file.size, claim=claim)
+                FolderStore(self.directory).put(context, image_id, file.disk_format, _chunks(data), file.size, claim)
         except OSError as error:
             raise ServiceUnavailable(reason=f"Could not store image {image_id}: {error}") from error
 
@@ -55,3 +104,34 @@ class FolderImages:
 
     def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None:
         """Do nothing: the folder holds the originals."""
+
+
+@dataclass(frozen=True)
+class ImageCache(CacheFolder):
+    """``ImageFiles`` for a host that downloads from the Image API."""
+
+    client: ImageClient = field(kw_only=True)
+
+    def fetch(self, context: RequestContext | None, image_id: str) -> ImageFile:
+        return self.provide(self.client.get(context, image_id), partial(self.client.download, context, image_id))
+
+    def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
+        with open(file.path, "rb") as data:
+            self.client.put(context, image_id, file.disk_format, data, file.size, claim)
+            stored = checksum_of(self.client.get(context, image_id))
+            data.seek(0)
+            if stored is None or hashlib.file_digest(data, stored[0]).hexdigest() != stored[1]:
+                raise ServiceUnavailable(reason=f"The Image service stored image {image_id} with a wrong checksum")
+
+    def upload_folder(self) -> HostPath | None:
+        return None
+
+    def has_data(self, context: RequestContext | None, image_id: str) -> bool:
+        return bool(self.client.get(context, image_id)["status"] == "active")
+
+    def delete(self, context: RequestContext | None, image_id: str) -> None:
+        self.client.delete(context, image_id)
+
+
+def _chunks(file: BinaryIO) -> Iterator[bytes]:
+    return iter(partial(file.read, CHUNK_BYTES), b"")

@@ -73,25 +73,25 @@ def obstacles() -> Iterator[str]:
         yield f"the helper would run {program()} as root, but another user owns it. Install Jetbridge as root"
 
 
-def installed_state(root: Path) -> Path | None:
+def installed_state(root: Path, unit_name: str = "jetbridge.service") -> Path | None:
     """Return the state folder in the installed or uninstalled unit, or None if there is none."""
     for folder in (UNITS, KEPT_UNITS):
         with suppress(OSError, ValueError):
-            unit = (root / folder / "jetbridge.service").read_text(encoding="utf-8")
+            unit = (root / folder / unit_name).read_text(encoding="utf-8")
             if option := re.search(r"^ExecStart=.* --state-dir[ =](.+)", unit, re.MULTILINE):
                 return Path(shlex.split(option[1])[0].replace("%%", "%"))
     return None
 
 
-def check_state(state: Path, root: Path) -> None:
+def check_state(state: Path, root: Path, unit: str = "jetbridge.service") -> None:
     """Refuse a ``--state-dir`` that the units or QEMU could not use, or that holds other files."""
     folder = root / state.relative_to("/")
     if not re.fullmatch(r"[\w/ .+-]+", str(state)):
         problem = "has a character that units or AppArmor treat specially. Use letters, digits, spaces and / . _ + -"
     elif system := next((each for each in _NOT_FOR_STATE if state.is_relative_to(each)), None):
         problem = f"is in {system}, where the service cannot keep guests. Use a folder such as /srv/jetbridge"
-    elif (installed := installed_state(root)) not in (None, state):
-        problem = f"differs from {installed} in {root / UNITS}/jetbridge.service, and init moves nothing. Leave it out"
+    elif (installed := installed_state(root, unit)) not in (None, state):
+        problem = f"differs from {installed} in {root / UNITS}/{unit}, and init moves nothing. Leave it out"
     elif not (is_unused(folder) or (folder / "jetbridge.sqlite3").exists()):
         problem = f"holds other files. Use a new folder, such as {state / 'jetbridge'}"
     elif root == Path("/") and (closed := closed_folder(state)):
@@ -169,16 +169,17 @@ def is_unused(state: Path) -> bool:
     return not state.exists() or all(entry.name == "lost+found" for entry in state.iterdir())
 
 
-def create_state(state: Path, flavors: Sequence[Flavor], account: pwd.struct_passwd | None) -> None:
-    """Create the database with the flavors, in a state folder that is missing or empty."""
+def create_state(state: Path, flavors: Sequence[Flavor] | None, account: pwd.struct_passwd | None) -> None:
+    """Create the database with the flavors, in a state folder that is missing or empty. A host's has None."""
     _make_folder(state.parent)
     make_state_dir(state)
     for folder in (state, state / "images", state / "instances"):  # an empty folder or a mount point lacks these
         folder.mkdir(exist_ok=True)
         folder.chmod(0o711)
-    with closing(Database(StateDir(state).database_url)) as database:
-        database.upgrade()
-        database.write(lambda conn: [flavor_rows.create(conn, flavor) for flavor in flavors])
+    if flavors is not None:
+        with closing(Database(StateDir(state).database_url)) as database:
+            database.upgrade()
+            database.write(lambda conn: [flavor_rows.create(conn, flavor) for flavor in flavors])
     if account is not None:
         for path in (*(entry for entry in state.iterdir() if entry.name != "lost+found"), state):
             os.chown(path, account.pw_uid, account.pw_gid, follow_symlinks=False)

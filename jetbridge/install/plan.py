@@ -25,22 +25,25 @@ KEPT_UNITS = CONFIG.with_name("units")
 """Where `jetbridge uninstall` leaves the units."""
 STATE = Path("var/lib/jetbridge")
 UNITS = Path("etc/systemd/system")
+HOST_UNIT = "jetbridge-compute.service"
 
 _OPTIONS = re.compile(r"(?<= up )--listen \S+ --port \d+")
+_API = """\
+[api]
+# Manage users with `jetbridge user`.
+auth_strategy = http_basic
+http_basic_auth_user_file = {users}
+
+"""
 _CONFIGURATION = """\
-# After a change, run `jetbridge lint {config}` and `systemctl restart jetbridge`.
+# After a change, run `jetbridge lint {config}` and `systemctl restart {unit}`.
 # Guests keep running during a restart.
 
 [DEFAULT]
 # After a reboot of this machine, start the servers that were running.
 resume_guests_state_on_host_boot = true
 
-[api]
-# Manage users with `jetbridge user`.
-auth_strategy = http_basic
-http_basic_auth_user_file = {users}
-
-[libvirt]
+{api}[libvirt]
 # kvm needs /dev/kvm. qemu emulates the CPU and is much slower.
 virt_type = {virt_type}
 
@@ -63,7 +66,8 @@ def plan_files(
 ) -> list[PlannedFile]:
     configuration = _CONFIGURATION.format(
         config=root / CONFIG,
-        users=root / USERS,
+        api=_API.format(users=root / USERS),
+        unit="jetbridge",
         virt_type="kvm" if kvm else "qemu",
         devices="".join(f"{line}\n" for line in _device_lines(gpus)),
     )
@@ -90,6 +94,26 @@ def plan_files(
         PlannedFile(root / USERS, user_line("admin", password, "admin", ["admin"]) + "\n", 0o640, "the user admin"),
         PlannedFile(root / UNITS / "jetbridge.service", service, 0o644, f"runs `jetbridge up` as the user {ACCOUNT}"),
         PlannedFile(root / UNITS / helper, shipped_text(helper, state), 0o644, "runs the privileged helper"),
+    ]
+
+
+def plan_host_files(root: Path, gpus: Sequence[Gpu], *, kvm: bool, state: Path) -> list[PlannedFile]:
+    """Return the files of a joined host. Its aliases belong to the controller."""
+    lines = (f"# On the controller: {line}" if line.startswith("alias") else line for line in _device_lines(gpus))
+    text = _CONFIGURATION.format(
+        config=root / CONFIG,
+        api="",
+        unit="jetbridge-compute",
+        virt_type="kvm" if kvm else "qemu",
+        devices="".join(f"{line}\n" for line in lines),
+    )
+    units = {
+        HOST_UNIT: f"runs the agent as the user {ACCOUNT}",
+        "jetbridge-helper.service": "runs the privileged helper",
+    }
+    return [
+        PlannedFile(root / CONFIG, text, 0o640, "the configuration"),
+        *(PlannedFile(root / UNITS / name, shipped_text(name, state), 0o644, why) for name, why in units.items()),
     ]
 
 

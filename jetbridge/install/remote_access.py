@@ -13,14 +13,15 @@ from urllib.parse import urlsplit
 import yaml
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
+from jetbridge import certificates
+from jetbridge.certificates import KeyPair
 from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.config.yaml_edit import with_values
 from jetbridge.errors import Invalid
 from jetbridge.identity.invitation import authority_pem
-from jetbridge.install import addresses, certificates
+from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, Reach, url_of
-from jetbridge.install.certificates import KeyPair
 from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
 from jetbridge.service.http import RENEWAL_PERIOD, reachable_at
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any
 
 from jetbridge.errors import PciConfigInvalidSpec, PciDeviceWrongAddressFormat
 
@@ -153,7 +155,10 @@ class RegexPattern:
         return None
 
     def matches(self, address: PciAddress) -> bool:
-        return all(re.match(mine, theirs) for mine, theirs in zip(self.texts, address.texts, strict=True))
+        return all(
+            (linear_time(mine) or re.compile(mine)).match(theirs)
+            for mine, theirs in zip(self.texts, address.texts, strict=True)
+        )
 
     def covers(self, other: AddressPattern) -> bool:
         """Compare the expressions by their text, so False may be a false negative."""
@@ -165,3 +170,16 @@ AddressPattern = GlobPattern | RegexPattern
 
 def _glob_field(name: str, text: str, maximum: int, width: int) -> str:
     return ANY if text in ("", ANY) else f"{parse_hex(name, text, maximum):0{width}x}"
+
+
+@lru_cache(maxsize=1024)
+def linear_time(expression: str) -> Any:
+    """Compile with RE2, whose matching cannot take exponential time. Return None if RE2 lacks it or reads it otherwise."""
+    import re2
+
+    options = re2.Options()
+    options.log_errors = False
+    try:
+        return None if "{," in expression or "[:" in expression else re2.compile(expression, options)
+    except (re2.error, UnicodeError):
+        return None

@@ -148,6 +148,7 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:servers:", MEMBER, "export", "import"),
     "jetbridge:queue:list": READER,
     "jetbridge:queue:cancel": MEMBER,
+    **_each("jetbridge:hosts:", ADMIN, "token", "revoke"),
     "jetbridge:servers:extend": MEMBER,
     "jetbridge:shares:list": READER,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.

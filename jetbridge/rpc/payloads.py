@@ -62,6 +62,11 @@ class ExportDisks(OneServer):
     storage: str
 
 
+class OpenDisk(ExportDisks):
+    name: str
+    with_base: bool
+
+
 class DiscardDisk(OneServer):
     folder: str
     force: bool
@@ -139,6 +144,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "conductor": {
         "run_operation": Method(RunOperation, version=(2, 0)),
         "retire_hosts": Method(Empty),
+        "accept_hosts": Method(Empty, replies.HostListener),
     },
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
@@ -165,6 +171,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),
         "export_disks": Method(ExportDisks, replies.ExportedDisks),
+        "open_disk": Method(OpenDisk, replies.ConsoleEndpoint),
         "measure_disks": Method(ExportDisks, replies.DiskUsage),
         "discard_disk": Method(DiscardDisk),
         "update_resources": Method(Empty),

@@ -3,7 +3,7 @@
 A caller ignores fields that it does not know. Removing or changing a field increments the method's major version.
 """
 
-from typing import Any
+from typing import Any, NotRequired
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
@@ -116,6 +116,7 @@ class ExportedDisks(TypedDict):
     address: str
     root: str
     files: list[dict[str, Any]]  # the fields of DiskExport
+    joined: NotRequired[bool]
 
 
 class DiskUsage(TypedDict):
@@ -157,3 +158,8 @@ class FleetChanges(TypedDict):
     left_out: list[str]
     kept: list[str]
     waiting: list[str]
+
+
+class HostListener(TypedDict):
+    addresses: list[str]
+    certificate: str

@@ -31,17 +31,17 @@ from jetbridge.db.engine import Database
 from jetbridge.db.services import COMPUTE
 from jetbridge.diagnose.handlers import diagnosis_handlers
 from jetbridge.errors import JetbridgeError
-from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
-from jetbridge.image.files import FolderImages
+from jetbridge.image.files import FolderImages, FolderStore, ImageCache, ImageStore
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.spans import HopTracer
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler
-from jetbridge.service.host_identity import host_name, hosts_of_guests, store_host_name
-from jetbridge.service.ticker import Ticker
+from jetbridge.service.host_identity import host_name, hosts_of_guests
+from jetbridge.service.host_name_file import store_host_name
+from jetbridge.service.ticker import Timers
 from jetbridge.sessions import is_configured
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
@@ -61,6 +61,19 @@ PASSES_PER_AUDIT = 10
 
 
 @dataclass(frozen=True)
+class HostParts:
+    """The interfaces through which an agent reaches its host."""
+
+    connection: HypervisorConnection
+    files: HostFiles
+    image_files: ImageFiles
+    cleaner: Cleaner
+    fabric_manager: FabricManager | None
+    switch: Switch | None
+    joined: bool = False
+
+
+@dataclass(frozen=True)
 class AgentResources:
     """The resources that all agents of a process share.
 
@@ -77,7 +90,7 @@ class AgentResources:
     placement: PlacementClient
     accelerator_client: AcceleratorClient | None
     executor: Executor
-    ticker: Ticker
+    ticker: Timers
     owner: str
     now: Callable[[], datetime]
     new_id: Callable[[], str]
@@ -102,19 +115,33 @@ class AgentResources:
         helper: Helper | None = None,
         switch: Switch | None = None,
     ) -> ComputeAgent:
-        """Build one host's agent. ``of_process`` has extra RPC handlers that the process serves for the host."""
+        """Build the agent of a host that this process reaches directly. ``of_process`` has extra RPC handlers that the process serves for the host."""
         fmpm = settings.pci_fabric_manager_command
+        parts = HostParts(
+            connection,
+            files,
+            image_files(settings, self.images, connection),
+            Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout, helper),
+            None if fmpm is None else FabricManager(fmpm, name),
+            switch,
+        )
+        return self.agent_of(name, parts, settings, disk_gb, locks, of_process)
+
+    def agent_of(
+        self,
+        name: str,
+        parts: HostParts,
+        settings: Settings,
+        disk_gb: int,
+        locks: ServerLocks | None = None,
+        of_process: Mapping[str, Handler] | None = None,
+    ) -> ComputeAgent:
         host = AgentHost(
             name=name,
-            connection=connection,
-            files=files,
-            cleaner=Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout, helper),
-            fabric_manager=None if fmpm is None else FabricManager(fmpm, name),
-            switch=switch,
+            **vars(parts),
             settings=settings,
             database=self.database,
             bus=self.bus,
-            image_files=image_files(settings, self.images, connection),
             placement=self.placement,
             accelerator_client=self.accelerator_client,
             owner=self.owner,
@@ -162,7 +189,13 @@ def image_files(settings: Settings, images: ImageDirectory, connection: Hypervis
     if not is_configured(settings, GLANCE):
         return FolderImages(images)
     folder = Path(connection.folders.root, IMAGE_CACHE)
-    return ImageCache(ImageClient(settings), folder, settings.image_cache_keep_seconds, settings.min_free_disk_mb)
+    return ImageCache(
+        folder, settings.image_cache_keep_seconds, settings.min_free_disk_mb, client=ImageClient(settings)
+    )
+
+
+def image_store(settings: Settings, images: ImageDirectory) -> ImageStore:
+    return ImageClient(settings) if is_configured(settings, GLANCE) else FolderStore(images)
 
 
 def _submit(executor: Executor, work: Callable[[], None]) -> None:
@@ -181,8 +214,11 @@ class Agents:
         self._served: set[str] = set()
         """The hosts that have ever had an agent in this process. A replaced agent's operations may still be running."""
 
-    def start(self, agents: Iterable[ComputeAgent]) -> None:
-        """Register and start agents in parallel. Raises the first invalid device_spec's error, with its host's name."""
+    def start(self, agents: Iterable[ComputeAgent], *, peers: int = 0) -> None:
+        """Register and start agents in parallel. Raises the first invalid device_spec's error, with its host's name.
+
+        ``peers`` is the number of hosts that share the process's rate of passes, if it has others than these.
+        """
         new_agents = {agent.host.name: agent for agent in agents}
         if not new_agents:
             return
@@ -210,7 +246,7 @@ class Agents:
                 threads.shutdown(cancel_futures=True)
         self._agents.update(new_agents)
         self._served.update(new_agents)
-        interval = max(settings.update_resources_interval, 1, len(self._agents) / MAX_PASSES_PER_SECOND)
+        interval = max(settings.update_resources_interval, 1, max(len(self._agents), peers) / MAX_PASSES_PER_SECOND)
         for number, agent in enumerate(new_agents.values()):
             agent.resume_workflows(dead)  # after all agents serve: a step may call another host of this process
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
@@ -261,7 +297,7 @@ class Agents:
     def __len__(self) -> int:
         return len(self._agents)
 
-    def __contains__(self, name: str) -> bool:
+    def __contains__(self, name: object) -> bool:
         return name in self._agents
 
     def replace(self, agent: ComputeAgent) -> None:

@@ -9,7 +9,7 @@ from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings, naming_origin
-from jetbridge.db import hosts, services
+from jetbridge.db import host_credentials, hosts, services
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.events import EventSink, no_events
@@ -20,7 +20,8 @@ from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.service import ballast
 from jetbridge.service.conductor_tasks import ConductorTasks
-from jetbridge.service.host_identity import host_name, store_host_name
+from jetbridge.service.host_identity import host_name
+from jetbridge.service.host_name_file import store_host_name
 from jetbridge.service.http import Certificate, HttpServer
 from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
@@ -105,6 +106,7 @@ class AllInOne(Process):
         self._open_bus(lambda executor: InProcessBus(executor, self.hops))
         scheduler, conductor = self._start_control_plane()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
+        self._serve_conductor(conductor)
         self._warn_of_unserved_hosts()
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
         self._start_heartbeat()
@@ -132,7 +134,7 @@ class AllInOne(Process):
         """Warn about hosts from an earlier start that this one does not serve, to explain why they are down."""
         assert self.agents is not None
         with self.database.read() as conn:
-            known = services.hosts_of(conn, services.COMPUTE)
+            known = services.hosts_of(conn, services.COMPUTE) - host_credentials.listing(conn).keys()
         left = sorted(host for host in known if host not in self.agents)
         if not left:
             return
@@ -150,5 +152,5 @@ class AllInOne(Process):
         scheduler = SchedulerManager(self.database, self.settings, placement=self.placement)
         self.bus.serve("scheduler", scheduler.handlers())
         conductor = self._conductor_tasks()
-        self.bus.serve("conductor", conductor.handlers())
+        self.bus.serve("conductor", conductor.handlers())  # the agents resume operations as they start
         return scheduler, conductor

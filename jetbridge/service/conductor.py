@@ -17,5 +17,5 @@ class ConductorProcess(SeparateProcess):
         conductor.reconcile()
         self._schedule_conductor_tasks(conductor)
         self._start_heartbeat()
-        self.bus.serve("conductor", conductor.handlers())
+        self._serve_conductor(conductor)
         return self.name

@@ -28,7 +28,8 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.rpc import payloads, replies
 from jetbridge.service.agents import AgentResources, Agents, naming_host
-from jetbridge.service.host_identity import host_name, hosts_of_guests, store_host_name
+from jetbridge.service.host_identity import host_name, hosts_of_guests
+from jetbridge.service.host_name_file import store_host_name
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts

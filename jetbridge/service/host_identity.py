@@ -5,8 +5,6 @@ Claims, providers, port bindings and the state of devices all hang on the name, 
 
 from __future__ import annotations
 
-import hashlib
-import logging
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from pathlib import Path
@@ -14,10 +12,8 @@ from pathlib import Path
 from jetbridge.db import compute_nodes, servers
 from jetbridge.db.engine import Database
 from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, InvalidConfiguration
-from jetbridge.service.statedir import writing
+from jetbridge.service.host_name_file import stored_host_name
 from jetbridge.virt.connection import HypervisorConnection
-
-logger = logging.getLogger(__name__)
 
 
 def host_name(database: Database, folder: Path, name: str, *, configured: bool, inferred: Iterable[str] = ()) -> str:
@@ -35,18 +31,6 @@ def host_name(database: Database, folder: Path, name: str, *, configured: bool, 
             " `openstack compute service delete`"
         )
     return known
-
-
-def store_host_name(folder: Path, name: str) -> None:
-    if (before := stored_host_name(folder)) == name:
-        return
-    path = _path(folder)
-    with writing(path):
-        folder.mkdir(parents=True, exist_ok=True)
-        path.with_name(f".{path.name}").write_text(f"{name}\n", encoding="utf-8")
-        path.with_name(f".{path.name}").replace(path)
-    if before is not None:
-        logger.info("This machine was host %s, which is not in the database. It is now host %s", before, name)
 
 
 def hosts_of_guests(database: Database, connection: HypervisorConnection) -> Iterable[str]:
@@ -72,17 +56,3 @@ def _exists(database: Database, name: str) -> bool:
         compute_nodes.of_host(conn, name)
         return True
     return False
-
-
-def stored_host_name(folder: Path) -> str | None:
-    with suppress(FileNotFoundError, UnicodeError):
-        return _path(folder).read_text(encoding="utf-8").strip() or None
-    return None
-
-
-def _path(folder: Path) -> Path:
-    """Each machine has its own file, so that a clone or a shared state folder does not take over another host."""
-    machine = b""
-    with suppress(OSError):
-        machine = Path("/etc/machine-id").read_bytes()
-    return folder / f"host-name.{hashlib.sha256(machine).hexdigest()[:8]}"

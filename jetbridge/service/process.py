@@ -43,10 +43,11 @@ from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import LAST_SECONDS
 from jetbridge.scheduler.queue.service import REVIEW, QueueService
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
-from jetbridge.service.agents import AgentResources, Agents, local_agent
+from jetbridge.service.agents import AgentResources, Agents, image_store, local_agent
 from jetbridge.service.conductor_tasks import ENDS_SECONDS, ConductorTasks
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
+from jetbridge.service.joined.hosts import JoinedHosts
 from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
 from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import EmbeddedPlacement
@@ -82,6 +83,7 @@ class Process:
     bindings: ServerBindings
     accelerators: AcceleratorService | None = None
     agents: Agents | None = None
+    joined: JoinedHosts | None = None
     app: FastAPI | None = None
     left_behind: bool = False
     """True if, after ``stop``, threads are still blocked on another service.
@@ -284,7 +286,27 @@ class Process:
         self, hold: Callable[[Collection[str]], None], part: Callable[[Fleet], Fleet]
     ) -> FleetAgents | None:
         """Start the agents. ``hold`` locks hosts before they are touched, and ``part`` selects the fleet's hosts."""
-        resources = AgentResources(
+        resources = self._agent_resources(hold)
+        self.agents = Agents(resources)
+        if self._fleet is None:
+            self.agents.start([local_agent(resources, self.settings, self.state.path)])
+            return None
+        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, part=part)
+        fleet.start()
+        return fleet
+
+    def _serve_conductor(self, conductor: ConductorTasks) -> None:
+        """Serve the conductor's messages, and joined hosts. Their sessions end before the bus stops."""
+        images = image_store(self.settings, self.images)
+        self.joined = JoinedHosts(
+            self._agent_resources(lambda hosts: None), self.settings, images, () if self.agents is None else self.agents
+        )
+        self._undo.callback(self.joined.stop)
+        self._heartbeat_ticker.add("joined hosts", max(self.settings.report_interval, 1), self.joined.tick, after=0)
+        self.bus.serve("conductor", {**conductor.handlers(), "accept_hosts": self.joined.accept})
+
+    def _agent_resources(self, hold: Callable[[Collection[str]], None]) -> AgentResources:
+        return AgentResources(
             database=self.database,
             bus=self.bus,
             images=self.images,
@@ -304,13 +326,6 @@ class Process:
             hold=hold,
             neutron=self.neutron,
         )
-        self.agents = Agents(resources)
-        if self._fleet is None:
-            self.agents.start([local_agent(resources, self.settings, self.state.path)])
-            return None
-        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, part=part)
-        fleet.start()
-        return fleet
 
     def _conductor_tasks(self) -> ConductorTasks:
         """Build this process's conductor, without registering its handlers."""

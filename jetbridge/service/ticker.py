@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import heapq
 import itertools
 import logging
@@ -10,10 +11,13 @@ import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from typing import Protocol
 
 from jetbridge.errors import JetbridgeError
 
 logger = logging.getLogger(__name__)
+
+Submit = Callable[[Callable[[], None]], object]
 
 
 @dataclass
@@ -24,6 +28,16 @@ class Task:
     seconds: float
     work: Callable[[], None]
     repeats: bool = True
+    submit: Submit | None = None  # None: the ticker's pool
+
+
+class Timers(Protocol):
+    """``Ticker`` implements and documents the methods."""
+
+    def add(self, name: str, seconds: float, work: Callable[[], None], *, after: float | None = None) -> None: ...
+    def once(self, name: str, seconds: float, work: Callable[[], None]) -> None: ...
+    def remove(self, name: str) -> None: ...
+    def through(self, submit: Submit) -> Timers: ...
 
 
 class Ticker:
@@ -33,6 +47,7 @@ class Ticker:
         self, submit: Callable[[Callable[[], None]], None], monotonic: Callable[[], float] = time.monotonic
     ) -> None:
         self._submit = submit
+        self._own_submit: Submit | None = None
         self._monotonic = monotonic
         self._condition = threading.Condition()
         self._tasks: dict[str, Task] = {}
@@ -48,18 +63,24 @@ class Ticker:
         same name is replaced."""
         with self._condition:
             first = self._monotonic() + (seconds if after is None else after)
-            self._tasks[name] = task = Task(name, seconds, work)
+            self._tasks[name] = task = Task(name, seconds, work, submit=self._own_submit)
             self._wait_until(first, task)
 
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None:
         """Run ``work`` after ``seconds``. A task of the same name is replaced."""
         with self._condition:
-            self._tasks[name] = task = Task(name, seconds, work, repeats=False)
+            self._tasks[name] = task = Task(name, seconds, work, repeats=False, submit=self._own_submit)
             self._wait_until(self._monotonic() + seconds, task)
 
     def remove(self, name: str) -> None:
         with self._condition:
             self._tasks.pop(name, None)
+
+    def through(self, submit: Submit) -> Timers:
+        """Return a view of this ticker whose tasks run on other threads."""
+        view = copy.copy(self)
+        view._own_submit = submit
+        return view
 
     def start(self) -> None:
         self._thread = threading.Thread(target=self._run, name="ticker", daemon=True)
@@ -102,7 +123,7 @@ class Ticker:
 
     def _dispatch(self, task: Task) -> None:
         try:
-            self._submit(lambda: self._run_task(task))
+            (task.submit or self._submit)(lambda: self._run_task(task))
         except RuntimeError:  # the pool is shut down, and this thread will stop next
             self._done(task)
 

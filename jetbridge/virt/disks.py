@@ -14,6 +14,7 @@ from pathlib import Path, PosixPath
 
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB
+from jetbridge.virt import disk_stream
 from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
 from jetbridge.virt.storage import (
     EPHEMERAL_DISK,
@@ -126,6 +127,13 @@ class Disks(ABC):
             if base := self.recorded_base(self.root_disk(folder)):
                 return {base.name: base.stat().st_size}
         return {}
+
+    def relay(self, folder: str, name: str, with_base: bool, address: str) -> tuple[int, str]:
+        """Serve a file that ``export`` describes on a one-time port. Return port and secret."""
+        file = self.folders.path(folder) / name
+        with self.folders.errors(f"reading {file}"):
+            base = self.base_of(file) if with_base else None
+            return disk_stream.offer([file, base] if base else [file], address)
 
     def link(self, source: DiskExport, folder: str) -> bool:
         """Give a stopped guest's local file a second name instead of copying it. Return whether that was possible."""

@@ -7,7 +7,7 @@ import socket
 import threading
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field
 from io import BytesIO
 from pathlib import Path
@@ -73,7 +73,7 @@ class _Offer:
     folder: str
     manifest: Manifest
     files: Mapping[str, BinaryIO]
-    closing: ExitStack
+    opened: ExitStack
     sent: int = 0
     taken: bool = False
     complete: bool = False
@@ -88,7 +88,7 @@ class _Offer:
             self.complete = True
 
     def close(self) -> None:
-        self.closing.close()
+        self.opened.close()
         self.ended.set()
 
 
@@ -123,21 +123,21 @@ class Exports(ABC):
                 raise Conflict("The guest changed its UEFI variables or TPM just then. Export again, or stop it first")
 
         root = self._disks.root_disk(request.folder)
-        with ExitStack() as closing, self._disks.staging(root, "exporting the disks") as staging:
+        with ExitStack() as opened, self._disks.staging(root, "exporting the disks") as staging:
             sources = self._sources(request)
             if request.domain is None:
                 disks = [file for each in sources for file in self._of_stopped(each, staging)]
             else:
                 disks = self._of_running(request.domain, sources, staging, require_same_firmware, progress)
             files: dict[Member, BinaryIO] = {
-                _member(each): closing.enter_context(each.path.open("rb")) for each in disks
+                _member(each): opened.enter_context(each.path.open("rb")) for each in disks
             }
             for role, name in archive.FIRMWARE_FILES.items():
                 if name in state:
                     files[Member(name=name, role=role, size=len(state[name]))] = BytesIO(state[name])
             manifest = request.manifest.model_copy(update={"files": tuple(files)})
             named = {member.name: file for member, file in files.items()}
-            self._offers[key] = _Offer(request.folder, manifest, named, closing.pop_all())
+            self._offers[key] = _Offer(request.folder, manifest, named, opened.pop_all())
         timer = threading.Timer(IDLE_SECONDS, self._expire, [key])
         timer.daemon = True
         timer.start()
@@ -156,8 +156,9 @@ class Exports(ABC):
         """Wait until the archive has been sent whole."""
         offer = self._offers[key]
         size = archive.size_of(offer.manifest)
-        while not offer.ended.wait(1):
-            progress(100 * offer.sent // size)
+        with closing(offer):  # once the wait ends, the guest may start and change the files
+            while not offer.ended.wait(1):
+                progress(100 * offer.sent // size)
         if not offer.complete:
             reason = "the download ended early" if offer.taken else f"no download began in {IDLE_SECONDS:.0f} seconds"
             raise HypervisorError(operation="exporting the disks", host=self._disks.folders.host, reason=reason)

@@ -45,6 +45,18 @@ def serve_once(address: str, serve: Callable[[socket.socket], None], close: Call
     return port, secret
 
 
+def connect_to(address: str, port: int, secret: str) -> socket.socket:
+    """Connect to a port of ``serve_once``. Raises ``OSError``."""
+    try:
+        peer = socket.create_connection((address, port), SECRET_SECONDS)
+    except OSError as error:
+        fix = "Set [vnc]server_proxyclient_address on each controller, and on each host that has not joined"
+        raise OSError(f"cannot reach {address}: {error}. {fix}") from error
+    peer.sendall(secret.encode())
+    peer.settimeout(None)
+    return peer
+
+
 def _accept(listener: socket.socket, secret: bytes) -> socket.socket:
     deadline = time.monotonic() + CONNECT_SECONDS
     with listener:

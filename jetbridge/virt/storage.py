@@ -65,12 +65,26 @@ class DiskExport:
 
 
 @dataclass(frozen=True)
+class Relay:
+    """A one-time port."""
+
+    address: str
+    port: int
+    secret: str
+
+
+@dataclass(frozen=True)
 class Remote:
-    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to."""
+    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to.
+
+    ``relay`` replaces SSH. It serves the disk, and then its image if the target lacks that.
+    """
 
     address: str
     ssh_command: str = "ssh"
     root: str = "/"
+    relay: Relay | None = None
+    min_free_mb: int | None = None
 
 
 @dataclass(frozen=True)
@@ -116,6 +130,7 @@ class GuestDisks(Protocol):
     def measure_base(self, folder: str) -> dict[str, int]: ...
     def standalone_size(self, folder: str) -> int: ...
     def export(self, folder: str) -> list[DiskExport]: ...
+    def relay(self, folder: str, name: str, with_base: bool, address: str) -> tuple[int, str]: ...
     def link(self, source: DiskExport, folder: str) -> bool: ...
     def fetch(
         self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress

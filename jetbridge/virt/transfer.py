@@ -1,4 +1,4 @@
-"""Copies a file with rsync, locally or from another host over SSH, and verifies the copy."""
+"""Copies a file locally, from another host over SSH or through a relay, and verifies the copy."""
 
 from __future__ import annotations
 
@@ -6,10 +6,11 @@ import os
 import re
 import subprocess
 import tempfile
-from collections.abc import Generator
-from contextlib import closing
+from collections.abc import Callable, Generator, Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path, PurePosixPath
 
+from jetbridge.virt import disk_stream
 from jetbridge.virt.storage import Progress, Remote
 
 # Never prompt, and notice a dead peer within a minute. ssh keeps the first value of an option, so the operator's wins.
@@ -27,6 +28,16 @@ def location(remote: Remote, path: str) -> str:
         raise TransferFailed(f"{path} is outside [libvirt]migration_rsync_root = {remote.root} of {remote.address}")
     host = f"[{remote.address}]" if ":" in remote.address else remote.address
     return f"{host}:/{PurePosixPath(path).relative_to(remote.root)}"
+
+
+@contextmanager
+def copier(remote: Remote | None) -> Iterator[Callable[[str, Path, Progress], None]]:
+    """Yield a function like ``copy_verified``. Through a relay, the source decides which files come, and in which order."""
+    if remote is None or remote.relay is None:
+        yield lambda path, target, progress: copy_verified(path, remote, target, progress)
+        return
+    with disk_stream.opened(remote.relay) as stream:
+        yield lambda path, target, progress: disk_stream.receive(stream, target, remote.min_free_mb, progress)
 
 
 def copy_verified(path: str, remote: Remote | None, target: Path, progress: Progress) -> None:

@@ -11,8 +11,8 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Invalid, ServiceUnavailable
-from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import ImageClient
+from jetbridge.image.files import ImageCache
 from jetbridge.virt.image_conversion import convert_to_qcow2
 
 DATA = b"disk" * 2**18
@@ -39,7 +39,7 @@ def fetch(tmp_path):
     with HTTPServer(("127.0.0.1", 0), Glance) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         client = ImageClient(Settings(glance_endpoint_override=f"http://127.0.0.1:{server.server_port}"))
-        cache = ImageCache(client, tmp_path / "cache", 3600)
+        cache = ImageCache(tmp_path / "cache", 3600, client=client)
         yield fetch
         server.shutdown()
     assert not {".partial", ".converted"} & {path.suffix for path in cache.folder.iterdir()}

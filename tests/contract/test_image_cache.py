@@ -11,8 +11,8 @@ from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import deleted_images
 from jetbridge.errors import NotFound, ServiceUnavailable
-from jetbridge.image.cache import ImageCache
 from jetbridge.image.client import ImageClient
+from jetbridge.image.files import ImageCache
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.service.http import HttpServer
 from jetbridge.virt.storage import ImageFile
@@ -32,7 +32,7 @@ def api(tmp_path_factory):
 
 @pytest.fixture
 def cache(api, tmp_path):
-    return ImageCache(ImageClient(Settings(glance_endpoint_override=api[0])), tmp_path / "cache", 3600)
+    return ImageCache(tmp_path / "cache", 3600, client=ImageClient(Settings(glance_endpoint_override=api[0])))
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ import sqlalchemy as sa
 import yaml
 from sqlalchemy.engine import URL
 
-from jetbridge.config.fleet import load_fleet
+from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.db.url import parse
 from jetbridge.model.events import HopEvent
@@ -124,13 +124,17 @@ class Cloud:
         for each in load_fleet(self.fleet_file).hosts:
             self.foreign[each.name] = foreign.add_guests(self.state / "sim" / each.name)
 
+    def own_fleet(self) -> Fleet:
+        """Return the hosts that the service's own process simulates."""
+        return load_fleet(self.fleet_file)
+
     def start(self, observe: Observer = no_observer, port: int = 0) -> None:
         if not self.state.exists() and self.settings.database_connection is None:
             make_state_dir(self.state)
             (self.state / "jetbridge.sqlite3").write_bytes(migrated())
         service = AllInOne(
             self.settings,
-            load_fleet(self.fleet_file),
+            self.own_fleet(),
             self.state,
             port=port,
             spawn=forks(),

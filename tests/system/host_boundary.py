@@ -19,8 +19,7 @@ from pydantic import ConfigDict, TypeAdapter
 from sqlalchemy import event
 from sqlalchemy.pool import Pool
 
-from jetbridge.image.cache import ImageCache
-from jetbridge.image.files import FolderImages
+from jetbridge.image.files import FolderImages, ImageCache
 from jetbridge.model.context import RequestContext
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorEvent

@@ -12,6 +12,7 @@ from typing import Any
 import sqlalchemy as sa
 
 from jetbridge.model.server import PowerState
+from jetbridge.virt.folders import IMAGE_CACHE
 from tests.system import foreign
 from tests.system.allocations import disagreements
 from tests.system.cloud import Cloud
@@ -184,7 +185,7 @@ def check_at_rest(cloud: Cloud) -> None:
             *(row["folder"] for row in tables.servers + tables.claims if row["host"] == folder.name),
             *(_first_folder(row) for row in tables.servers if row["host"] == folder.name and _has_no_domain(row)),
         }
-        assert files <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
+        assert files - {IMAGE_CACHE} <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
     cloud.until(
         lambda: not disagreements(cloud), "Placement has what the tables have", lambda: "; ".join(disagreements(cloud))
     )

@@ -11,7 +11,7 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge import drain, space
+from jetbridge.api.jetbridge import drain, joining, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -41,6 +41,7 @@ def router(services: ApiServices) -> APIRouter:
             other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
             control_services = service_rows.control_services(conn)
             versions = _versions(*service_rows.versions(conn, cutoff))
+            links = joining.summary(conn)
             disks = space.summary(services, conn)
             states = servers.counts_by_state(conn)
         has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
@@ -59,6 +60,7 @@ def router(services: ApiServices) -> APIRouter:
                 }
                 for row in control_services
             ],
+            "links": links,
             "space": disks,
             "drains": drains,
             "paused_on_full_disk": fleet.paused_on_full_disk,

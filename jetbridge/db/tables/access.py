@@ -79,3 +79,24 @@ quota_reservations = Table(
     Column("project_id", short_text(255), nullable=False, index=True),
     Column("amounts", long_text(), nullable=False),  # JSON: the server's totals after the operation
 )
+
+host_credentials = Table(
+    "host_credentials",
+    metadata,
+    Column("host", short_text(255), primary_key=True),
+    Column("token", short_text(64)),  # SHA-256, as is the credential
+    Column("token_expires_at", moment()),
+    Column("credential", short_text(64), index=True),
+    Column("joined_at", moment()),
+    Column("agent_version", short_text(128)),
+    Column("problem", long_text()),  # why the last session was refused
+)
+
+link_certificates = Table(
+    "link_certificates",
+    metadata,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    Column("certificate", long_text(), nullable=False),
+    Column("private_key", long_text(), nullable=False),
+)
+"""One row: the certificate that all controllers present to joined hosts."""

@@ -148,8 +148,11 @@ def read_nvram(machine: Machine, caller: Caller, *, name: str) -> str:
 def change_port(machine: Machine, caller: Caller, *, operation: str, plug: str) -> None:
     """Plug or unplug a Neutron port. Only devices named after a port id are created or removed."""
     settings = machine.settings()
-    if not is_configured(settings, "neutron"):
-        raise Forbidden("its configuration has no [neutron]. Give it the agent's --config-file")
+    if not is_configured(settings, "neutron") and ("os_vif_ovs", "ovsdb_connection") not in settings.origins:
+        raise Forbidden(
+            "its configuration has no [neutron]. Give it the agent's --config-file."
+            " On a joined host, set [os_vif_ovs]ovsdb_connection instead"
+        )
     Switch(settings.ovsdb_connection).change(operation, Plug(**json.loads(plug)))
 
 

@@ -21,7 +21,7 @@ from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt.backing import Backing
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
-from jetbridge.virt.transfer import copy_verified
+from jetbridge.virt.transfer import copier
 from jetbridge.virt.xml import parse_xml
 
 _POLL_SECONDS = 0.2
@@ -103,9 +103,11 @@ class QcowDisks(Disks):
         path = Path(source.path)
         local = self.root / path.parent.name / path.name
         shared = source.storage_id == self.storage_id() and local.exists()  # cloned hosts also have equal IDs
-        origin = None if shared else remote
-        copy = folder / "disk"
-        copy_verified(str(local if shared else path), origin, copy, progress)
+        copy, image = folder / "disk", base or folder / "base"
+        with copier(None if shared else remote) as transfer:
+            transfer(str(local if shared else path), copy, progress)
+            if source.base is not None and base is None:
+                transfer(source.base, image, lambda _: progress(100))
         if path.suffix != ".qcow2":
             return copy
         info = self._info(copy)
@@ -113,11 +115,16 @@ class QcowDisks(Disks):
             raise self._error(f"copying {source.path}", "the disk refers to a file other than its image")
         if source.base is None:
             return copy
-        image = base or folder / "base"
-        if base is None:
-            copy_verified(source.base, origin, image, lambda _: progress(100))
+        if base is None and info["backing-filename-format"] != "raw":
+            self._require_standalone(image, info["backing-filename-format"], source)
         self.qemu_img("rebase", "-u", "-b", image.absolute(), "-F", info["backing-filename-format"], copy)
         return copy if base else self._convert(copy, folder / "flat")
+
+    def _require_standalone(self, image: Path, disk_format: str, source: DiskExport) -> None:
+        """Another host's image must not make qemu-img read this host's files."""
+        info = self._info(image) if disk_format == "qcow2" else None
+        if info is None or "backing-filename" in info or "data-file" in info["format-specific"]["data"]:
+            raise self._error(f"copying {source.path}", "the disk's image refers to another file")
 
     def _convert(self, disk: Path, target: Path) -> Path:
         """Write a standalone copy and compare its content with the original."""

@@ -16,6 +16,7 @@ from jetbridge.model.space import GIB
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
+from jetbridge.virt.transfer import copier
 
 _SNAPSHOT = b"simulated disk\n"
 _SECTOR = 512
@@ -54,7 +55,7 @@ def disk_from_image(image: Path, target: Path, size_gb: int) -> Path:
 
 
 class SimulatedDisks(Disks):
-    """``call`` journals a hypervisor call and applies the fleet file's failures. Both hosts must be on one machine."""
+    """``call`` journals a hypervisor call and applies the fleet file's failures. Without a relay, both hosts must be on one machine."""
 
     disk_name, config_drive_name = "disk", "disk.config"
 
@@ -95,12 +96,21 @@ class SimulatedDisks(Disks):
 
     def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
         with self._call("fetch_disk", domain=folder.parent.name):
-            original = Path(source.path)
+            original = Path(source.path) if remote.relay is None else _received(source, remote, folder, base, progress)
             copy = shutil.copyfile(original, folder / "disk")
             if source.base is not None:
                 _save(copy, copy, base=str(base) if base else None, data=read_data(original))
         progress(100)
         return copy
+
+
+def _received(source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
+    disk, image = folder / "received", base or folder / "base"
+    with copier(remote) as transfer:
+        transfer(source.path, disk, progress)
+        if source.base is not None and base is None:
+            transfer(source.base, image, progress)
+    return _save(disk, disk, base=str(image)) if source.base else disk
 
 
 def _load(disk: Path) -> Any:

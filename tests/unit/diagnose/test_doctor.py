@@ -17,7 +17,7 @@ from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.probe import Probe, probe_through
 from jetbridge.diagnose.record import record
 from jetbridge.mdev.config import TypeOptions
-from jetbridge.service.host_identity import store_host_name
+from jetbridge.service.host_name_file import store_host_name
 from jetbridge.virt.connection import HypervisorVersion
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.libvirt.files import LocalHostFiles

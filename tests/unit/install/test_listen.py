@@ -6,12 +6,13 @@ from pathlib import Path
 import pytest
 import yaml
 
+from jetbridge import certificates
 from jetbridge.cli.main import run
 from jetbridge.config.load import load_settings
-from jetbridge.install import certificates
-from jetbridge.install.addresses import ordered_addresses, reach
+from jetbridge.install.addresses import reach
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from jetbridge.install.remote_access import UNIT, with_api_options
+from jetbridge.service.addresses import ordered_addresses
 from jetbridge.service.http import Certificate
 from tests.servers.certificates import Certificates
 

@@ -1,0 +1,28 @@
+"""Options with which a controller accepts joined hosts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from oslo_config import types
+
+from jetbridge.config.setting import integer, listed, text
+
+
+@dataclass(frozen=True)
+class HostOptions:
+    hosts_listen: str = text(
+        "[hosts]listen",
+        "::",
+        "The address on which `jetbridge up` or a conductor accepts joined hosts; :: means all. The port is opened only "
+        "after the first `jetbridge hosts token`.",
+        "an IP address of this machine, such as 192.0.2.10",
+    )
+    hosts_port: int = integer("[hosts]port", 8773, "The port for joined hosts.", minimum=0, maximum=65535)
+    hosts_addresses: tuple[str, ...] = listed(
+        "[hosts]addresses",
+        (),
+        "The addresses at which hosts reach the controllers, for join tokens. Without it: those of each controller.",
+        "HOST:PORT separated by commas, such as ctl1.example.org:8773,ctl2.example.org:8773",
+        item_type=types.String(regex=r"^[\w.:\[\]-]{1,253}:\d{1,5}\Z"),
+    )

@@ -1,0 +1,80 @@
+"""Stores the digests of hosts' join tokens and credentials, and the controllers' certificate."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+
+import sqlalchemy as sa
+
+from jetbridge.certificates import KeyPair
+from jetbridge.db.codec import from_row
+from jetbridge.db.connection import Connection
+from jetbridge.db.tables import host_credentials, link_certificates
+from jetbridge.errors import Forbidden
+
+_t = host_credentials.c
+_NEW_TOKEN = "Run `jetbridge hosts token NAME` on the controller, and join with the new token."
+
+
+@dataclass(frozen=True)
+class HostCredential:
+    """``credential`` is None until the host has joined, and after it is revoked."""
+
+    host: str
+    token: str | None
+    token_expires_at: datetime | None
+    credential: str | None
+    joined_at: datetime | None
+    agent_version: str | None
+    problem: str | None
+
+
+def listing(conn: Connection) -> dict[str, HostCredential]:
+    return {row.host: from_row(HostCredential, row) for row in conn.execute(sa.select(host_credentials))}
+
+
+def issue(conn: Connection, host: str, token: str, expires_at: datetime) -> None:
+    """Replace the host's token. Its credential stays valid until the token is redeemed."""
+    values = {"token": token, "token_expires_at": expires_at}
+    if not conn.execute(host_credentials.update().where(_t.host == host).values(values)).rowcount:
+        conn.execute(host_credentials.insert(), {"host": host, **values})
+
+
+def redeem(conn: Connection, token: str, credential: str, now: datetime) -> None:
+    """Exchange a token for a credential, unless that has been done. Raises ``Forbidden``."""
+    if conn.scalar(sa.select(_t.host).where(_t.credential == credential)) is not None:
+        return
+    update = host_credentials.update().where(_t.token == token, _t.token_expires_at > now)
+    if not conn.execute(
+        update.values(token=None, token_expires_at=None, credential=credential, joined_at=now)
+    ).rowcount:
+        raise Forbidden(f"The token has expired, was used or was revoked. {_NEW_TOKEN}")
+
+
+def host_of(conn: Connection, credential: str) -> str:
+    """Raises ``Forbidden``."""
+    host: str | None = conn.scalar(sa.select(_t.host).where(_t.credential == credential))
+    if host is None:
+        raise Forbidden(f"This host's credential was revoked or replaced. {_NEW_TOKEN}")
+    return host
+
+
+def revoke(conn: Connection, host: str) -> bool:
+    """Remove the host's token and credential. Return whether it had either."""
+    update = host_credentials.update().where(_t.host == host, sa.or_(_t.token.is_not(None), _t.credential.is_not(None)))
+    return bool(conn.execute(update.values(token=None, token_expires_at=None, credential=None)).rowcount)
+
+
+def note_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
+    conn.execute(host_credentials.update().where(_t.host == host).values(agent_version=version, problem=problem))
+
+
+def certificate(conn: Connection, create: Callable[[], KeyPair]) -> KeyPair:
+    """Return the controllers' certificate, which the first caller creates."""
+    if row := conn.execute(sa.select(link_certificates)).first():
+        return KeyPair(row.certificate, row.private_key)
+    pair = create()
+    conn.execute(link_certificates.insert(), {"id": 1, "certificate": pair.certificate, "private_key": pair.key})
+    return pair

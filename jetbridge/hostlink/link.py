@@ -1,0 +1,213 @@
+"""The control plane's end of one session with a host. Nothing that the host sends is trusted."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import logging
+import secrets
+import socket
+import threading
+import time
+from collections.abc import Callable, Iterator, MutableMapping
+from concurrent.futures import Future, wait
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from websockets.asyncio.server import ServerConnection
+from websockets.exceptions import ConnectionClosed
+
+from jetbridge.hostlink import wire
+from jetbridge.hostlink.agent import outdated
+from jetbridge.hostlink.calls import Call
+from jetbridge.hostlink.credentials import digest
+from jetbridge.hostlink.wire import Hello, Message
+from jetbridge.virt.connection import HypervisorEvent
+
+logger = logging.getLogger(__name__)
+
+POLL_SECONDS = 0.5
+"""How often a waiting call reports its progress and checks for cancellation."""
+BURST, PER_SECOND = 500, 50
+"""A host's events and reports of progress are read at this rate at most."""
+_NOTICE_BYTES = 512
+
+
+class LinkLost(BaseException):
+    """The session has ended, and the state of its calls is unknown.
+
+    Like the death of an agent, it must run no error handling, so it is not an ``Exception``. The next session repeats
+    the interrupted steps.
+    """
+
+
+@dataclass
+class Ticket:
+    """The right of one host to open one stream. ``serve`` gets the control plane's end, in a thread of its own."""
+
+    link: Link
+    serve: Callable[[socket.socket], None]
+    secret: str = field(default_factory=secrets.token_urlsafe)
+    used: bool = False
+    outcome: Future[None] = field(default_factory=Future)
+
+    def run(self, end: socket.socket) -> None:
+        with end:
+            try:
+                self.serve(end)
+                self.outcome.set_result(None)
+            except Exception as error:  # noqa: BLE001 - the call that issued the ticket raises it
+                self.outcome.set_exception(error)
+
+    def wait(self) -> None:
+        """Wait until the stream has been served, if the host opened it. Raises the error of ``serve``, and ``LinkLost``."""
+        while self.used and not wait([self.outcome], POLL_SECONDS).done:
+            if self.link.ended.is_set():
+                raise LinkLost
+        if self.used:
+            self.outcome.result()
+
+
+@dataclass
+class _Pending:
+    reply: Future[Message] = field(default_factory=Future)
+    percent: int = 0
+
+
+class Link:
+    """``tickets`` is the listener's table, by the digest of each secret. Calls block, and may come from any thread."""
+
+    def __init__(
+        self,
+        host: str,
+        credential: str,
+        hello: Hello,
+        websocket: ServerConnection,
+        tickets: MutableMapping[str, Ticket],
+    ) -> None:
+        self.host, self.credential, self.hello = host, credential, hello
+        self.on_event: Callable[[HypervisorEvent], None] = lambda event: None
+        self.ended = threading.Event()
+        self.streams: set[ServerConnection] = set()
+        self._websocket, self._tickets, self._loop = websocket, tickets, asyncio.get_running_loop()
+        self._pending: dict[int, _Pending] = {}
+        self._numbers = itertools.count(1)
+        self._lock = threading.Lock()
+
+    def call(self, call: Call, *positional: Any, **named: Any) -> Any:
+        """Raises the host's error, ``NotSupported`` if its agent lacks the call, and ``LinkLost``. Nothing is resent."""
+        if call.name not in self.hello.calls:
+            raise outdated(self.host, call.name)
+        arguments, number, pending = call.bind(*positional, **named), next(self._numbers), _Pending()
+        request = Message("call", number, call.name, call.encode_arguments(arguments))
+        with self._lock:
+            if self.ended.is_set():
+                raise LinkLost
+            self._pending[number] = pending
+        self.send(request)
+        reply = self._wait(call, number, pending, arguments)
+        try:
+            if reply.kind == "result":
+                return call.decode_result(reply.body)
+            error = wire.decode_error(reply.body)
+        except ValueError as invalid:
+            self.close(f"its reply to {call.name} is invalid: {str(invalid)[:200]!a}")
+            raise LinkLost from None
+        raise error
+
+    @contextmanager
+    def ticket(self, serve: Callable[[socket.socket], None]) -> Iterator[Ticket]:
+        """Let the host open one stream while the block runs."""
+        ticket = Ticket(self, serve)
+        self._tickets[digest(ticket.secret)] = ticket
+        try:
+            yield ticket
+        finally:
+            self._tickets.pop(digest(ticket.secret), None)
+
+    def send(self, message: Message) -> None:
+        async def send() -> None:
+            with suppress(ConnectionClosed):
+                await self._websocket.send(message.encode())
+
+        with suppress(RuntimeError):  # the listener has stopped
+            asyncio.run_coroutine_threadsafe(send(), self._loop)
+
+    def close(self, reason: str) -> None:
+        """End the session and its streams, and tell the host why. Waiting calls raise ``LinkLost``."""
+        with self._lock:
+            if self.ended.is_set():
+                return
+            self.ended.set()
+            waiting, self._pending = self._pending, {}
+        logger.warning("The link to host %s has ended: %s", self.host, reason)
+        for pending in waiting.values():
+            pending.reply.set_exception(LinkLost())
+
+        async def close() -> None:
+            for stream in list(self.streams):
+                stream.transport.abort()
+            with suppress(ConnectionClosed, TimeoutError):
+                async with asyncio.timeout(2):
+                    await self._websocket.send(Message("refused", body=reason.encode(errors="replace")).encode())
+                    await self._websocket.close()
+            self._websocket.transport.abort()
+
+        with suppress(RuntimeError):
+            asyncio.run_coroutine_threadsafe(close(), self._loop)
+
+    async def receive(self) -> None:
+        """Read the host's messages until the session ends."""
+        allowance, last = float(BURST), time.monotonic()
+        try:
+            while not self.ended.is_set():
+                message = Message.decode(await self._websocket.recv())
+                if message.kind in ("result", "error"):
+                    self._answered(message)
+                    continue
+                self._noticed(message)
+                allowance, last = min(BURST, allowance + PER_SECOND * (time.monotonic() - last)) - 1, time.monotonic()
+                await asyncio.sleep(max(-allowance / PER_SECOND, 0))
+        except ConnectionClosed as error:
+            self.close(f"the connection was lost ({str(error)[:200]!a})")
+        except ValueError as error:
+            self.close(f"it sent an invalid message ({str(error)[:200]!a})")
+        await self._websocket.wait_closed()
+
+    def _answered(self, reply: Message) -> None:
+        with self._lock:
+            pending = self._pending.pop(reply.number, None)
+        if pending is None:
+            raise ValueError(f"a reply to call {reply.number}, which is not waiting")
+        pending.reply.set_result(reply)
+
+    def _noticed(self, message: Message) -> None:
+        if len(message.body) > _NOTICE_BYTES:
+            raise ValueError(f"an oversized {message.kind}")
+        if message.kind == "event":
+            self.on_event(HypervisorEvent(message.name, message.body.decode(errors="replace")))
+        elif message.kind == "progress" and (pending := self._pending.get(message.number)):
+            pending.percent = min(max(int(message.name), 0), 100)
+
+    def _wait(self, call: Call, number: int, pending: _Pending, arguments: dict[str, Any]) -> Message:
+        """Wait for the reply. If the progress callback raises, cancel the call, and raise once the host has ended it."""
+        progress, cancel = arguments.get(call.progress or ""), arguments.get(call.cancel or "")
+        deadline, failure, cancelled = time.monotonic() + call.seconds, None, False
+        while True:
+            with suppress(TimeoutError):
+                reply = pending.reply.result(POLL_SECONDS)
+                if failure is not None:
+                    raise failure
+                return reply
+            if time.monotonic() > deadline:
+                self.close(f"it did not answer {call.name} in time")
+            if cancelled:
+                continue
+            try:
+                if progress is not None:
+                    progress(pending.percent)
+            except Exception as error:  # noqa: BLE001
+                failure = error
+            if cancelled := failure is not None or (cancel is not None and cancel.is_set()):
+                self.send(Message("cancel", number))

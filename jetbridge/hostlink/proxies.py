@@ -1,0 +1,89 @@
+"""The interfaces of ``virt/``, as calls over a link."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.hostlink.calls import CALLS, OF_CONNECTION, Call
+from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.transfers import LOOPBACK
+from jetbridge.virt.connection import HypervisorEvent
+from jetbridge.virt.relay import connect_to, copy_both_ways, serve_once
+from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
+
+
+class Proxy:
+    """Implements the interface of this name in ``calls.INTERFACES``."""
+
+    def __init__(self, link: Link, interface: str) -> None:
+        self._link, self._interface = link, interface
+
+    def __getattr__(self, method: str) -> Any:
+        if (call := CALLS.get(f"{self._interface}.{method}")) is None:
+            raise AttributeError(method)
+        return partial(self._relay if method == "relay" else self._link.call, call)
+
+    def _relay(self, call: Call, *positional: Any, **named: Any) -> tuple[int, str]:
+        """Offer the host's one-time port on this machine. A joined host accepts no connections from the network."""
+        link, arguments = self._link, call.bind(*positional, **named)
+        port, secret = link.call(call, **{**arguments, "address": LOOPBACK})
+
+        def forward(api: socket.socket) -> None:
+            def copy(host: socket.socket) -> None:
+                host.sendall(secret.encode())
+                copy_both_ways(api, host)
+
+            with suppress(LinkLost, JetbridgeError, OSError), link.ticket(copy) as ticket:
+                link.call(CALLS["transfers.connect"], ticket.secret, port)
+                ticket.wait()
+
+        return serve_once(arguments["address"], forward, lambda: None)
+
+
+class FoldersProxy(Proxy):
+    @property
+    def root(self) -> HostPath:
+        return HostPath(self._link.hello.guest_folders)
+
+    def path(self, name: str) -> HostPath:
+        if "/" in name or name in ("", ".", ".."):
+            raise HypervisorError(
+                operation=f"finding the files of {name!r}", host=self._link.host, reason="not a domain name"
+            )
+        return self.root / name
+
+
+class DisksProxy(Proxy):
+    def fetch(self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress) -> None:
+        """Pass the source's relay on to the host, which learns neither its address nor its secret."""
+        link, relay = self._link, remote.relay
+        if relay is None:
+            link.call(CALLS["disks.fetch"], source, Remote(link.host), folder, base, progress)
+            return
+        try:
+            origin = connect_to(relay.address, relay.port, relay.secret)
+        except OSError as error:
+            raise HypervisorError(operation="copying the disk", host=link.host, reason=str(error)) from error
+        with origin, link.ticket(partial(copy_both_ways, origin)) as ticket:
+            local = Relay(LOOPBACK, *link.call(CALLS["transfers.listen"], ticket.secret))
+            passed = Remote(remote.address, relay=local, min_free_mb=remote.min_free_mb)
+            link.call(CALLS["disks.fetch"], source, passed, folder, base, progress)
+
+
+class ConnectionProxy(Proxy):
+    def __init__(self, link: Link) -> None:
+        super().__init__(link, "connection")
+        self.host = link.host
+        for name in OF_CONNECTION:
+            setattr(self, name, {"folders": FoldersProxy, "disks": DisksProxy}.get(name, Proxy)(link, name))
+
+    def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
+        self._link.on_event = listener
+
+    def close(self) -> None:
+        self._link.close("the controller is stopping")

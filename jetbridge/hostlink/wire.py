@@ -1,0 +1,94 @@
+"""The messages of a session. Each is one WebSocket message: a line with its kind, number and name, and a JSON body.
+
+control plane ── call, cancel ──────────────────────> host
+control plane <── hello, result, error, progress, event ── host
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from typing import Annotated, Any
+
+from pydantic import BaseModel, Field
+
+from jetbridge import errors
+from jetbridge.errors import HypervisorError, JetbridgeError, error_text
+
+PROTOCOL = 1
+"""Increases only when an older agent can no longer be served. The control plane then also accepts the previous number."""
+OLDEST_PROTOCOL = 1
+
+SESSION_PATH, STREAM_PATH, JOIN_PATH = "/session", "/stream", "/join"
+DIGEST_HEADER = "X-Jetbridge-Credential-Digest"
+PING_SECONDS = 10.0
+"""A connection is dropped if a ping, sent at this interval, has no answer within twice this time."""
+HELLO_BYTES = 1 << 20
+ERROR_CHARACTERS = 4096
+
+
+@dataclass(frozen=True)
+class Message:
+    kind: str
+    number: int = 0
+    name: str = "-"
+    body: bytes = b""
+
+    def encode(self) -> bytes:
+        return f"{self.kind} {self.number} {self.name}\n".encode() + self.body
+
+    @classmethod
+    def decode(cls, data: str | bytes) -> Message:
+        """Raises ``ValueError``. The body is parsed later, by the thread that waits for it."""
+        if not isinstance(data, bytes):
+            raise ValueError("a text message")
+        end = data.index(b"\n", 0, 200)
+        kind, number, name = data[:end].decode("ascii").split(" ")
+        return cls(kind, int(number), name, data[end + 1 :])
+
+
+_Word = Annotated[str, Field(max_length=128, pattern=r"^[\w.+-]+$")]
+
+
+class Hello(BaseModel):
+    """The first message of a host. Its name is not in here: only the credential decides that.
+
+    ``calls`` omits the interfaces that the host has not configured. ``options`` has the form of a fleet file's config.
+    """
+
+    protocol: int
+    version: _Word
+    calls: frozenset[_Word]
+    options: dict[str, dict[str, Any]]
+    has_cleaner: bool
+    guest_folders: Annotated[str, Field(max_length=4096, pattern=r"^/[^\x00-\x1f]*$")]
+    disk_gb: Annotated[int, Field(ge=0, lt=1 << 31)]
+
+
+class _Error(BaseModel):
+    code: str
+    message: str
+    facts: dict[str, str | int | list[str] | None] = {}
+
+
+def encode_error(error: Exception) -> bytes:
+    if not isinstance(error, JetbridgeError):
+        return json.dumps({"code": HypervisorError.__name__, "message": error_text(error)}).encode()
+    facts = {name: value if isinstance(value, int | None) else str(value) for name, value in error.facts.items()}
+    return json.dumps({"code": error.code, "message": error.message, "facts": facts}).encode()
+
+
+def decode_error(body: bytes) -> JetbridgeError:
+    """Rebuild a host's error. Raises ``ValueError``."""
+    if len(body) > HELLO_BYTES:
+        raise ValueError("an oversized error")
+    sent = _Error.model_validate_json(body)
+    known = getattr(errors, sent.code, None)
+    kind = known if isinstance(known, type) and issubclass(known, JetbridgeError) else HypervisorError
+    error = kind(_printable(sent.message))
+    error.facts = {name: _printable(value) if isinstance(value, str) else value for name, value in sent.facts.items()}
+    return error
+
+
+def _printable(text: str) -> str:
+    return "".join(each if each.isprintable() else " " for each in text[:ERROR_CHARACTERS])

@@ -1,0 +1,181 @@
+"""The joined hosts of one controller, which is ``jetbridge up`` or a conductor."""
+
+from __future__ import annotations
+
+import ipaddress
+import logging
+import socket
+import ssl
+import tempfile
+import threading
+import time
+from collections.abc import Container
+from dataclasses import dataclass
+from functools import partial
+from urllib.parse import urlsplit
+
+from jetbridge.certificates import KeyPair, new_authority
+from jetbridge.config.settings import Settings
+from jetbridge.db import host_credentials, operations, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.errors import Forbidden, InvalidConfiguration
+from jetbridge.hostlink.link import Link
+from jetbridge.hostlink.listener import Listener
+from jetbridge.image.files import ImageStore
+from jetbridge.model.context import RequestContext
+from jetbridge.rpc import payloads, replies
+from jetbridge.service.addresses import machine_addresses
+from jetbridge.service.agents import AgentResources
+from jetbridge.service.joined.session import Session
+
+logger = logging.getLogger(__name__)
+
+STARTS_AT_ONCE, START_SECONDS = 8, 5.0
+"""How many agents start at a time. One that takes longer gives up its place, so a slow host delays no other."""
+STOP_SECONDS = 30.0
+
+
+@dataclass(frozen=True)
+class _StoredCredentials:
+    database: Database
+    own_hosts: Container[str]
+
+    def redeem(self, token: str, credential: str) -> None:
+        self.database.write(partial(host_credentials.redeem, token=token, credential=credential, now=utcnow()))
+
+    def host_of(self, credential: str) -> str:
+        with self.database.read() as conn:
+            host = host_credentials.host_of(conn, credential)
+        if host in self.own_hosts:
+            raise Forbidden(f"The controller serves a host named {host} itself. Join under another name.")
+        return host
+
+
+class JoinedHosts:
+    """``own_hosts`` are the hosts that this process serves directly."""
+
+    def __init__(
+        self, shared: AgentResources, settings: Settings, images: ImageStore, own_hosts: Container[str]
+    ) -> None:
+        self._shared, self._settings, self._images = shared, settings, images
+        self._credentials = _StoredCredentials(shared.database, own_hosts)
+        self.sessions: dict[str, Session] = {}
+        self._next: dict[str, Link] = {}  # the newest link of each host that has a thread
+        self._starts = threading.Semaphore(STARTS_AT_ONCE)
+        self._lock, self._opening = threading.Lock(), threading.Lock()
+        self._listener: Listener | None = None
+        self._stopped = False
+        self.port = 0
+
+    def listen(self) -> KeyPair:
+        """Open the port, unless it is open, and return the certificate. Raises ``InvalidConfiguration``."""
+        with self._opening:
+            pair = self._shared.database.write(partial(host_credentials.certificate, create=new_authority))
+            if self._listener is None and not self._stopped:
+                port = _bind(self._settings)
+                self.port = port.getsockname()[1]
+                self._listener = Listener(port, _tls(pair), self._credentials, self._on_link)
+                self._listener.start()
+                logger.info("Accepting joined hosts on port %d", self.port)
+            return pair
+
+    def accept(self, context: RequestContext, payload: payloads.Empty) -> replies.HostListener:
+        """Serve ``accept_hosts``: open the port, and say how hosts reach it."""
+        certificate, listen = self.listen().certificate, self._settings.hosts_listen
+        names = [listen]
+        if listen in ("::", "0.0.0.0"):
+            public = urlsplit(self._settings.api_public_endpoint or "").hostname
+            names = [*filter(None, [public]), *machine_addresses(ipv6=listen == "::")[:8]] or ["127.0.0.1"]
+        own = [f"[{name}]:{self.port}" if ":" in name else f"{name}:{self.port}" for name in dict.fromkeys(names)]
+        return {"addresses": list(self._settings.hosts_addresses) or own, "certificate": certificate}
+
+    def tick(self) -> None:
+        """Open the port once a host has a token, end revoked sessions, and record the heartbeats of the others."""
+        with self._shared.database.read() as conn:
+            known = host_credentials.listing(conn)
+        if known and self._listener is None:
+            self.listen()
+        owners = []
+        for host, session in list(self.sessions.items()):
+            if host not in known or known[host].credential != session.link.credential:
+                session.link.close("its credential was revoked or replaced")
+            elif not session.link.ended.is_set():
+                owners.append(session.owner)
+
+        def beat(conn: Connection) -> None:
+            services.heartbeats(conn, owners, utcnow())
+            operations.heartbeats(conn, owners, utcnow())
+
+        if owners:
+            self._shared.database.write(beat)
+
+    def stop(self) -> None:
+        with self._opening, self._lock:
+            self._stopped = True
+            links, sessions = list(self._next.values()), list(self.sessions.values())
+        for link in links:
+            link.close("the controller is stopping")
+        deadline = time.monotonic() + STOP_SECONDS
+        for session in sessions:
+            session.finished.wait(max(deadline - time.monotonic(), 0))
+        if self._listener is not None:
+            self._listener.stop()
+
+    def _on_link(self, link: Link) -> None:
+        with self._lock:
+            if self._stopped:
+                link.close("the controller is stopping")
+                return
+            earlier, self._next[link.host] = self._next.get(link.host), link
+        if earlier is None:
+            threading.Thread(target=self._serve, args=(link,), name=f"session-{link.host}", daemon=True).start()
+        else:
+            earlier.close("the host has connected again")
+
+    def _serve(self, link: Link) -> None:
+        """Run one host's sessions, each only after all threads of the one before have ended."""
+        while True:
+            began = time.monotonic()
+            session = self.sessions[link.host] = Session(link, self._shared, self._settings, self._images)
+            try:
+                self._start(session)
+                link.ended.wait()
+            finally:
+                session.finish()
+            time.sleep(max(began + 1 - time.monotonic(), 0))  # limits the cost of a host that reconnects in a loop
+            with self._lock:
+                del self.sessions[link.host]
+                if self._next[link.host] is link:
+                    del self._next[link.host]
+                    return
+                link = self._next[link.host]
+
+    def _start(self, session: Session) -> None:
+        started = threading.Thread(target=session.start, args=(len(self._next),), name="session-start", daemon=True)
+        with self._starts:
+            started.start()
+            started.join(START_SECONDS)
+        started.join()
+
+
+def _bind(settings: Settings) -> socket.socket:
+    address, port = settings.hosts_listen, settings.hosts_port
+    try:
+        if address == "::" and not socket.has_dualstack_ipv6():
+            address = "0.0.0.0"
+        family = socket.AF_INET6 if ipaddress.ip_address(address).version == 6 else socket.AF_INET
+        return socket.create_server((address, port), family=family, dualstack_ipv6=address == "::")
+    except (OSError, ValueError) as error:
+        reason = f"cannot accept hosts at [hosts]listen={address} and port={port}: {error}. Choose another"
+        raise InvalidConfiguration(reason=reason) from error
+
+
+def _tls(pair: KeyPair) -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.minimum_version = ssl.TLSVersion.TLSv1_3
+    with tempfile.NamedTemporaryFile("w") as file:  # OpenSSL reads keys only from files
+        print(pair.certificate, pair.key, sep="\n", file=file, flush=True)
+        context.load_cert_chain(file.name)
+    return context

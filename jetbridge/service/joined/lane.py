@@ -1,0 +1,58 @@
+"""Threads that belong to one host's session, so that a silent host occupies no shared worker."""
+
+from __future__ import annotations
+
+import threading
+from collections import deque
+from collections.abc import Callable
+from concurrent.futures import Executor, Future
+from functools import partial
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+
+
+class Lane(Executor):
+    """Runs work on at most ``limit`` threads. Unlike a pool it keeps no idle thread, which matters with many hosts."""
+
+    def __init__(self, limit: int, name: str) -> None:
+        self._limit, self._name = limit, name
+        self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
+        self._threads = 0
+        self._closed = False
+        self._changed = threading.Condition()
+
+    def submit(self, fn: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
+        """Raises ``RuntimeError`` after ``shutdown``."""
+        future: Future[T] = Future()
+        with self._changed:
+            if self._closed:
+                raise RuntimeError("the session has ended")
+            self._queue.append((future, partial(fn, *args, **kwargs)))
+            if self._threads < self._limit:
+                self._threads += 1
+                threading.Thread(target=self._work, name=self._name, daemon=True).start()
+        return future
+
+    def shutdown(self, wait: bool = True, *, cancel_futures: bool = True) -> None:
+        """Queued work is always dropped. The database records it, and the next session runs it."""
+        with self._changed:
+            self._closed = True
+            while self._queue:
+                self._queue.pop()[0].cancel()
+            if wait:
+                self._changed.wait_for(lambda: not self._threads)
+
+    def _work(self) -> None:
+        while True:
+            with self._changed:
+                if not self._queue:
+                    self._threads -= 1
+                    self._changed.notify_all()
+                    return
+                future, work = self._queue.popleft()
+            if future.set_running_or_notify_cancel():
+                try:
+                    future.set_result(work())
+                except BaseException as error:  # noqa: BLE001 - this includes LinkLost
+                    future.set_exception(error)

@@ -1,0 +1,127 @@
+"""One session of a joined host. It stands for an agent process: it has its own owner name, threads and recovery."""
+
+from __future__ import annotations
+
+import logging
+import threading
+from collections.abc import Collection
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from jetbridge import __version__
+from jetbridge.compute.agent import ComputeAgent
+from jetbridge.config import sides
+from jetbridge.config.settings import Settings
+from jetbridge.db import host_credentials, services
+from jetbridge.errors import JetbridgeError, NotSupported, error_text
+from jetbridge.hostlink import wire
+from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.proxies import ConnectionProxy, Proxy
+from jetbridge.hostlink.wire import Message
+from jetbridge.image.files import ImageStore
+from jetbridge.service.agents import AgentResources, Agents, HostParts
+from jetbridge.service.fleet_agents import check_host_options
+from jetbridge.service.joined.bus import MAX_CALLERS, SessionBus
+from jetbridge.service.joined.images import JoinedImages
+from jetbridge.service.joined.lane import Lane
+from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
+
+logger = logging.getLogger(__name__)
+
+
+class Session:
+    """``shared`` has the process's resources. Its pools and owner name are replaced with the session's."""
+
+    def __init__(self, link: Link, shared: AgentResources, settings: Settings, images: ImageStore) -> None:
+        self.link, self.owner = link, new_owner()
+        self.agent: ComputeAgent | None = None
+        self.finished = threading.Event()
+        self._settings, self._images = settings, images
+        limits = (settings.workers, settings.workers, 1, MAX_CALLERS)
+        self._lanes = work, copies, reports, calls = [Lane(limit, f"host-{link.host}") for limit in limits]
+        self._resources = replace(
+            shared,
+            bus=SessionBus(shared.bus, link.host, work, calls),
+            executor=work,
+            cleaning=copies,
+            reporting=reports,
+            ticker=shared.ticker.through(work.submit),
+            owner=self.owner,
+            dead_owners=partial(dead_owners, shared.database, self.owner, settings.service_down_time),
+            stopping=link.ended,
+            hold=self._refuse_served,
+        )
+        self._agents = Agents(self._resources)
+
+    def start(self, hosts: int) -> None:
+        """Start the host's agent, or end the link with the reason. ``hosts`` is how many this process serves."""
+        link, problem = self.link, None
+        try:
+            agent = self._agent()
+            self._agents.start([agent], peers=hosts)
+            self.agent = agent
+            link.send(Message("ready"))
+            logger.info("Host %s has connected, with Jetbridge %s", link.host, link.hello.version)
+        except LinkLost:
+            return
+        except Exception as error:
+            if not isinstance(error, JetbridgeError):
+                logger.exception("Could not start the agent of host %s", link.host)
+            link.close(problem := error_text(error))
+        with suppress(JetbridgeError):
+            self._resources.database.write(
+                partial(host_credentials.note_session, host=link.host, version=link.hello.version, problem=problem)
+            )
+
+    def finish(self) -> None:
+        """Wait for the threads of an ended link, and let another session take the host.
+
+        The host's last heartbeat stays, so that it counts as down only after ``service_down_time``.
+        """
+        try:
+            self._agents.remove(self.link.host)
+            self._resources.bus.withdraw("compute", server=self.link.host)  # a start that failed may have served
+            for wait in (False, True):
+                for lane in self._lanes:
+                    lane.shutdown(wait)
+            with suppress(JetbridgeError):
+                self._resources.database.write(partial(services.disown, owner=self.owner))
+        finally:
+            self.finished.set()
+
+    def _agent(self) -> ComputeAgent:
+        link, hello = self.link, self.link.hello
+        if not wire.OLDEST_PROTOCOL <= hello.protocol <= wire.PROTOCOL:
+            older = "this host" if hello.protocol < wire.PROTOCOL else "the control plane"
+            raise NotSupported(f"Jetbridge {__version__} cannot serve an agent of {hello.version}. Upgrade {older}.")
+
+        def proxy(interface: str) -> Any:
+            served = any(name.startswith(f"{interface}.") for name in hello.calls)
+            return Proxy(link, interface) if served else None
+
+        connection: Any = ConnectionProxy(link)
+        fmpm = proxy("fabric_manager")
+        settings = sides.of_joined_host(
+            self._settings, link.host, hello.options, has_cleaner=hello.has_cleaner, has_fmpm=fmpm is not None
+        )
+        parts = HostParts(
+            connection,
+            proxy("files"),
+            JoinedImages(link, self._images),
+            proxy("cleaner"),
+            fmpm,
+            proxy("switch"),
+            joined=True,
+        )
+        check_host_options(link.host, settings, parts.files)
+        return self._resources.agent_of(link.host, parts, settings, hello.disk_gb)
+
+    def _refuse_served(self, hosts: Collection[str]) -> None:
+        wait, down_time = 2.0 * max(self._settings.report_interval, 1), self._settings.service_down_time
+        refuse_served(
+            self._resources.database, self.owner, wait, down_time, services.COMPUTE, hosts, pause=self.link.ended.wait
+        )
+        if self.link.ended.is_set():
+            raise LinkLost
