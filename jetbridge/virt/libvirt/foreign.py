@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from io import BytesIO
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, BinaryIO
+from typing import Any, BinaryIO
 
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, ExportedVolume, Manifest, Member, Role
 from jetbridge.errors import Conflict, Invalid
@@ -21,10 +21,7 @@ from jetbridge.space import measure
 from jetbridge.virt.firmware import LibvirtFirmware
 from jetbridge.virt.guest.definition import has_tpm, nvram_of
 from jetbridge.virt.storage import BLANK
-from jetbridge.virt.xml import parse_xml
-
-if TYPE_CHECKING:
-    from lxml.etree import _Element as Element
+from jetbridge.virt.xml import Element, parse_xml
 
 _IS_UEFI = "os[@firmware='efi' or loader/@type='pflash']"
 _HAS_SECURE_BOOT = "os/loader[@secure='yes']|os/firmware/feature[@name='secure-boot' and @enabled='yes']"
