@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from uuid import uuid4
 
-from jetbridge.db import actions, claims, operations, servers, services, time_limits
+from jetbridge.db import claims, operations, servers, services, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -21,11 +21,9 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import Timer
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import turns, waiting, workflows
+from jetbridge.steps.evictions import Eviction
 
 logger = logging.getLogger(__name__)
-
-USER = "time-limit"
-"""The user ID in the server's action history, which shows the owner why the server was shelved."""
 
 RETRY_AFTER = timedelta(minutes=15)
 """Each failed shelve restarts the guest, so it is not retried in every pass."""
@@ -59,7 +57,7 @@ def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_tim
     for server in expired:
         if server.host not in up:
             continue
-        context = RequestContext(USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
+        context = Eviction.TIME_LIMIT.context(server)
         fields = {"request_id": context.request_id, "server": server.uuid}
         try:
             operation = database.write(partial(_begin, context, server.uuid, now))
@@ -88,9 +86,8 @@ def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) 
     server = servers.get(conn, uuid)
     if server.task_state is not None or not _is_expired(conn, server, time_limits.of_server(conn, server), now):
         return None
-    for action in actions.of_server(conn, uuid, limit=1):
-        if action.user_id == USER and action.message and now - (action.finish_time or now) < RETRY_AFTER:
-            return None
+    if Eviction.TIME_LIMIT.failed_within(conn, server, RETRY_AFTER, now):
+        return None
     if server.vm_state is VmState.RESIZED:  # the next pass checks the new flavor's time limit
         return workflows.proceed(conn, context, server, states.CONFIRM)
     if releases_on_stop(server.flavor):

@@ -75,6 +75,7 @@ class Changes(TypedDict, total=False):
     stale_definition: bool
     paused_on_full_disk: bool
     footprint: Footprint
+    preempted_at: datetime | None
 
 
 def create(

@@ -143,6 +143,7 @@ class Server:
     paused_on_full_disk: bool = False
     footprint: Footprint = Footprint.FULL
     volumes: tuple[BlockDevice, ...] = ()
+    preempted_at: datetime | None = None  # when the scheduler last found it too busy to be preempted
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

@@ -128,6 +128,7 @@ class Details:
     volume_gb: int = 0
     export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
+    without_gpus: bool = False  # the server ran without its GPUs until this release
 
     def host_of(self, site: Site) -> str | None:
         return {

@@ -5,10 +5,9 @@ from __future__ import annotations
 import logging
 from datetime import timedelta
 from functools import partial
-from uuid import uuid4
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, reservations, servers, services
+from jetbridge.db import reservations, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -19,13 +18,12 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import turns, workflows
+from jetbridge.steps.evictions import Eviction
 
 logger = logging.getLogger(__name__)
 
-USER = "reservation"
-"""The user ID in the server's action history, which shows the owner why the server was stopped."""
-
 RETRY_AFTER = timedelta(minutes=1)
+"""The pause after a release that failed."""
 
 
 def holds_place(server: Server) -> bool:
@@ -62,10 +60,9 @@ def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
         return None
     if server.launched_at is None or server.host not in services.up(conn, now, settings.service_down_time):
         return None
-    for action in actions.of_server(conn, uuid, limit=1):
-        if action.user_id == USER and action.message and now - (action.finish_time or now) < RETRY_AFTER:
-            return None
-    context = RequestContext(USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
+    if Eviction.RESERVATION.failed_within(conn, server, RETRY_AFTER, now):
+        return None
+    context = Eviction.RESERVATION.context(server)
     if server.vm_state is VmState.RESIZED:
         return workflows.proceed(conn, context, server, states.CONFIRM)
     return turns.begin_release(conn, context, server, grace_seconds=settings.queue_grace_seconds)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.db import claims, request_specs
+from jetbridge.db import claims, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model import states
@@ -36,9 +36,14 @@ def begin_release(
     if server.host is None or server.launched_at is None:
         (transition or states.STOP_AND_RELEASE).check(server)
         raise Conflict(f"Instance {server.uuid} has never run or is on no host, so it cannot be released. Delete it.")
-    return workflows.begin(
-        conn, context, server, STOP_AND_RELEASE, transition=transition, grace_seconds=grace_seconds, preempted=preempted
-    )
+    if server.preempted_at is not None:
+        servers.update(conn, server.uuid, preempted_at=None)
+    details: dict[str, Any] = {
+        "grace_seconds": grace_seconds,
+        "preempted": preempted,
+        "without_gpus": server.footprint is Footprint.WITHOUT_GPUS,
+    }
+    return workflows.begin(conn, context, server, STOP_AND_RELEASE, transition=transition, **details)
 
 
 def start_spec(conn: Connection, server: Server, *, without_gpus: bool = False) -> RequestSpec:

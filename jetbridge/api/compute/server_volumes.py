@@ -160,6 +160,7 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
 
     def write(conn: Connection) -> tuple[Server, Operation]:
         server = _changeable(call, conn, server_id)
+        refuse_overdue(call, conn, server)
         device = _device(server, volume_id)
         if device.boots:
             raise Invalid(f"Cannot detach a root device volume: server {server.uuid} boots from volume {volume_id}.")

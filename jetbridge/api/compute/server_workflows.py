@@ -106,8 +106,7 @@ def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
         raise Invalid(f"Instance {server.uuid} boots from a volume, which {_NEED_ROOT_DISK[kind]}.")
     if server.host is None:
         return
-    if kind != "shelve":
-        refuse_overdue(call, conn, server)
+    refuse_overdue(call, conn, server, shelving=kind == "shelve")
     if kind != "evacuation":
         require_up(call, conn, server, server.host)
     elif not any(agent.forced_down for agent in services.computes(conn, [server.host]).values()):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Annotated, Any
@@ -24,7 +25,7 @@ from jetbridge.api.times import parse_time
 from jetbridge.db import queue, quota_usage, request_specs, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ReservationRefused
+from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound, ReservationRefused
 from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import RESERVATION_HINT, Reservation, may_use_reservation
@@ -89,7 +90,8 @@ def router(services: ApiServices) -> APIRouter:
 
         services.database.write(cancel)
         reservation_ends.release_servers(services.database, services.bus, services.settings, "api")
-        services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
+        with suppress(JetbridgeError):  # the scheduler's periodic pass serves the queue too
+            services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
         return Response(status_code=204)
 
     return routes

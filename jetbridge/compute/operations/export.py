@@ -10,7 +10,7 @@ from jetbridge.archive import ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.compute import firmware, ownership, space, volumes
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power
-from jetbridge.db import request_specs, shelved_firmware, time_limits
+from jetbridge.db import request_specs, servers, shelved_firmware
 from jetbridge.errors import Conflict
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice
@@ -21,6 +21,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.rpc import payloads, replies
+from jetbridge.steps.evictions import CAUSES, overdue
 from jetbridge.steps.runner import Job
 from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.storage import GuestFiles
@@ -47,9 +48,9 @@ def send(host: AgentHost, job: Job) -> None:
     def progress(percent: int) -> None:
         record(percent)
         with host.database.read() as conn:
-            timer = time_limits.of_server(conn, server)
-        if timer is not None and timer.has_ended(server.flavor, host.now()):
-            raise Conflict("The server has reached its time limit. Export it again once it has given back its devices")
+            eviction = overdue(conn, servers.get(conn, server.uuid, deleted_too=True), host.now())
+        if eviction is not None:
+            raise Conflict(f"The server {CAUSES[eviction]}. Export it again once it has given back its devices")
 
     needed = exports.staged_bytes(request)
     with (

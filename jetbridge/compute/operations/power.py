@@ -21,7 +21,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.steps import turns, workflows
+from jetbridge.steps import evictions, turns, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
@@ -226,11 +226,13 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
     def write(conn: Connection) -> tuple[bool, Operation | None]:
         changed = servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
         if changed and releases:
-            with suppress(Conflict):  # a NIC is being attached or detached
-                return True, turns.begin_release(conn, context, servers.get(conn, server.uuid))
+            return True, turns.begin_release(conn, context, servers.get(conn, server.uuid))
         return changed, None
 
-    changed, release = host.database.write(write)
+    try:
+        changed, release = host.database.write(write)
+    except Conflict:  # a NIC or volume is being changed. Reconciliation records the stop and the release afterwards.
+        return False
     if release is not None:
         workflows.announce(host.bus, context, release, host.source)
     return changed
@@ -272,10 +274,16 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
 
 
 def _shutdown_seconds(host: AgentHost, server: Server) -> float:
+    """The owner chooses the image, so its timeout cannot keep promised devices for longer than the grace period."""
+    now = host.now()
     with host.database.read() as conn:
         properties = request_specs.get(conn, server.uuid).image_properties
-    entry = stored_settings(server.flavor, properties).entries.get("os_shutdown_timeout")
-    return float(entry.text) if entry else host.shutdown_seconds
+        if not (entry := stored_settings(server.flavor, properties).entries.get("os_shutdown_timeout")):
+            return host.shutdown_seconds
+        promised = evictions.promised_from(conn, server, now)
+    if promised is None:
+        return float(entry.text)
+    return min(float(entry.text), max((promised - now).total_seconds(), 0) + host.settings.queue_grace_seconds)
 
 
 def _state_of(host: AgentHost, server: Server) -> str | None:

@@ -52,6 +52,7 @@ instances = Table(
     Column("stale_definition", Boolean),
     Column("paused_on_full_disk", Boolean),
     Column("footprint", short_text(16)),  # of the current claim; NULL means full
+    Column("preempted_at", moment()),
     Column("shelved_image", short_text(36), index=True),
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),

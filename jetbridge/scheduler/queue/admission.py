@@ -97,7 +97,7 @@ class Admissions:
                 return False
             seconds = wait_seconds(spec.flavor, spec.hints if operation.kind == "build" else None)
             waits = bool(seconds or operation.details.get("preempted"))
-            if not (waits or operation.details.get("waited") or holders.any_preemptible_flavor(conn)):
+            if not (waits or operation.details.get("waited") or _may_preempt(conn)):
                 return False
             earlier = queue.of_server(conn, spec.instance_uuid)
             key, now = shape_key(conn, spec, excluded), utcnow()
@@ -125,8 +125,8 @@ class Admissions:
             self._require_fit(request)
             return True
         with self.database.read() as conn:
-            any_preemptible = holders.any_preemptible_flavor(conn)
-        return any_preemptible and self.fits_by_preempting(request)
+            may_preempt = _may_preempt(conn)
+        return may_preempt and self.fits_by_preempting(request)
 
     def unfit_hosts(self, spec: RequestSpec) -> list[str]:
         """Return the hosts that could not run a released server in full, even if they were empty."""
@@ -175,6 +175,11 @@ class Admissions:
             placed.append((spec, selection.host))
         _store(conn, request, selections, used)
         return True
+
+
+def _may_preempt(conn: Connection) -> bool:
+    """Return whether to look for preemptible servers. They outlive their flavor, which must not break a reservation."""
+    return holders.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
 
 
 def _record_first(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:

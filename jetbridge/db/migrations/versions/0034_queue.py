@@ -1,4 +1,4 @@
-"""Add the queue of requests that wait for devices."""
+"""Add the queue of requests that wait for devices, and the notice of a preemption."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ depends_on = None
 
 
 def upgrade() -> None:
+    op.add_column("instances", sa.Column("preempted_at", moment()))
     op.create_table(
         "queue_entries",
         sa.Column("instance_uuid", short_text(36), primary_key=True),
