@@ -58,11 +58,7 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
     def write(conn: Connection) -> Operation:
         server = find(call, loaded.uuid, conn)
         _check(call, conn, server, kind)
-        if (server.folder, server.networks, _volume_ids(server)) != (
-            loaded.folder,
-            loaded.networks,
-            _volume_ids(loaded),
-        ):
+        if _spec_inputs(server) != _spec_inputs(loaded):
             raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
@@ -77,8 +73,9 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
     return operation
 
 
-def _volume_ids(server: Server) -> list[str | None]:
-    return [each.volume_id for each in server.attached_volumes]
+def _spec_inputs(server: Server) -> tuple[object, ...]:
+    """Return what a request spec depends on. A resize or rebuild gives the server another folder."""
+    return server.folder, server.footprint, server.networks, [each.volume_id for each in server.attached_volumes]
 
 
 def _admit(call: Call, conn: Connection, server: Server, kind: str, spec: RequestSpec) -> RequestSpec:

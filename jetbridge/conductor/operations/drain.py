@@ -76,7 +76,9 @@ class _Drain:
         if host not in self.hosts_up:
             raise Conflict(f"Host {host} is down. Repeat the drain when it is back, or evacuate the server.")
         if not self._is_as_planned(move, server):
-            raise Conflict("Its flavor, image or NICs have changed since the plan. Repeat the drain.")
+            raise Conflict(
+                "Its flavor, image or NICs have changed since the plan, or it was released. Repeat the drain."
+            )
         queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued
@@ -84,7 +86,7 @@ class _Drain:
     def _is_as_planned(self, move: Move, server: Server) -> bool:
         spec = request_specs.get(self.conn, server.uuid)
         planned = move.spec and request_specs.from_json(move.spec)
-        fields = attrgetter("flavor", "image_ref", "image_properties")
+        fields = attrgetter("flavor", "footprint", "image_ref", "image_properties")
         return bool(planned) and fields(planned) == fields(spec) and move.nics == [nic.id for nic in server.networks]
 
     def _follow(self, move: Move) -> Operation | None:
