@@ -76,7 +76,8 @@ def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud
     check_layout(page, "journey-waiting")
     cloud.act(holder, "os-stop")
     expect(page.locator(".heading .badge")).to_have_text("Succeeded")
-    expect(journey_of(page, cloud, "Create next")).to_contain_text("Start the guest")
+    steps = journey_of(page, cloud, "Create next").locator(".title")
+    expect(steps).to_contain_text(["Refused", "Serve the queue", "Leave the queue", "Start the guest"])
     check_layout(page, "journey-waited")
 
 

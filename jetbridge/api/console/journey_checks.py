@@ -57,6 +57,9 @@ def _conductor(span: Span, facts: Facts) -> Iterator[Check]:
 
 
 def _scheduler(span: Span, facts: Facts) -> Iterator[Check]:
+    if span.what == "serve_queue":
+        yield Check("The requests that wait now", "jetbridge queue")
+        return
     filters = [each.group.filter for each in facts.verdicts if each.group.filter]
     expect = [*filters, ""][0] if span.error else "chosen"
     yield Check("Why each host was chosen or refused", f"jetbridge explain {facts.server.uuid}", expect)
@@ -101,6 +104,10 @@ def _network(span: Span, facts: Facts) -> Iterator[Check]:
     yield Check("The server's ports", f"openstack port list --device-id {facts.server.uuid}", [*macs, ""][0])
 
 
+def _volume(span: Span, facts: Facts) -> Iterator[Check]:
+    yield Check("The volumes and their servers", "openstack volume list --all-projects")
+
+
 def _libvirt(span: Span, facts: Facts) -> Iterator[Check]:
     host = span.source.partition(":")[2]
     xml = f"jetbridge xml {facts.server.uuid}"
@@ -129,5 +136,6 @@ _BY_SERVICE = {
     "compute": _compute,
     "accelerator": _accelerator,
     "network": _network,
+    "volume": _volume,
     "libvirt": _libvirt,
 }

@@ -110,6 +110,7 @@ WORKFLOW_STEPS = {
 """Keyed by the step of ``model.workflow`` that a message starts."""
 
 RETURNED_BUILD = ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed.")  # fmt: skip
+LEFT_QUEUE = ("Leave the queue", "The wait has ended, and the scheduler hands the request back to the conductor.")
 
 DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
 """Prefixes of the flavor keys that request devices."""
@@ -145,6 +146,8 @@ def describe(span: Span) -> tuple[str, str]:
     service = service_of(span.target)
     if _returns_build(span):
         return RETURNED_BUILD
+    if _leaves_queue(span):
+        return LEFT_QUEUE
     known = (
         WORKFLOW_STEPS.get(span.essentials.get("step", ""))
         or HOPS.get(f"{service} {operation_of(span.what)}")
@@ -155,6 +158,10 @@ def describe(span: Span) -> tuple[str, str]:
 
 def _returns_build(span: Span) -> bool:
     return span.essentials.get("step") == SELECT_HOST and service_of(span.source) == "compute"
+
+
+def _leaves_queue(span: Span) -> bool:
+    return (service_of(span.source), service_of(span.target)) == ("scheduler", "conductor")
 
 
 def carried(span: Span, facts: Facts) -> list[dict[str, str]]:
@@ -216,6 +223,8 @@ def cause_of(trace: Sequence[Step]) -> int | None:
             at for at, step in enumerate(trace) if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
         )
         return max(next(rollback, len(trace)) - 1, 0) if trace else None
+    resumed = max((at for at, step in enumerate(trace) if _leaves_queue(step.span)), default=0)
+    failed = [at for at in failed if at >= resumed] or failed  # the refusal that led to a wait is no failure
     cause = failed[0]
     for at in failed[1:]:  # an error passes up through the calls that wait for it
         if trace[cause].span.error and trace[at].span.parent_id == trace[cause].span.span_id:

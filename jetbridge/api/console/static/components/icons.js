@@ -3,6 +3,7 @@
 import { svg } from "../lib/dom.js";
 
 const CIRCLE = "M12 3a9 9 0 1 0 0 18a9 9 0 1 0 0-18";
+const DISK = "M4 6c0-4 16-4 16 0s-16 4-16 0v12c0 4 16 4 16 0V6";
 
 /** @type {Record<string, string>} */
 const PATHS = {
@@ -12,7 +13,8 @@ const PATHS = {
   usage: "M5 20v-7M12 20V4M19 20V9",
   learn: "M12 6C9 4 6 4 3 5v14c3-1 6-1 9 1c3-2 6-2 9-1V5c-3-1-6-1-9 1v14",
   images: `${CIRCLE}M12 10a2 2 0 1 0 0 4a2 2 0 1 0 0-4`,
-  volumes: "M4 6c0-4 16-4 16 0s-16 4-16 0v12c0 4 16 4 16 0V6",
+  volumes: DISK,
+  volume: DISK,
   queue: `${CIRCLE}M12 7v5l3 3`,
   admin: "M4 7h16M4 17h16M9 4v6M15 14v6",
   key: "M8 11a5 5 0 1 0 0 10a5 5 0 1 0 0-10M11.5 12.5L21 3M17 7l3 3",

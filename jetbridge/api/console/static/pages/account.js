@@ -43,7 +43,7 @@ function passwordForm() {
       h("input", { name: "old", type: "password", required: true, autocomplete: "current-password" }),
     ),
     newPassword(),
-    hint("Your other sessions end. If clouds.yaml holds the old password, change it there too."),
+    hint("Your other sessions end. Run jetbridge login again on your computers."),
   ];
   const element = form(fields, "Change password", async ({ old, password }) => {
     await changePassword(old, password);

@@ -83,7 +83,9 @@ function editButton({ id, name, extra_specs }) {
   const fields = () =>
     field(
       "Extra specs",
-      h("textarea", { name: "specs", rows: 6, spellcheck: "false" }, specLines(extra_specs).join("\n")),
+      Object.assign(h("textarea", { name: "specs", rows: 6, spellcheck: "false" }), {
+        value: specLines(extra_specs).join("\n"),
+      }),
       "One KEY=VALUE on each line. Existing servers are not changed. For another size, create a new flavor.",
     );
   return changeButton("Edit", name, fields, async ({ specs }) => {

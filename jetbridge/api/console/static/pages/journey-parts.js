@@ -87,7 +87,7 @@ export function timeline({ hops }, at, select) {
             "span",
             { class: "title", css: { "--depth": Math.min(hop.depth, 5) } },
             hop.title,
-            hop.error && badge("Failed", "bad"),
+            hop.error && badge(hop.to === "scheduler" ? "Refused" : "Failed", "bad"),
             hop.undo && badge("Undo", "warn"),
           ),
           h(

@@ -15,7 +15,7 @@ export default function queuePage({ signal }) {
     card(
       "Queue",
       live(signal, loadQueue, queueTable, () => 5),
-      hint("Projects that used less recently go first"),
+      hint("Projects with fewer recent device-hours go first"),
     ),
     reservationsCard(signal),
   ];

@@ -146,7 +146,7 @@ function createButton({ max_duration_seconds: longest, max_advance_seconds: furt
       const earliest = new Date(Math.ceil(Date.parse(error.details.earliest) / MINUTE) * MINUTE);
       start.value = new Date(+earliest - earliest.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
       throw new Error(
-        "The GPUs are not free then. Start now shows the earliest possible time: reserve again to take it.",
+        "The GPUs are not free then. The Start field now holds the earliest possible time. Select Reserve to take it.",
       );
     }
   }

@@ -40,7 +40,7 @@ export async function exportServer(server, values, closed) {
       "",
       `Your browser saves ${size(Math.ceil(job.size / 2 ** 20))}. The file is not encrypted, so keep it private.`,
     ),
-    job.left_out.length > 0 && notice("info", "The export leaves out", ...job.left_out),
+    job.left_out.length > 0 && notice("info", "The export leaves out", `${job.left_out.join("; ")}.`),
   ]);
 }
 

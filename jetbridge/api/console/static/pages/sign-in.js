@@ -56,7 +56,7 @@ export function invitationPage(invitation, signedIn) {
   });
   return frame(
     "Welcome to Jetbridge",
-    ["Choose a password for your account. Have you already? ", link("Sign in", [])],
+    ["Choose a password for your account. Already have one? ", link("Sign in", [])],
     accept,
   );
 }

@@ -17,6 +17,12 @@ const ROLES = {
   admin: "Admin: manages everything",
 };
 
+/** Leaves out the roles that another one implies. @param {User} user */
+function ownRoles({ roles }) {
+  const highest = ["admin", "member", "reader"].find((role) => roles.includes(role));
+  return roles.filter((role) => role === highest || !(role in ROLES));
+}
+
 /** @param {Visit} visit */
 export default function usersPage({ signal }) {
   /** @param {{users: User[]}} data */
@@ -49,7 +55,7 @@ function row(user) {
   return [
     h("strong", "", user.name),
     link(user.project, ["quotas"], { project: user.project_id }),
-    h("span", "row tight", user.roles.map(tag)),
+    h("span", "row tight", ownRoles(user).map(tag)),
     [
       user.status === "invited" ? badge("Invited", "info") : badge("Active", "good"),
       user.invitation_expires_at && hint("Invitation valid until ", time(user.invitation_expires_at)),
@@ -76,7 +82,7 @@ function row(user) {
 
 /** @param {User} [user] */
 function membership(user) {
-  const roles = user?.roles.join() ?? "member";
+  const roles = user ? ownRoles(user).join() : "member";
   return [
     field("Project", h("input", { name: "project", list: "projects", required: Boolean(user), value: user?.project }), [
       "Choose a project, or type a new name.",
