@@ -28,7 +28,7 @@ from jetbridge.db.tables import compute_nodes, pci_devices, services
 from tests.console.browser import chromium
 
 DRAWN = """window.drawn = new Promise((resolve) => new MutationObserver(() => {
-    const complete = [".models li", ".list li", "tbody tr"].every((part) => document.querySelector(part));
+    const complete = [".models li", "ul.list li", "tbody tr"].every((part) => document.querySelector(part));
     if (complete) requestAnimationFrame(() => resolve(performance.now()));
 }).observe(document, {childList: true, subtree: true}))"""
 
@@ -38,7 +38,7 @@ def load_ms(browser: Browser, url: str) -> float:
         page.add_init_script(DRAWN)
         page.set_default_timeout(120_000)
         page.goto(f"{url}/ui/")
-        fits = page.locator(".list .badge").first.inner_text()
+        fits = page.locator("ul.list .badge").first.inner_text()
         taken = float(page.evaluate("window.drawn"))
         print(f"{taken:.0f} ms; one-GPU servers: {fits}", file=sys.stderr)
         return taken
