@@ -38,9 +38,9 @@ class DeviceNames:
     def of_alias(self, request: PciRequest, groups: Iterable[RequestGroup] = ()) -> str:
         """Name the fleet's matching products, or else the products that the alias lists, or else the alias."""
         ids = [(pool.vendor_id, pool.product_id) for pool in demand.candidates(request, self.pools, groups)] or [
-            (each["vendor_id"].lower(), each["product_id"].lower())
+            (vendor.lower(), product.lower())
             for each in request.spec
-            if each.get("vendor_id") and each.get("product_id")
+            if (vendor := each.get("vendor_id")) and (product := each.get("product_id"))
         ]
         return _either(product_name(*each) for each in ids) or request.alias_name or "SR-IOV port"
 
