@@ -50,9 +50,11 @@ class Attachments:
         lost = existing.difference(each.id for each in known.values())
         while known and lost:  # Cinder refuses a new attachment while another is half connected
             self.volumes.release(None, lost.pop())
-        if node not in known:
+        if node not in known and None in known:
+            known[node] = known.pop(None)
+        elif node not in known:
             second = connector if known else None
-            known[node] = known.pop(None, None) or HostAttachment(
+            known[node] = HostAttachment(
                 self.volumes.reserve(self.context, str(device.volume_id), self.server_uuid, second).id
             )
         device = self.save(replace(device, attachments=known), "attachments")
@@ -157,7 +159,7 @@ def settle(attachments: Attachments, now: Situation, devices: Collection[BlockDe
             elif build_failed and not now.may_have_guest:  # a volume that existed before the build is always kept
                 doomed = device.delete_on_termination and device.source is not None
                 attachments.release(replace(device, delete_on_termination=doomed))
-            elif device.volume_id and (device.pending or device.attachments.keys() != (now.nodes or {None})):
+            elif device.volume_id and (device.pending or set(device.attachments) != {*(now.nodes or (None,))}):
                 attachments.keep(device, now.nodes)
         except JetbridgeError as error:
             fields = {"request_id": attachments.context and attachments.context.request_id, "server": server.uuid}

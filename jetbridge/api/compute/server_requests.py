@@ -289,7 +289,7 @@ def _check_mapping(device: BlockDevice) -> None:
 def _check_mappings(devices: tuple[BlockDevice, ...], servers: int, version: Version) -> None:
     for device in devices:
         check_request("block-device", device.model_fields_set, version)
-    existing = [each.uuid for each in devices if each.source_type == "volume"]
+    existing = [each.uuid for each in devices if each.uuid and each.source_type == "volume"]
     if existing and servers > 1:
         raise _invalid(f"{servers} servers cannot share volume {existing[0]}. Create one server")
     for name, values in (("volume", existing), ("tag", [each.tag for each in devices if each.tag])):
