@@ -1,0 +1,146 @@
+"""Exports of real qcow2 disks and firmware state, imported into a fresh installation."""
+
+import filecmp
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from jetbridge.image.tiny import tiny_disk
+from lab.private_host import private_host
+from tests.guest.test_foreign_guests import RealCloud
+from tests.guest.test_moves import upload
+from tests.system.moves import Guest
+from tests.system.volumes import Volume
+from tests.unit.test_archive import packed
+
+JETBRIDGE = Path(sys.executable).with_name("jetbridge")
+SIZE = {"ram": 128, "disk": 1, "OS-FLV-EXT-DATA:ephemeral": 1}
+MARKS = {"root.qcow2": "0x72", "ephemeral.qcow2": "0x65"}
+
+
+def started(host):
+    cloud = RealCloud(host)
+    cloud.deadline = 300
+    cloud.start()
+    cloud.host, cloud.small = host, cloud.flavor("small", {}, **SIZE)
+    yield cloud
+    cloud.stop()
+
+
+@pytest.fixture(scope="module")
+def old(host):
+    yield from started(host)
+
+
+@pytest.fixture(scope="module")
+def fresh():
+    with private_host() as host:
+        yield from started(host)
+
+
+def jetbridge(cloud, words, fails=False):
+    """Run the command on the cloud's host, whose libvirt it may read."""
+    done = subprocess.run([JETBRIDGE, *words, "--url", cloud.url], capture_output=True, text=True)
+    assert bool(done.returncode) == fails, done.stderr + cloud.log()[-3000:]
+    return done.stderr if fails or "--json" not in words else json.loads(done.stdout)
+
+
+def folder(cloud, uuid):
+    return cloud.state / "instances" / cloud.show(uuid)["OS-EXT-SRV-ATTR:instance_name"]
+
+
+def volume_file(cloud, volume):
+    return cloud.state / "volumes" / f"{volume.id}.raw"
+
+
+def power(cloud, uuid, action, status):
+    cloud.act(uuid, action)
+    cloud.wait(uuid, status)
+
+
+def qemu(*command):
+    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+
+
+@pytest.mark.parametrize("running", [False, True])
+def test_the_imported_disks_equal_the_exported_ones(old, fresh, tmp_path, running):
+    (raw := tmp_path / "raw").write_bytes(tiny_disk().ljust(4 << 20, b"i"))
+    qemu("qemu-img", "convert", "-c", "-f", "raw", "-O", "qcow2", raw, tmp_path / "image")
+    image = upload(old, "qcow2", (tmp_path / "image").read_bytes(), os_shutdown_timeout="0")
+    server = old.wait(old.boot(old.small, imageRef=image), "ACTIVE")["id"]
+    power(old, server, "os-stop", "SHUTOFF")
+    for name, mark in MARKS.items():
+        qemu("qemu-io", "-c", f"write -P {mark} 900M 1M", "-c", "write -z 1M 1M", folder(old, server) / name)
+    (volume := Volume.create(old)).attach(Guest(old, server)).raise_for_status()
+    qemu("qemu-io", "-f", "raw", "-c", "write -P 0x76 500M 1M", volume_file(old, volume))
+    if running:
+        power(old, server, "os-start", "ACTIVE")
+
+    files = jetbridge(old, ["export", server, tmp_path / "vm.tar", "--volumes", "--json"])["files"]
+    assert [each["role"] for each in files] == ["base", "root", "ephemeral", "volume"][running:]
+    assert files[-1]["size"] < 4 << 20
+    assert old.wait(server, "ACTIVE", "SHUTOFF")["status"] == ("ACTIVE" if running else "SHUTOFF")
+    copy = jetbridge(fresh, ["import", tmp_path / "vm.tar", "--json"])["id"]
+    log = folder(fresh, copy) / "console.log"
+    fresh.until(lambda: log.read_bytes(), "the imported guest boots")
+    for name in MARKS:
+        qemu("qemu-img", "compare", "--force-share", folder(old, server) / name, folder(fresh, copy) / name)
+    (restored,) = Volume.of(Guest(fresh, copy))
+    assert filecmp.cmp(volume_file(old, volume), volume_file(fresh, restored), shallow=False)
+    assert not list(folder(old, server).glob(".staging-*"))
+    fresh.remove({"id": copy})
+    fresh.until(lambda: not fresh.sql("SELECT * FROM imported_images"), "the images are deleted", back_off=True)
+    assert fresh.audit() == {}
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [(("-b", "{secret}", "-F", "raw"), "backing file"), (("-o", "data_file={secret}.data"), "another file")],
+)
+def test_a_disk_that_names_a_file_of_the_host_is_refused(fresh, tmp_path, options, reason):
+    (secret := tmp_path / "secret").write_bytes(bytes(512))
+    qemu(
+        "qemu-img", "create", "-f", "qcow2", *(each.format(secret=secret) for each in options), tmp_path / "disk", "1M"
+    )
+    root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
+    (tmp_path / "vm.tar").write_bytes(packed((root, (tmp_path / "disk").read_bytes())))
+    assert reason in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
+    assert fresh.sql("SELECT * FROM imported_images") == []
+
+
+def test_a_disk_that_is_larger_than_its_manifest_says_is_refused(fresh, tmp_path):
+    qemu("qemu-img", "create", "-f", "qcow2", tmp_path / "disk", "50G")
+    root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
+    data = packed(({"name": "base.raw", "role": "base"}, tiny_disk()), (root, (tmp_path / "disk").read_bytes()))
+    (tmp_path / "vm.tar").write_bytes(data)
+    assert "has 50 GiB" in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
+    assert fresh.sql("SELECT uuid FROM instances WHERE deleted = 0") == []
+
+
+def test_a_libvirt_guest_is_copied_with_its_firmware_state_and_left_untouched(old, tmp_path):
+    host = old.host
+    (host.folder / "own.xml").write_text(
+        f"""<domain type='qemu'><name>own</name><memory unit='MiB'>128</memory>
+        <os firmware='efi'><type machine='q35'>hvm</type></os><features><acpi/></features><devices>
+        <disk type='file'><driver type='raw'/><source file='{host.folder}/own.raw'/><target dev='sda' bus='sata'/></disk>
+        <tpm model='tpm-crb'><backend type='emulator' version='2.0'/></tpm></devices></domain>"""
+    )
+    # The guest has written a qcow2 header to its raw disk. Probing would follow it to the host's file.
+    host.run("qemu-img create -f qcow2 -b /etc/hostname -F raw own.raw 1M; truncate -s 2M own.raw")
+    host.run("virsh define own.xml; virsh start --paused own")
+    command = f"{JETBRIDGE} export --libvirt own {host.folder}/own.tar"
+    assert "not shut off" in host.run(f"{command} 2>&1 || true")
+    host.run("virsh destroy own")
+    state = (
+        "virsh dumpxml own; cksum own.raw /var/lib/libvirt/qemu/nvram/own_VARS.fd /var/lib/libvirt/swtpm/*/tpm2/tpm*"
+    )
+    before = host.run(state)
+    host.run(command)
+    assert host.run(state) == before
+    assert host.run("tar tf own.tar").split()[1:-1] == ["root.qcow2", "nvram.fd", "tpm.saved"]
+    host.run("tar xf own.tar root.qcow2; qemu-img compare -f raw -F qcow2 own.raw root.qcow2")
+    copy = jetbridge(old, ["import", host.folder / "own.tar", "--flavor", old.small, "--json"])["id"]
+    assert all(each in host.run(f"virsh dumpxml {copy}") for each in ("bus='sata'", "tpm-crb", "pflash"))
