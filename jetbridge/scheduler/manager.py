@@ -91,7 +91,7 @@ class SchedulerManager:
         self._view = None if placement is None else ProviderView(placement.by(SOURCE))
         self._coordinator = Coordinator(database, settings, self._snapshot, self._options, placement)
         self._reader = StateReader(
-            database, settings, self._snapshot, ShapeBuilder(self._options, self._view and self._view.client)
+            database, settings, self._snapshot, ShapeBuilder(self._options, self._view.client if self._view else None)
         )
         self._admissions = Admissions(database, settings, self._reader)
         self.queue = QueueService(database, self._reader, self._options)
