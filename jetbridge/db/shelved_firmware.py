@@ -1,6 +1,6 @@
 """Stores a shelved server's firmware files beside the ID of the image that holds its disk.
 
-An imported server's files wait for its build under its own UUID.
+A shelved server that boots from a volume has no image, and uses its own UUID. So does an imported one until it is built.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import instances, shelved_firmware
-from jetbridge.model.server import VmState
 
 _t = shelved_firmware.c
 
@@ -38,7 +37,6 @@ def delete(conn: Connection, image_id: str) -> None:
 
 
 def unneeded(conn: Connection) -> list[str]:
-    """Return the keys of deleted servers' files, and of those that a build has imported."""
-    imported = sa.and_(_t.image_id == _t.instance_uuid, instances.c.vm_state != VmState.BUILDING.value)
+    """Return the keys of deleted servers' files."""
     query = sa.select(_t.image_id).join(instances, instances.c.uuid == _t.instance_uuid)
-    return list(conn.scalars(query.where(sa.or_(instances.c.deleted != 0, imported)).distinct()))
+    return list(conn.scalars(query.where(instances.c.deleted != 0).distinct()))

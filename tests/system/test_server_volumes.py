@@ -235,8 +235,12 @@ def test_a_boot_volume_brings_the_properties_of_its_image(cloud):
     assert [each["device"] for each in listed] == ["/dev/sda", "/dev/sdb"]
     with open(domain.nvram, "w") as variables:
         variables.write("boot entries")
-    for action in ("shelve", "unshelve"):
-        guest.do(action)
+    guest.do("shelve")
+    other = Guest.boot(cloud, {})
+    other.do("shelve")
+    cloud.delete(other.id)  # the conductor then deletes the firmware state and images that no server needs
+    cloud.until(lambda: not cloud.sql("SELECT id FROM images WHERE name LIKE '%-shelved'"), "it has cleaned up")
+    guest.do("unshelve")
     with open(parse_domain(guest.xml).nvram) as variables:
         assert variables.read() == "boot entries"
     assert cloud.sql("SELECT name FROM shelved_firmware") == []

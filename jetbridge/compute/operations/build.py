@@ -13,6 +13,8 @@ from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export
 from jetbridge.compute.reporting.outdated import Renew, refresh_excludes_selection
+from jetbridge.db import shelved_firmware
+from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     BuildAborted,
     ClaimLost,
@@ -81,7 +83,13 @@ def start(host: AgentHost, job: Job) -> None:
                 domain.start_domain(host, context, held)
             domain.wait_ready(host, held, job.check_cancelled)
         with job.part("activate"):
-            claims.activate(host, context, held, drivers, job.complete)
+            claims.activate(host, context, held, drivers, partial(_complete, job))
+
+
+def _complete(job: Job, conn: Connection) -> None:
+    job.complete(conn)
+    if job.details.imported is not None:  # the guest has its firmware state now
+        shelved_firmware.delete(conn, job.server.uuid)
 
 
 def roll_back(host: AgentHost, job: Job, renew: Renew) -> None:
