@@ -54,7 +54,10 @@ def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:
 
     files = LocalHostFiles(helper=Helper.from_environment())
     try:
-        connection = LibvirtConnection(settings.connection_uri or Settings.connection_uri, name, state_dir)
+        uri = settings.connection_uri or Settings.connection_uri
+        connection = LibvirtConnection(
+            uri, name, state_dir, volume_dir=settings.volume_dir, image_dir=settings.image_dir
+        )
     except JetbridgeError as error:
         return Probe(Hardware(host_documents(files), files), error=error.message)
     with closing(connection):

@@ -350,7 +350,12 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
         settings = replace(settings, migration_inbound_addr=settings.migration_inbound_addr.replace("%s", machine))
     helper = Helper.from_environment()
     connection = LibvirtConnection(
-        settings.connection_uri, name, state_dir, volume_dir=settings.volume_dir, helper=helper
+        settings.connection_uri,
+        name,
+        state_dir,
+        volume_dir=settings.volume_dir,
+        image_dir=settings.image_dir,
+        helper=helper,
     )
     if "/system" in settings.connection_uri and (closed := connection.folders.closed_parent()):
         logger.warning(

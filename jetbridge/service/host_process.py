@@ -113,7 +113,12 @@ class HostProcess:
         self._state.hold_host(name)
         store_host_name(state, name)
         connection = LibvirtConnection(
-            settings.connection_uri, name, state, volume_dir=settings.volume_dir, helper=helper
+            settings.connection_uri,
+            name,
+            state,
+            volume_dir=settings.volume_dir,
+            image_dir=settings.image_dir,
+            helper=helper,
         )
         agent = host_agent(
             credential,

@@ -64,6 +64,7 @@ class LibvirtConnection:
         threads: int = 8,
         helper: Helper | None = None,
         volume_dir: Path | None = None,
+        image_dir: Path | None = None,
     ) -> None:
         self._helper = helper
         self._host = host
@@ -79,7 +80,8 @@ class LibvirtConnection:
         self.exports = QcowExports(self.disks, self.firmware)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
-        self.shares = LibvirtShares(self._state_dir, helper)
+        private = {"the state folder": self._state_dir, "the volume folder": volume_dir, "the image folder": image_dir}
+        self.shares = LibvirtShares(private, helper)
         self.tunnels = LibvirtTunnels(self._session, helper)
         self.consoles = LibvirtConsoles(self._session)
 

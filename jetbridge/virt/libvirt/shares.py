@@ -19,22 +19,26 @@ _SYSTEM_PYTHON = "/usr/bin/python3"
 
 
 class LibvirtShares:
-    def __init__(self, state_dir: Path, helper: Helper | None) -> None:
-        self._state_dir = state_dir
+    """``private`` has the folders with the data of all projects, by what an error calls them. No share may overlap one."""
+
+    def __init__(self, private: Mapping[str, Path | None], helper: Helper | None) -> None:
+        self._private = {label: folder for label, folder in private.items() if folder}
         self._helper = helper
 
     def problems(self, paths: Mapping[str, str]) -> Mapping[str, str]:
         return {name: problem for name, path in paths.items() if (problem := self._problem(name, Path(path)))}
 
     def _problem(self, name: str, folder: Path) -> str | None:
+        real = Path(os.path.realpath(folder))
+        for label, private in self._private.items():
+            other = Path(os.path.realpath(private))
+            if real.is_relative_to(other) or other.is_relative_to(real):
+                return f"its folder overlaps {label}, which has the data of all projects. Change [share_{name}]path"
         if virtiofsd.find_daemon() is None:
             return "virtiofsd is not installed. Install the package virtiofsd"
         with suppress(PermissionError):  # virtiofsd runs as root, and libvirt checks the folder again
             if not folder.is_dir():
                 return f"its folder does not exist. Create or mount it, or correct [share_{name}]path"
-            real, state = folder.resolve(), self._state_dir.resolve()
-            if real.is_relative_to(state) or state.is_relative_to(real):
-                return f"its folder overlaps the state folder, which has the disks of all guests. Change [share_{name}]path"
         return None
 
     def prepare(self) -> None:
