@@ -174,7 +174,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
     shares.before_start(host, context, claim)
-    if ran_before and (drivers or requested_shares(claim.spec.hints)):
+    if ran_before and (drivers or requested_shares(claim.spec.hints) or claim.server.attached_volumes):
         _follow_device_changes(host, context, claim, drivers)
     if ran_before:
         firmware.unpark(host, claim)
@@ -204,12 +204,16 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _follow_device_changes(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices or shares have changed. Its old PCI addresses may be another server's now."""
+    """Redefine a domain whose devices, shares or volume folder changed. Its old PCI addresses may be another server's."""
     info = host.connection.domain_by_uuid(claim.server.uuid)
     if info is None:
         return
     same_devices = host.functions_of(claim).keys() <= devices_of(host, [info]).keys()
-    if same_devices and not shares.is_outdated(host, claim, info.name):
+    if (
+        same_devices
+        and not shares.is_outdated(host, claim, info.name)
+        and not volumes.have_moved(host, claim, info.name)
+    ):
         return
     ownership.require_folder(host, claim.server)
     for driver in drivers:

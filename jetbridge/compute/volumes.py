@@ -14,6 +14,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.volume import LOCAL
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import GuestVolume, volumes_of
+from jetbridge.virt.xml import parse_xml
 
 
 def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVolume:
@@ -24,6 +25,18 @@ def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVol
         )
     path = volume_files.path_of(host, connection.volume_id) if connection.kind == LOCAL else None
     return GuestVolume(connection, device.slot, path)
+
+
+def have_moved(host: AgentHost, claim: Claim, domain: str) -> bool:
+    """Return whether the definition names a volume's file in an earlier volume folder, where a stale copy may be."""
+    if not claim.server.attached_volumes:
+        return False
+    disks = volumes_of(host.connection.domain_xml(domain, defined=True))
+    return any(
+        source.get("file") != str(host.connection.volumes.path(volume_id))
+        for volume_id, disk in disks.items()
+        for source in parse_xml(disk).iterfind("source[@file]")
+    )
 
 
 def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[BlockDevice]) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from contextlib import closing
 from dataclasses import replace
 
@@ -125,6 +126,19 @@ def test_a_guest_gets_its_volume_back_after_a_host_reboot_and_after_losing_its_d
     guest.do("os-start")
     assert (volume.read_in(guest), second.read_in(guest)) == (volume.id, second.id)
     check_attachments(cloud)
+
+
+@pytest.mark.all_in_one
+def test_after_the_volume_folder_has_moved_a_guest_starts_with_the_new_file(cloud, tmp_path):
+    guest = Guest.boot(cloud, {})
+    volume = Volume.marked(guest)
+    guest.do("os-stop")
+    cloud.stop()
+    cloud.settings = replace(cloud.settings, volume_dir=shutil.copytree(volume.file.parent, tmp_path / "moved"))
+    volume.write("the old copy")
+    cloud.start()
+    guest.do("os-start")
+    assert volume.read_in(guest) == volume.id
 
 
 def simulator(cloud):
