@@ -239,6 +239,20 @@ def test_among_several_hosts_a_blank_volume_takes_the_host_of_its_first_server(l
     assert storage.ok("POST", "/volumes", body)["volume"][HOST] == "small"
 
 
+def test_a_copy_whose_source_is_deleted_first_fails_and_can_be_deleted(launch):
+    cloud = launch(TWO_HOSTS)
+    storage, go_on = BlockStorage(cloud), threading.Event()
+    cloud.stop()
+    cloud.start(lambda step, moment: (step, moment) == ("create-volume-file", Moment.RECORDED) and go_on.wait(60))
+    blank, server = storage.create(), cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")["id"]
+    body = {"volume": {"source_volid": blank}, "OS-SCH-HNT:scheduler_hints": {"local_to_instance": server}}
+    copy = storage.ok("POST", "/volumes", body)["volume"]["id"]
+    storage.delete(blank)
+    go_on.set()
+    assert f"source {blank} was deleted" in storage.wait(copy, "error")["fault"]
+    storage.delete(copy)
+
+
 def test_a_host_with_volumes_stays_until_an_admin_gives_them_up(launch):
     cloud = launch(TWO_HOSTS)
     storage = BlockStorage(cloud)

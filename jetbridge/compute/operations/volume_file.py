@@ -28,6 +28,9 @@ def create(host: AgentHost, job: Job) -> None:
 
 def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
     if volume.source_id is not None:
+        with host.database.read() as conn:
+            if volumes.find(conn, volume.source_id) is None:
+                raise Conflict(f"Its source {volume.source_id} was deleted before it was copied")
         with _held(host, volume.source_id) as (source, domain):
             if source.folder_id is not None:
                 volume_files.require_file(host, source)
