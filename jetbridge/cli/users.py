@@ -112,7 +112,7 @@ def set_access(
     config_file: ConfigFile = None,
     state_dir: StateDir = None,
 ) -> None:
-    """Change a user's project or roles. Servers and images stay in the old project.
+    """Change a user's project or roles. Servers, volumes and images stay in the old project.
 
     [bold]Examples[/bold]
 
@@ -192,7 +192,7 @@ def _change_own_password(state_dir: Path | None) -> None:
 
 @user.command()
 def remove(name: Name, file: File = None, config_file: ConfigFile = None, state_dir: StateDir = None) -> None:
-    """Remove a user. The user's tokens, consoles and tunnels end; servers, images and key pairs are kept.
+    """Remove a user. The user's tokens, consoles and tunnels end; servers, volumes, images and key pairs are kept.
 
     [bold]Examples[/bold]
 
@@ -202,7 +202,7 @@ def remove(name: Name, file: File = None, config_file: ConfigFile = None, state_
 
     with open_users(file, config_file, state_dir) as users:
         users.remove(name)
-    typer.echo(f"removed {name}; the user's servers, images and key pairs are kept")
+    typer.echo(f"removed {name}; the user's servers, volumes, images and key pairs are kept")
 
 
 @user.command("list")
