@@ -124,7 +124,7 @@ def import_(
             "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=shown("Importing", size, chunks)
         )
     result = reply["import"]
-    result["status"] = _built(client, result["id"], may_wait=result["may_wait"])
+    result["status"] = _built(client, result)
     if as_json:
         print_json(result)
         return
@@ -157,8 +157,11 @@ def _downloaded(client: Client, server: str, volumes: bool) -> Iterator[tuple[in
     next(None for _ in _polls() if not state()["busy"])
 
 
-def _built(client: Client, uuid: str, *, may_wait: bool) -> str:
+def _built(client: Client, imported: Mapping[str, Any]) -> str:
     """Wait for the server and return its status. If it fails, delete it and raise ``CliError``."""
+    from jetbridge.cli.output import note
+
+    uuid = imported["id"]
     path = f"/compute/v2.1/servers/{uuid}"
 
     def is_queued() -> bool:
@@ -167,12 +170,14 @@ def _built(client: Client, uuid: str, *, may_wait: bool) -> str:
 
     for _ in _polls():
         server = client.get(path)["server"]
-        if server["status"] != "BUILD" or (may_wait and is_queued()):
+        if server["status"] != "BUILD" or (imported["may_wait"] and is_queued()):
             break
     if server["status"] != "ERROR":
         return str(server["status"])
     client.send("DELETE", path, {})
     next(None for _ in _polls() if client.get_or_none(path, "server") is None)
+    if imported["volumes"]:
+        note("Volumes that were already imported may be left. Find them with `openstack volume list`, and delete them.")
     raise CliError(f"the imported server could not be started, and was deleted: {server['fault']['message']}", FAILURE)
 
 
@@ -243,7 +248,7 @@ def _copied(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
 
 
 def _print_left_out(left_out: Iterable[str]) -> None:
-    from jetbridge.cli.output import note
+    from jetbridge.cli.output import cell, note
 
     for each in left_out:
-        note(f"Not in the export: {each}")
+        note(f"Not in the export: {cell(each)}")

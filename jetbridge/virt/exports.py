@@ -134,7 +134,9 @@ class Exports(ABC):
             }
             for role, name in archive.FIRMWARE_FILES.items():
                 if name in state:
-                    files[Member(name=name, role=role, size=len(state[name]))] = BytesIO(state[name])
+                    files[Member(name=name, role=role, size=len(state[name]))] = opened.enter_context(
+                        BytesIO(state[name])
+                    )
             manifest = request.manifest.model_copy(update={"files": tuple(files)})
             named = {member.name: file for member, file in files.items()}
             self._offers[key] = _Offer(request.folder, manifest, named, opened.pop_all())
@@ -205,11 +207,14 @@ class Exports(ABC):
 
 
 def _member(file: DiskFile) -> Member:
+    volume = file.source.volume.volume if file.source.volume else None
+    if volume is not None:  # it may have been extended since the request, and an import needs room for the whole disk
+        volume = volume.model_copy(update={"size_gb": max(volume.size_gb, -(-file.virtual_size // GIB))})
     return Member(
         name=f"{file.source.stem}.{file.disk_format}",
         role=file.source.role,
         disk_format=file.disk_format,
         size=file.path.stat().st_size,
         virtual_size=file.virtual_size,
-        volume=file.source.volume.volume if file.source.volume else None,
+        volume=volume,
     )

@@ -14,7 +14,7 @@ from jetbridge.api.compute import server_create
 from jetbridge.api.compute.server_requests import CreateServer, check_new_server
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
-from jetbridge.api.validation import describe_validation
+from jetbridge.api.validation import describe_validation, shorten
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
 from jetbridge.db import flavors
 from jetbridge.errors import Invalid, NotFound
@@ -125,7 +125,7 @@ def _same_flavor(call: Call, wanted: ExportedFlavor) -> Flavor:
         if (each.vcpus, each.memory_mb, each.root_gb, each.ephemeral_gb, each.extra_specs) == described
     ]
     if not same:
-        keys = "".join(f", {key}={value}" for key, value in wanted.extra_specs.items())
+        keys = "".join(f", {shorten(key + '=' + value)}" for key, value in wanted.extra_specs.items())
         raise Invalid(
             f"No flavor that you may use matches the export's flavor {wanted.name!r}: {wanted.vcpus} vCPUs,"
             f" {wanted.memory_mb} MiB, a disk of {wanted.root_gb} GiB{keys}. Choose one of `openstack flavor list`"

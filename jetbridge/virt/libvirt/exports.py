@@ -46,6 +46,8 @@ class QcowExports(Exports):
 
     def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         """Rewrite the image, so that no qcow2 metadata from outside reaches a running guest."""
+        if image.disk_format != "qcow2":  # only then has its header been inspected
+            raise BuildAborted(f"An imported disk has the format {image.disk_format}, but an export's are qcow2")
         source = {**_node("qcow2", image.path), "backing": None}
         options: tuple[str, ...] = ()
         if (size := self._qcow.virtual_size(Path(image.path))) > size_gb * GIB:
