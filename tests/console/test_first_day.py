@@ -115,7 +115,7 @@ def test_an_admin_sets_up_and_invites_and_the_member_gets_to_work(page, machine,
     link(page, "Console").click()
     expect(page.locator(".heading .badge")).to_have_text("Connected")
     page.keyboard.press("Enter")
-    expect(page.frame_locator("iframe").locator(".xterm-rows")).to_contain_text("login:")
+    expect(page.frame_locator("iframe").locator(".terminal")).to_contain_text("login:")
 
     link(page, "SSH keys and password").click()
     expect(row(page, "ada")).to_contain_text(public.split()[1].removeprefix("MD5:"))

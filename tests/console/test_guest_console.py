@@ -1,14 +1,8 @@
 """A guest's serial console in the browser. tests/guest/test_gpu_machine.py opens a real guest's display."""
 
-from pathlib import Path
-
-import pytest
 from playwright.sync_api import expect
 
-from jetbridge.api import console
 from tests.console.steps import boot_as, button, check_layout, link, sign_in
-
-PACKAGES = Path(__file__).with_name("node_modules") / "@xterm"
 
 
 def test_the_serial_console_shows_the_guest_and_ends_when_it_stops(page, cloud):
@@ -16,8 +10,9 @@ def test_the_serial_console_shows_the_guest_and_ends_when_it_stops(page, cloud):
     sign_in(page, cloud, "member", f"servers/{server}")
     link(page, "Console").click()
     expect(page.locator(".heading .badge")).to_have_text("Connected")
-    page.keyboard.type("root\n")
-    expect(page.frame_locator("iframe").locator(".xterm-rows")).to_contain_text("Simulated guest: it has no accounts.")
+    page.keyboard.type("<b>root\n")
+    expect(page.frame_locator("iframe").locator(".terminal")).to_contain_text("Simulated guest: it has no accounts.")
+    expect(page.frame_locator("iframe").locator(".terminal")).to_contain_text("<b>root")
     check_layout(page, "serial-console")
     page.keyboard.press("Shift+Tab")
     expect(link(page, "Display (VNC)")).to_be_focused()
@@ -31,11 +26,3 @@ def test_the_serial_console_shows_the_guest_and_ends_when_it_stops(page, cloud):
     cloud.wait(server, "SHUTOFF")
     button(page, "Reconnect").click()
     expect(page.locator(".notice")).to_contain_text("needs a running server")
-
-
-@pytest.mark.parametrize(
-    "name", ["xterm/lib/xterm.mjs", "xterm/css/xterm.css", "xterm/LICENSE", "addon-fit/lib/addon-fit.mjs"]
-)
-def test_the_bundled_terminal_equals_the_locked_npm_packages(name):
-    bundled = Path(console.__file__).with_name("static") / "vendor" / Path(name).name
-    assert bundled.read_bytes() == (PACKAGES / name).read_bytes()

@@ -9,6 +9,7 @@ from starlette.exceptions import HTTPException
 from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
+from xstatic.pkg import termjs
 
 from jetbridge.api.console import downloads
 
@@ -25,10 +26,10 @@ HEADERS = {
 }
 GUEST_PAGE = "guest.html"
 GUEST_POLICY = {
-    # xterm.js writes style elements, and noVNC draws images from data URLs. The console shows this page in a frame.
+    # term.js writes style elements and escaped markup, and noVNC draws images from data URLs. The console shows this page in a frame.
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; connect-src 'self';"
-        " base-uri 'none'; form-action 'none'; frame-ancestors 'self'; require-trusted-types-for 'script'"
+        " base-uri 'none'; form-action 'none'; frame-ancestors 'self'"
     )
 }
 
@@ -40,6 +41,7 @@ class ConsoleSite:
         self.app = app
         self._auth_strategy = auth_strategy
         self._files = StaticFiles(directory=Path(__file__).with_name("static"))
+        self._terminal = StaticFiles(directory=termjs.BASE_DIR)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         path = scope["path"] if scope["type"] == "http" else ""
@@ -58,6 +60,6 @@ class ConsoleSite:
         if name == "config.json":
             return JSONResponse({"auth_strategy": self._auth_strategy})
         try:
-            return await self._files.get_response(name, scope)
+            return await (self._terminal if name == "term.js" else self._files).get_response(name, scope)
         except HTTPException as error:
             return PlainTextResponse(f"{error.detail}. The console is at /ui/", error.status_code)

@@ -1,4 +1,4 @@
-// Connects xterm.js or noVNC to a console ticket. It runs in a frame, because they need a wider security policy.
+// Connects term.js or noVNC to a console ticket. It runs in a frame, because they need a wider security policy.
 
 const { kind, token } = Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 const address = `${location.origin.replace(/^http/, "ws")}/remote-console/socket?${new URLSearchParams({ token })}`;
@@ -7,30 +7,21 @@ const address = `${location.origin.replace(/^http/, "ws")}/remote-console/socket
 const report = (state, reason = "") => parent.postMessage({ state, reason }, location.origin);
 
 async function serial() {
-  const [{ Terminal }, { FitAddon }] = await Promise.all([
-    import("/ui/vendor/xterm.mjs"),
-    import("/ui/vendor/addon-fit.mjs"),
-  ]);
-  const terminal = new Terminal({
-    fontFamily: 'ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace',
-    fontSize: innerWidth < 600 ? 11 : 14,
-    scrollback: 5000,
-  });
-  const fit = new FitAddon();
-  terminal.loadAddon(fit);
+  // A serial line cannot tell the guest its size, so the terminal has the size that guests assume.
+  const terminal = new Terminal({ cols: 80, rows: 24, cursorBlink: false });
+  const decoder = new TextDecoder();
   terminal.open(document.body);
-  new ResizeObserver(() => fit.fit()).observe(document.body);
   // The terminal takes every other key, Tab included.
-  terminal.attachCustomKeyEventHandler((event) => !(event.shiftKey && event.key === "Tab"));
+  addEventListener("keydown", (event) => event.shiftKey && event.key === "Tab" && event.stopPropagation(), true);
 
   const socket = new WebSocket(address, "binary");
   socket.binaryType = "arraybuffer";
   socket.addEventListener("open", () => {
-    terminal.onData((text) => socket.send(text));
+    terminal.on("data", (text) => socket.send(text));
     terminal.focus();
     report("connected");
   });
-  socket.addEventListener("message", ({ data }) => terminal.write(new Uint8Array(data)));
+  socket.addEventListener("message", ({ data }) => terminal.write(decoder.decode(data, { stream: true })));
   socket.addEventListener("close", ({ reason }) => report("closed", reason));
 }
 

@@ -1,10 +1,11 @@
 // The libraries that guest.js loads by URL. Only the type checker uses this file.
 
-declare module "*/xterm.mjs" {
-  export { Terminal } from "@xterm/xterm";
-}
-declare module "*/addon-fit.mjs" {
-  export { FitAddon } from "@xterm/addon-fit";
+declare class Terminal {
+  constructor(options: { cols: number; rows: number; cursorBlink: boolean });
+  open(parent: HTMLElement): void;
+  on(event: "data", listener: (text: string) => void): void;
+  write(text: string): void;
+  focus(): void;
 }
 declare module "*/rfb.js" {
   export default class RFB extends EventTarget {
