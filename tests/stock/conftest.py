@@ -10,7 +10,7 @@ FOR_SHARES = {"debian12": [], "debian13": ["virtiofsd"]}
 """The packages that docs/how-to/shares.md adds."""
 
 
-@pytest.fixture(scope="module", params=RELEASES)
+@pytest.fixture(scope="session", params=RELEASES)
 def installed(request, tmp_path_factory):
     """A release after the tutorial's "Install", with a wheel of this checkout."""
     folder = tmp_path_factory.mktemp(request.param)
