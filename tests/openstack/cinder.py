@@ -1,5 +1,7 @@
 """Adds the released Cinder, on a private Ceph, to the test cloud."""
 
+import os
+import signal
 import subprocess
 import uuid
 from contextlib import ExitStack, contextmanager
@@ -45,6 +47,7 @@ class Cinder:
                 "rbd_user": USER,
                 "rbd_secret_uuid": SECRET,
             },
+            "cinder_sys_admin": {"helper_command": f"{VENV}/bin/privsep-helper --config-file {self.conf}"},
             "database": {"connection": database},
             "oslo_concurrency": {"lock_path": folder},
             "keystone_authtoken": {"service_token_roles_required": True, **user},
@@ -57,14 +60,16 @@ class Cinder:
         command = [VENV / "bin/python", "-m", "tests.openstack.cinder_process", "--config-file", self.conf]
         environment = {**self.openstack.variables, "PATH": f"{VENV}/bin:/usr/bin:/bin"}
         with self.log.open("a") as log:
-            self._process = subprocess.Popen([*command, str(self.port)], env=environment, stdout=log, stderr=log)
+            self._process = subprocess.Popen(
+                [*command, str(self.port)], env=environment, stdout=log, stderr=log, start_new_session=True
+            )
         wait_for(lambda: listens(self.port) or self._process.poll() is not None, self.log)
         assert self._process.poll() is None, self.log.read_text()[-3000:]
         wait_for(lambda: self.api("admin").get("/scheduler-stats/get_pools").json()["pools"], self.log)
 
     def stop(self):
-        if self._process:
-            self._process.kill()
+        if self._process and self._process.poll() is None:
+            os.killpg(self._process.pid, signal.SIGKILL)
             self._process.wait()
 
 
