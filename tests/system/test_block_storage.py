@@ -236,7 +236,7 @@ def test_among_several_hosts_a_blank_volume_takes_the_host_of_its_first_server(l
         "volume": {"size": 1, "imageRef": cloud.image()},
         "OS-SCH-HNT:scheduler_hints": {"local_to_instance": server},
     }
-    assert storage.ok("POST", "/volumes", body)["volume"][HOST] == "small"
+    assert storage.show(storage.ok("POST", "/volumes", body)["volume"]["id"])[HOST] == "small"
 
 
 def test_a_copy_whose_source_is_deleted_first_fails_and_can_be_deleted(launch):

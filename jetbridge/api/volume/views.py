@@ -21,7 +21,7 @@ ZONE = "nova"
 HOST_RULE = "volume_extension:volume_host_attribute"
 View = dict[str, Any]
 
-_FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "user_id", "availability_zone", "description")
+_FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "availability_zone", "description")
 _SORT_KEYS = ("id", "name", "status", "size", "bootable", "created_at", "updated_at")
 _ALIASES = {"display_name": "name"}
 _OTHERS = ("all_tenants", "project_id", "limit", "marker", "offset", "sort", "sort_key", "sort_dir", "with_count")
@@ -41,7 +41,6 @@ def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
         "status": item.status,
         "size": item.size_gb,
         "metadata": dict(item.metadata),
-        "user_id": item.user_id,
         "created_at": _time(item.created_at),
         "updated_at": _time(item.updated_at),
         **({"fault": item.fault if sees_hosts else without({item.host}, item.fault)} if item.fault else {}),
@@ -74,6 +73,7 @@ def volume_view(request: Request, volume: Volume) -> View:
         "replication_status": None,
         "snapshot_id": volume.snapshot_id,
         "source_volid": volume.source_volume_id,
+        "user_id": volume.user_id,
         "volume_type": VOLUME_TYPE,
         "links": [{"rel": "self", "href": f"{str(request.base_url).rstrip('/')}/volume/v3/volumes/{volume.id}"}],
         "os-vol-tenant-attr:tenant_id": volume.project_id,
@@ -89,6 +89,11 @@ def snapshot_view(request: Request, snapshot: VolumeSnapshot) -> View:
         "os-extended-snapshot-attributes:project_id": snapshot.project_id,
         "os-extended-snapshot-attributes:progress": "0%" if snapshot.status == VolumeStatus.CREATING else "100%",
     }
+
+
+def changed(view: View) -> View:
+    """Return the response to a change. Cinder leaves its extensions' fields out of it."""
+    return {key: value for key, value in view.items() if not key.startswith(("os-", "volume_image_metadata"))}
 
 
 def type_view() -> View:

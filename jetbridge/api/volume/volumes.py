@@ -115,7 +115,8 @@ def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolu
 
     @routes.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
     def create(body: CreateVolume, request: Request, context: ContextOf) -> Any:
-        return {"volume": views.volume_view(request, embedded.create(context, _new_volume(services, context, body)))}
+        volume = embedded.create(context, _new_volume(services, context, body))
+        return {"volume": views.changed(views.volume_view(request, volume))}
 
     @routes.get("/v3/volumes/{key}", dependencies=[needs("volume:get")])
     def show(key: str, request: Request, context: ContextOf) -> Any:
@@ -126,7 +127,7 @@ def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolu
         if body.volume.metadata is not None:
             policy.require(context, "volume:update_volume_metadata")
         embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
-        return show(key, request, context)
+        return {"volume": views.changed(show(key, request, context)["volume"])}
 
     @routes.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
     def delete(key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
