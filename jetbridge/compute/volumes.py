@@ -11,6 +11,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Claim
+from jetbridge.model.server import Server
 from jetbridge.model.volume import LOCAL
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import GuestVolume, volumes_of
@@ -41,18 +42,31 @@ def have_moved(host: AgentHost, claim: Claim, domain: str) -> bool:
 
 def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[BlockDevice]) -> None:
     """Raise ``Conflict`` if another guest of this host has one of the volumes, as after a restore of the database."""
-    if devices and (shared := in_other_guests(host, server_uuid) & {device.volume_id for device in devices}):
+    if not devices:
+        return
+    elsewhere = {volume for info, held in _volumes_by_domain(host) if info.uuid != server_uuid for volume in held}
+    if shared := elsewhere & {device.volume_id for device in devices}:
         raise Conflict(
             f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
         )
 
 
-def in_other_guests(host: AgentHost, server_uuid: str) -> set[str]:
-    """Return the volumes that other domains run or are defined with, whatever the database says."""
-    return {volume for info, held in _volumes_by_domain(host) if info.uuid != server_uuid for volume in held}
+def not_provably_held(host: AgentHost, server: Server) -> set[str]:
+    """Return the server's volumes that another guest has, or that its own guest lacks.
+
+    After a restore, the database may attach a volume that has been detached since, to keep it.
+    """
+    recorded, found = {device.volume_id for device in server.volumes if device.volume_id}, set()
+    for info, held in _volumes_by_domain(host):
+        if info.uuid != server.uuid:
+            found |= recorded & held
+        elif not server.stale_definition:
+            found |= recorded - held
+    return found
 
 
 def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]:
+    """Yield the volumes that each domain runs or is defined with, whatever the database says."""
     for info in host.connection.domains():
         with suppress(DomainNotFound):
             forms = (True,) if info.state == "shutoff" else (True, False)

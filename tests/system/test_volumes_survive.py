@@ -161,6 +161,21 @@ def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for
     assert held_volumes(cloud) == set()
 
 
+@pytest.mark.slow
+@pytest.mark.all_in_one
+def test_a_volume_that_was_detached_after_the_backup_is_not_deleted_with_its_server(cloud, tmp_path):
+    guest = Guest.boot(cloud, {})
+    kept, scratch = (Volume.marked(guest, delete_on_termination=True) for _ in range(2))
+    write_backup(tmp_path / "backup", cloud.state, {}, None, lambda _: None, 90)
+    kept.detach(guest)
+    cloud.stop()
+    restore_backup(tmp_path / "backup", cloud.state, lambda _: None)
+    cloud.start()
+    cloud.delete(guest.id)
+    scratch.wait("gone")
+    assert read_data(kept.wait("available").file) == kept.id
+
+
 @pytest.mark.all_in_one
 def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(cloud, tmp_path):
     first, second, third = (Guest.boot(cloud, {}) for _ in range(3))

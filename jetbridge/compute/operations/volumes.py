@@ -83,20 +83,24 @@ def grow(host: AgentHost, job: Job) -> None:
 
 def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Begin a delete by removing the guest, so that the volumes are free by the time the server disappears."""
-    uuid = job.server.uuid
+    uuid, doubtful = job.server.uuid, volumes.not_provably_held(host, job.server)
+
+    def preserve(conn: Connection) -> None:
+        for device in (each for each in job.server.volumes if each.volume_id in doubtful):
+            block_devices.save(conn, replace(device, delete_on_termination=False), "delete_on_termination")
+
+    if doubtful:  # before the domain goes, because a repeat of this step could no longer tell
+        job.commit(preserve)
     with waits.ignoring(job.server.domain_name):
         ownership.destroy_domain(host, job.context, uuid)
         ownership.undefine_domain(host, job.context, uuid)
-    # After a restore of the database, a volume may have gone to another guest since. It must not be deleted.
-    elsewhere = volumes.in_other_guests(host, uuid)
 
     def release(conn: Connection) -> None:
         server, _ = job.check(conn)
         others = [each for each in operations.unfinished(conn, instance_uuid=uuid) if each.id != job.operation.id]
         if server is not None and not any(each.state in IN_PROGRESS for each in others):  # a move has another guest
             for device in server.volumes:
-                released = device.detached() if device.volume_id in elsewhere else device.terminated()
-                block_devices.save(conn, released, *BlockDevice.RELEASE_FIELDS)
+                block_devices.save(conn, device.terminated(), *BlockDevice.RELEASE_FIELDS)
 
     job.database.write(release)
 
