@@ -28,25 +28,42 @@ _DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
 _CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
 
-def advice(conn: Connection, context: RequestContext, spec: RequestSpec, rules: Collection[str]) -> str:
-    """Return sentences about the holders, or nothing if the refusal's ``rules`` are not about resources in use."""
+def advice(
+    conn: Connection, context: RequestContext, spec: RequestSpec, rules: Collection[str], *, may_wait: bool = True
+) -> str:
+    """Return sentences about the holders, or nothing if the refusal's ``rules`` are not about resources in use.
+
+    ``may_wait`` is false for the actions that never join the queue.
+    """
     holders: Sequence[Server] = ()
     if any(rule.startswith(_DEVICE_RULES) for rule in rules):
         holders = _holders(conn, context, spec, of_devices=True)
     if not holders and any(rule.startswith(_CAPACITY_RULES) for rule in rules):
         holders = _holders(conn, context, spec, of_devices=False)
-    return " ".join(_sentences(context, spec, holders)) if holders else ""
+    if not holders:
+        return ""
+    sentences = [*_sentences(context, holders), "You can also wait and retry."]
+    if may_wait and not wait_seconds(spec.full_flavor):
+        sentences.append(f"New servers of a flavor with the key {WAIT_KEY} wait in a queue instead.")
+    return " ".join(sentences)
+
+
+def advice_while_waiting(conn: Connection, context: RequestContext, spec: RequestSpec) -> str:
+    """Return sentences about the holders of the devices that a request in the queue could use."""
+    return " ".join(_sentences(context, _holders(conn, context, spec, of_devices=True)))
 
 
 def with_advice(conn: Connection, context: RequestContext, server: Server, fault: Fault) -> Fault:
-    """Add the advice to the fault of a server that found no host."""
+    """Add the advice to the fault of a server that found no host. The refusal ends with a hint, so it is not cut."""
     if server.host is not None or server.deleted:
         return fault
     stored = verdicts.of_server(conn, server.uuid)
     last = [each.group for each in stored if each.attempt == stored[-1].attempt]
     rules = [group.reason.rule for group in last if group.reason] if not any(each.passed for each in last) else []
-    text = advice(conn, context, request_specs.get(conn, server.uuid), rules) if rules else ""
-    return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}") if text else fault
+    if not rules:
+        return fault
+    text = advice(conn, context, request_specs.get(conn, server.uuid), rules)
+    return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}" if text else fault.whole_message)
 
 
 def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of_devices: bool) -> list[Server]:
@@ -65,7 +82,7 @@ def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of
     return sorted(servers.get_many(conn, uuids).values(), key=lambda server: not _is_stopped(server))
 
 
-def _sentences(context: RequestContext, spec: RequestSpec, holders: Sequence[Server]) -> Iterator[str]:
+def _sentences(context: RequestContext, holders: Sequence[Server]) -> Iterator[str]:
     visible = [each for each in holders if context.sees(each.project_id)]
     for server in visible[:MAX_NAMED]:
         state = "is stopped and still holds" if _is_stopped(server) else "is using"
@@ -76,11 +93,9 @@ def _sentences(context: RequestContext, spec: RequestSpec, holders: Sequence[Ser
     # Of the servers that the caller cannot see, say neither names, projects nor numbers.
     if hidden := [each for each in holders if not context.sees(each.project_id)]:
         if any(map(_is_stopped, hidden)):
-            yield "A stopped server that is not yours holds such resources: an administrator can release it."
+            yield "A stopped server of another project holds such resources: an administrator can release it."
         else:
-            yield "Such resources are in use, and no holder that is not yours is stopped."
-    if not wait_seconds(spec.full_flavor):
-        yield f"You can also wait and retry. The servers of a flavor with {WAIT_KEY} wait in a queue instead."
+            yield "Another project is using such resources."
 
 
 def _remedy(context: RequestContext, server: Server) -> str | None:

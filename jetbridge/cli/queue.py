@@ -8,7 +8,7 @@ import typer
 
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
-COLUMNS = ("POSITION", "SERVER", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
+COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
 
 
 def queue(
@@ -25,7 +25,8 @@ def queue(
 
     A create, start or unshelve waits if its flavor has the property
     jetbridge:wait. After a cancel, a stopped or shelved server stays so.
-    A new server becomes ERROR: delete it.
+    A new server becomes ERROR: delete it. `jetbridge explain SERVER` says
+    which servers hold the devices, and whether they are stopped.
 
     [bold]Examples[/bold]
 
@@ -52,6 +53,7 @@ def queue(
         (
             one["position"],
             one["server_name"],
+            one["project_name"],
             f"{one['action']} (preempted)" if one["preempted"] else one["action"],
             one["flavor"],
             one["expected_start"] or "unknown" if one["position"] else "now",

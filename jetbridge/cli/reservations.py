@@ -83,11 +83,20 @@ def list_reservations(
         print_json(found["reservations"])
         return
     rows = [
-        (one["name"] or None, one["flavor"]["name"], one["count"], one["start"], one["end"], _status(one), one["id"])
+        (
+            one["name"] or None,
+            one["project_name"],
+            one["flavor"]["name"],
+            one["count"],
+            one["start"],
+            one["end"],
+            _status(one),
+            one["id"],
+        )
         for one in found["reservations"]
     ]
     empty = "no reservations" if found["enabled"] else "no reservations; an admin can set [reservations]enabled=true"
-    print_table(("NAME", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
+    print_table(("NAME", "PROJECT", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
     _warn_at_risk(found["reservations"])
 
 
@@ -147,11 +156,15 @@ def delete(
 
 
 def _start(text: str) -> str:
-    """Turn a delay into a time. The API checks every other form."""
+    """Turn a delay into a time. The API checks a time."""
     from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
 
-    if not text.startswith("+"):
+    if text == "now" or text[:4].isdigit():
         return text
+    if not text.startswith("+"):
+        raise CliError(
+            f"invalid --start {text!r}: write now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00", USAGE
+        )
     if (seconds := parse_duration(text[1:])) is None:
         raise CliError(f"invalid --start {text!r}: after the plus sign, write {DURATION_SYNTAX}", USAGE)
     return (datetime.now(UTC) + timedelta(seconds=seconds)).isoformat()
@@ -185,6 +198,7 @@ def _warn_at_risk(views: Sequence[Mapping[str, Any]]) -> None:
     for view in views:
         if view["at_risk"]:
             warn(
-                f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
-                f" {view['count']} servers, because a device or host is out of service. Ask an admin."
+                f"reservation {view['name'] or view['id']} is at risk: a device or host is out of service, so no host has"
+                f" room for {view['missing']} of its {view['count']} servers from {view['start']}. An admin finds the"
+                " cause with `jetbridge devices health` and `jetbridge hosts`."
             )

@@ -29,6 +29,8 @@ def is_preemptible(flavor: Flavor) -> bool:
 
 def check_hint(flavor: Flavor, hints: Hints) -> None:
     """Raise ``Invalid`` unless the hint shortens the flavor's wait. With other flavors, it may be a filter plug-in's."""
+    if WAIT_KEY in hints:
+        raise Invalid(f"Invalid scheduler hint {WAIT_KEY}: that is the flavor key. The hint's name is {WAIT_HINT}.")
     allowed = wait_seconds(flavor)
     if not allowed or WAIT_HINT not in hints:
         return

@@ -103,12 +103,12 @@ def test_a_refusal_offers_the_commands_that_free_a_colleagues_device(teams):
 
 def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands(teams):
     server, holder = released(teams), teams.boot("gpu", "bo", name="secret-model")
-    assert "no holder that is not yours is stopped" in refusal(teams, server)
+    assert "Another project is using such resources" in refusal(teams, server)
     do(teams, holder["id"], "os-stop", "bo")
     failed = teams.boot("gpu")["id"]
     texts = [refusal(teams, server), teams.ok("GET", f"/servers/{failed}", user="ana")["server"]["fault"]["message"]]
     for text in texts:
-        assert "A stopped server that is not yours" in text
+        assert "A stopped server of another project" in text
         secrets = (
             "secret-model",
             holder["id"],

@@ -79,6 +79,8 @@ def _nearest_key(key: str) -> str | None:
     """Return the known key that an unknown key resembles, if any."""
     if flavor_key(key) is not None:
         return None
+    if (prefixed := f"jetbridge:{key}") in _NAMES:
+        return prefixed
     near = nearest(key, _NAMES, cutoff=0.85)
     if near is not None:
         return near

@@ -23,12 +23,12 @@ logger = logging.getLogger(__name__)
 
 def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> None:
     """Raise ``Conflict`` if the scheduler would refuse the workflow now. If it cannot tell, the workflow decides."""
-    context = call.context
+    context, may_wait = call.context, WAIT in WORKFLOWS[kind].steps
     payload = {
         "server_uuid": server.uuid,
         "spec": request_specs.to_json(spec),
         "exclude_hosts": [server.host] if server.host and kind not in MAY_STAY else [],
-        "may_wait": WAIT in WORKFLOWS[kind].steps,
+        "may_wait": may_wait,
     }
     try:
         reply = call.services.bus.call(context, "scheduler", "check_move", payload, source=SOURCE)
@@ -39,7 +39,7 @@ def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> Non
         return
     with call.services.database.read() as conn:
         refusal = for_caller(context, without(hidden_hosts(conn, context, [reply["refusal"]]), reply["refusal"]))
-        holders = advice(conn, context, spec, reply["rules"])
+        holders = advice(conn, context, spec, reply["rules"], may_wait=may_wait)
     sentences = [
         f"Cannot '{WORKFLOWS[kind].transition.name}' instance {server.uuid}.",
         f"{refusal.rstrip('.')}.",

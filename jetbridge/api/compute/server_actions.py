@@ -38,6 +38,7 @@ from jetbridge.errors import (
     HypervisorError,
     Invalid,
     JetbridgeError,
+    ServerInvalidState,
     ServiceUnavailable,
 )
 from jetbridge.model import states
@@ -254,4 +255,9 @@ def act(
     if name not in ACTIONS:
         raise Invalid(f"There is no such action: {name!r}. Use one of {', '.join(ACTIONS)}.")
     rule, handler = ACTIONS[name]
-    return handler(call.under(rule), server_id, argument)
+    try:
+        return handler(call.under(rule), server_id, argument)
+    except ServerInvalidState as error:
+        if hint := server_turns.state_hint(call, server_id, name):
+            error.message = f"{error.message.rstrip('.')}. {hint}"
+        raise

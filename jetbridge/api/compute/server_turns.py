@@ -12,6 +12,7 @@ from jetbridge.api.compute.action_arguments import no_argument
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.server_workflows import require_up
 from jetbridge.api.compute.servers import find, refuse_locked
+from jetbridge.db import queue
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model import states
@@ -49,6 +50,18 @@ def refuse_busy(call: Call, server_id: str, kind: str, *, without_gpus: bool = F
 
     server, spec = call.services.database.write(admit)
     require_fit(call, server, CLAIM_AND_START, spec)
+
+
+def state_hint(call: Call, server_id: str, action: str) -> str | None:
+    """Return how to go on after the server's state refused an action, if the server waits or runs without its GPUs."""
+    with call.services.database.read() as conn:
+        server = find(call, server_id, conn)
+        entry = queue.of_server(conn, server.uuid)
+    if entry and entry.since and entry.parked:
+        return f"It waits for devices: see `jetbridge queue`, or cancel with `jetbridge queue --cancel {server.uuid}`."
+    if action == "os-start" and server.footprint is Footprint.WITHOUT_GPUS and server.vm_state is VmState.ACTIVE:
+        return f"It runs without its GPUs. To claim them, run `openstack server stop {server.uuid}` and start it again."
+    return None
 
 
 def _claims_again(server: Server, kind: str) -> bool:

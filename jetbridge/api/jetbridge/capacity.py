@@ -7,6 +7,7 @@ from typing import Any
 
 from fastapi import APIRouter
 
+from jetbridge.api.admin_commands import for_caller
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
@@ -54,6 +55,8 @@ def router(services: ApiServices) -> APIRouter:
                 models=names.of_spec(spec),
                 **_within_quota(result["fits"], spec, headroom),
             )
+        for view in views.values():
+            view["reason"] = view["reason"] and for_caller(call.context, view["reason"])
         return {"flavors": list(views.values())}
 
     return routes

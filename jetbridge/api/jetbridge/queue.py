@@ -12,6 +12,7 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
+from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import queue
@@ -27,12 +28,12 @@ def router(services: ApiServices) -> APIRouter:
     routes = APIRouter(prefix=f"{PREFIX}/queue", include_in_schema=False)
 
     @routes.get("", dependencies=[needs("jetbridge:queue:list")])
-    def index(call: ComputeCall) -> Any:
+    def index(call: ComputeCall, names: NamesOf) -> Any:
         with services.database.read() as conn:
             listed = queue.listing(conn, call.context.project_scope)
         reply = services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
         places = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
-        views = [_view(each, *places.get(each.spec.instance_uuid, (None, None))) for each in listed]
+        views = [_view(each, names, *places.get(each.spec.instance_uuid, (None, None))) for each in listed]
         return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
 
     @routes.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
@@ -56,13 +57,14 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _view(listed: Listed, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
+def _view(listed: Listed, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
     """A request without a place has its devices, or is about to get them."""
     spec, expected = listed.spec, place["expected_start"] if place else None
     return {
         "server_id": spec.instance_uuid,
         "server_name": listed.name,
         "project_id": spec.project_id,
+        "project_name": names.projects.get(spec.project_id, spec.project_id),
         "user_id": listed.user_id,
         "flavor": spec.flavor.name,
         "action": listed.action,

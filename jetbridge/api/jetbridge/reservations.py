@@ -19,6 +19,7 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import Body, Line, Name, Positive
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.diagnosis import find_flavor
+from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.times import parse_time
@@ -58,7 +59,7 @@ def router(services: ApiServices) -> APIRouter:
     routes = APIRouter(prefix=f"{PREFIX}/reservations", include_in_schema=False)
 
     @routes.get("", dependencies=[needs(f"{RULE}list")])
-    def index(call: ComputeCall, ended: bool = False) -> Any:
+    def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
         project, (duration, advance) = call.context.project_scope, _member_limits(call)
         with services.database.read() as conn:
             found = {each.id: each for each in reservations.current(conn, utcnow(), project)}
@@ -67,7 +68,9 @@ def router(services: ApiServices) -> APIRouter:
                 found |= {each.id: each for each in recent}
             views = _views(call, conn, sorted(found.values(), key=lambda each: each.start))
         return {
-            "reservations": views,
+            "reservations": [
+                {**view, "project_name": names.projects.get(view["project_id"], view["project_id"])} for view in views
+            ],
             "enabled": services.settings.reservations_enabled,
             "max_duration_seconds": duration,
             "max_advance_seconds": advance,

@@ -9,6 +9,7 @@ from fastapi import APIRouter
 
 from jetbridge.api import policy
 from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.advice import advice_while_waiting
 from jetbridge.api.call import ContextOf
 from jetbridge.api.compute.extra_specs import ineffective
 from jetbridge.api.compute.flavor_resources import unattached_devices
@@ -81,7 +82,10 @@ def router(services: ApiServices) -> APIRouter:
                 *unattached_devices(conn, services.aliases, server.flavor),
             ]
             entry = queue.of_server(conn, server.uuid)
-        waits = ["it waits for devices: see `jetbridge queue`"] if entry and entry.since and entry.parked else []
+            waits = []
+            if entry and entry.since and entry.parked:
+                holders = advice_while_waiting(conn, context, queue.request(conn, server.uuid)[0])
+                waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
         return {
             "server": server.uuid,
             "name": server.display_name,
