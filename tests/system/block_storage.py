@@ -62,4 +62,6 @@ class BlockStorage:
 
     def audit(self):
         response = self.cloud.client.get(f"{self.cloud.url}/jetbridge/v1/audit", **self._auth)
-        return [f"{each['subject']} {each['text']}" for each in response.json()["findings"] if each["ledger"] == "volumes"]
+        return [
+            f"{each['subject']} {each['text']}" for each in response.json()["findings"] if each["ledger"] == "volumes"
+        ]

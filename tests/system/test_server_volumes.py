@@ -51,7 +51,7 @@ def test_data_passes_from_one_server_to_the_next(cloud, action):
     assert volume.detach(first).status_code == 202
     assert (volume.status, Volume.of(first), held_volumes(cloud)) == ("available", [], set())
     assert volume.attach(second).status_code == 200
-    assert volume.status == ("reserved" if action == "shelve" else "in-use")
+    assert volume.status == "in-use"
     if action:
         second.do({"os-stop": "os-start", "pause": "unpause", "shelve": "unshelve"}[action])
     assert (volume.read_in(second), volume.status) == (volume.id, "in-use")

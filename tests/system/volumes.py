@@ -139,6 +139,8 @@ def check_attachments(cloud, tolerated=()):
     assert {(each[0], each[1]) for each in attachments} == recorded
     domains = {(name, domain["uuid"]): domain for name, domain in _domains(cloud)}
     for server, volume, _, _, _, name, stale in rows:
-        assert [each[2:] for each in attachments if each[1] == volume] == [("attached" if name else "reserved", name)]
+        [(status, connected)] = (each[2:] for each in attachments if each[1] == volume)
+        assert connected == name
+        assert status == "attached" or (status, name) == ("reserved", None)
         if (domain := domains.get((name, server))) and not stale:
             assert all(volume in volumes_of(xml) for xml in filter(None, (domain["xml"], domain["live_xml"])))

@@ -78,6 +78,8 @@ class VolumeSteps:
                 continue
             if claim is None:  # the server is shelved
                 device = attachments.reserve(device, None)
+                # As with Nova, the volume becomes in-use, which clients wait for.
+                attachments.volumes.complete(job.context, device.attachments[None].id)
                 attachments.save(replace(device, state=BlockDeviceState.ATTACHED), "state")
                 continue
             with _blaming_host(job):
