@@ -52,7 +52,7 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
     others, sections = [], set()
     for entry in (*unread, *unknown):
         ours = is_ours(entry.path)
-        if options.lookup(entry.section, entry.name):
+        if _is_known(entry):
             continue
         if affects_placement(entry.section, entry.name):
             instead = _REPLACEMENTS.get(entry.name)
@@ -75,11 +75,15 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
         yield Finding("config.not-read", INFO, str(others[0].path), cause, "they have no effect on Jetbridge")
 
 
+def _is_known(entry: Entry) -> bool:
+    if named := family_of(entry.section):
+        return any(setting.name == entry.name for setting in named[0].settings)
+    return options.lookup(entry.section, entry.name) is not None
+
+
 def _unread_sections(entries: Sequence[Entry]) -> Finding:
     known = _listed(
-        entry.label
-        for entry in entries
-        if entry.section not in options.SECTIONS_OF_FILES_ALONE and options.lookup(entry.section, entry.name)
+        entry.label for entry in entries if entry.section not in options.SECTIONS_OF_FILES_ALONE and _is_known(entry)
     )
     sections = _listed(f"[{entry.section}]" for entry in entries)
     cause = f"its sections {sections} are not read by Jetbridge, because the file is not named {OUR_FILES}"

@@ -139,6 +139,15 @@
     - 'nova\.conf: its sections \[DEFAULT\], \[api_database\], \[database\], \[placement\] are not read.*\[DEFAULT\]cpu_allocation_ratio'
     - 'nova\.conf: \[libvirt\]cpu_mode, \[filter_scheduler\]available_filters: options that Jetbridge does not have'
 
+- name: a share in a file of another name is reported as not read, and not as misspelt
+  files:
+    nova.conf: |
+      [share_set]
+      path = /data/set
+  settings: {}
+  warnings:
+    - 'its sections \[share_set\] are not read.*it supports \[share_set\]path'
+
 - name: names of former releases are read and named
   files:
     jetbridge.conf: |
