@@ -359,3 +359,17 @@ def test_an_incomplete_cinder_section_refuses_only_volume_requests(launch, tmp_p
     assert "[cinder]" in BlockStorage(cloud).refused(404, "POST", "/volumes", {"volume": {"size": 1}})
     cloud.delete(server)
     cloud.wait_gone(server)
+
+
+def test_the_summary_counts_volumes_but_not_snapshots(storage):
+    storage.snapshot(storage.create(2, metadata={"job": "a"}))
+    storage.create(3, metadata={"job": "b"})
+    summary = storage.ok("GET", "/volumes/summary")["volume-summary"]
+    assert summary == {"total_count": 2, "total_size": 5, "metadata": {"job": ["a", "b"]}}
+
+
+def test_a_missing_feature_is_refused_with_its_alternative(storage):
+    volume = storage.create()
+    assert "jetbridge export" in storage.refused(400, "POST", "/backups", {"backup": {"volume_id": volume}})
+    assert storage.ok("GET", "/backups/detail") == {"backups": []}
+    assert "create --snapshot" in storage.refused(400, "POST", f"/volumes/{volume}/action", {"revert": {}})

@@ -11,7 +11,7 @@ from starlette.exceptions import HTTPException
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import quotas, snapshots, views, volumes
-from jetbridge.errors import NotFound
+from jetbridge.errors import NotFound, NotSupported
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
 from jetbridge.volume.embedded import EmbeddedVolumes
 
@@ -28,6 +28,7 @@ def router(services: ApiServices) -> APIRouter:
         _add_external_notice(routes)
         return routes
     _add_documents(routes)
+    _add_backup_notice(routes)
     volumes.add_volumes(routes, services, embedded)
     snapshots.add_snapshots(routes, services, embedded)
     quotas.add_quotas(routes, services.database)
@@ -47,6 +48,20 @@ def _add_external_notice(routes: APIRouter) -> None:
     @routes.api_route("/{rest:path}", methods=["GET", "POST", "PUT", "DELETE"])
     def elsewhere(rest: str = "") -> Any:
         raise NotFound("Volumes are stored in the Cinder that [cinder] names. Send the request there.")
+
+
+def _add_backup_notice(routes: APIRouter) -> None:
+    @routes.get("/v3/backups", dependencies=[needs("volume:get_all")])
+    @routes.get("/v3/backups/detail", dependencies=[needs("volume:get_all")])
+    def backups() -> Any:
+        return {"backups": []}
+
+    @routes.post("/v3/backups", dependencies=[needs("volume:get_all")])
+    def back_up() -> Any:
+        raise NotSupported(
+            reason="backups of local volumes. Use `jetbridge export SERVER FILE --volumes`, or"
+            " `openstack volume snapshot create` for a copy on the same host."
+        )
 
 
 def _add_documents(routes: APIRouter) -> None:

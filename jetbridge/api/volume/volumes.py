@@ -95,6 +95,15 @@ class Action(Body, extra="allow"):
     force_delete: Annotated[Json, Field(alias="os-force_delete")] = None
 
 
+_INSTEAD = {
+    "os-update_readonly_flag": "A volume is always writable. For read-only data, see `jetbridge shares`.",
+    "os-reset_status": "The status follows the volume's file and server. `jetbridge audit` finds mismatches.",
+    "os-volume_upload_image": "To copy it, use `openstack volume create --source` or `jetbridge export --volumes`.",
+    "revert": "Create a new volume with `openstack volume create --snapshot`.",
+}
+"""Advice for the unsupported actions that the standard client offers."""
+
+
 def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolumes) -> None:
     def listed(request: Request) -> list[views.View]:
         views.check_query(request)
@@ -112,6 +121,16 @@ def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolu
     @routes.get("/v3/volumes/detail", dependencies=[needs("volume:get_all")])
     def detail(request: Request) -> Any:
         return views.page(request, "volumes", listed(request))
+
+    @routes.get("/v3/volumes/summary", dependencies=[needs("volume:get_all")])
+    def summary(request: Request) -> Any:
+        with services.database.read() as conn:
+            found = [each for each in rows.listing(conn, **views.scope(request)) if not each.snapshot_of]
+        metadata: dict[str, list[str]] = {}
+        for key, value in sorted({item for each in found for item in each.metadata.items()}):
+            metadata.setdefault(key, []).append(value)
+        size = sum(each.size_gb for each in found)
+        return {"volume-summary": {"total_count": len(found), "total_size": size, "metadata": metadata}}
 
     @routes.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
     def create(body: CreateVolume, request: Request, context: ContextOf) -> Any:
@@ -214,4 +233,5 @@ def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Act
         return Response()
     [name] = body.model_dump(by_alias=True, exclude_unset=True)
     known = ", ".join(str(field.alias) for field in Action.model_fields.values())
-    raise NotSupported(reason=f"the action {name[:100]!r} of local volumes. Use one of {known}, with its arguments.")
+    fix = _INSTEAD.get(name, f"Use one of {known}, with its arguments.")
+    raise NotSupported(reason=f"the action {name[:100]!r} of local volumes. {fix}")

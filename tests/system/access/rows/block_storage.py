@@ -38,6 +38,8 @@ def _of_both(noun, path):
 ROWS = [
     *gets(PUBLIC, "/volume", "", "/v3"),
     *gets(ANY_USER, V, "/types", "/types/default", "/os-availability-zone", "/limits?project_id=<project>"),
+    *gets(ANY_USER, V, "/volumes/summary?all_tenants=1", "/backups", "/backups/detail"),
+    Row(f"POST {V}/backups", ANY_USER, {"backup": {}}, ok=400),
     *_of_both("volume", f"{V}/volumes/<local_volume>"),
     *_of_both("snapshot", f"{V}/snapshots/<volume_snapshot>"),
     Row(f"POST {V}/volumes", ANY_MEMBER, {"volume": {"size": 1}}),
