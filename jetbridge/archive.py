@@ -31,6 +31,7 @@ FIRMWARE_FILES: Mapping[Role, str] = {"nvram": "nvram.fd", "tpm": "tpm.saved"}
 _BLOCK = tarfile.BLOCKSIZE
 _END = bytes(2 * _BLOCK)
 _BACKING = struct.Struct(">8xQI")  # in a qcow2 header: the offset and length of the backing file's name
+_UNPACKERS = {b"\x1f\x8b": "zcat", b"\x28\xb5\x2f\xfd": "zstdcat", b"\xfd7zXZ": "xzcat"}  # by magic number
 _Count = Annotated[int, Field(ge=0, lt=1 << 62)]
 
 
@@ -162,12 +163,13 @@ class Reader:
     """Reads the manifest at once. Everything raises ``BadExport``."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._chunks, self._rest = iter(chunks), b""
+        self._chunks = iter(chunks)
+        self._rest = start = next(filter(None, self._chunks), b"")
         self._digests: list[tuple[str, xxhash.xxh3_128]] = []
         try:
             size = self._header(MANIFEST)
         except BadExport:
-            raise BadExport("The file is not a server export. Give a file that `jetbridge export` wrote.") from None
+            raise _not_an_export(start) from None
         if size > limits.EXPORT_MANIFEST.maximum:
             raise _damaged(f"its manifest is larger than {limits.EXPORT_MANIFEST.maximum} bytes")
         self.manifest = _parsed(b"".join(self._data(MANIFEST, size)))
@@ -260,6 +262,18 @@ def _encoded(manifest: Manifest) -> bytes:
 def _checksums(digests: Iterable[tuple[str, xxhash.xxh3_128]]) -> bytes:
     """Return the text that ``xxhsum --check`` reads."""
     return "".join(f"{digest.hexdigest()}  {name}\n" for name, digest in digests).encode()
+
+
+def _not_an_export(start: bytes) -> BadExport:
+    fix = "Give a file that `jetbridge export` wrote."
+    if not start:
+        fix = "It is empty."
+    elif start.startswith(b"QFI\xfb"):
+        fix = "It is a disk image: add it with `jetbridge image add`."
+    for magic, program in _UNPACKERS.items():
+        if start.startswith(magic):
+            fix = f"It is compressed: run `{program} FILE | jetbridge import -`."
+    return BadExport(f"The file is not a server export. {fix}")
 
 
 def _damaged(reason: str) -> BadExport:

@@ -94,6 +94,9 @@ def import_(
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    share: Annotated[
+        list[str] | None, typer.Option(help="A share from `jetbridge shares` to mount; repeatable. Default: none.")
+    ] = None,
 ) -> None:
     """Create and start a server from an export, or from a copy of a libvirt guest.
 
@@ -104,15 +107,15 @@ def import_(
 
       jetbridge import train.tar
 
-      jetbridge import train.tar --name train-2 --flavor gpu.tesla-t4
+      jetbridge import train.tar --name train-2 --share imagenet
 
       jetbridge import --libvirt old-vm --flavor gpu.tesla-t4
     """
     from jetbridge.cli.client import connect
-    from jetbridge.cli.output import note, print_json
+    from jetbridge.cli.output import cell, note, print_json, warn
 
     client = connect(url, state_dir, user, password)
-    given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name}
+    given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name, "share": share}
     options = {key: value for key, value in given.items() if value is not None}
 
     def check(head: bytes) -> None:
@@ -132,6 +135,8 @@ def import_(
     if result["status"] == "BUILD":
         note("It waits for devices. See `jetbridge queue`.")
     _print_left_out(result["left_out"])
+    for warning in result["warnings"]:
+        warn(cell(warning))
 
 
 @contextmanager

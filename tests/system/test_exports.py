@@ -1,5 +1,6 @@
 """``jetbridge export`` and ``jetbridge import`` on simulated hosts. Real disks are tested in tests/guest."""
 
+import gzip
 import json
 import socket
 import stat
@@ -97,7 +98,9 @@ def test_a_damaged_or_truncated_file_leaves_nothing_behind(cloud, run, tmp_path)
     for data, reason in (
         (whole.replace(b"results", b"Results"), "checksum of root.raw does not match"),
         (whole[:-2000], "truncated"),
-        (b"", "not a server export"),
+        (b"", "not a server export. It is empty"),
+        (gzip.compress(whole), "`zcat FILE | jetbridge import -`"),
+        (b"QFI\xfb" + bytes(600), "`jetbridge image add`"),
     ):
         (tmp_path / "bad.tar").write_bytes(data)
         assert reason in run("import", "bad.tar", code=1)
@@ -195,6 +198,16 @@ def test_volumes_are_exported_on_request_and_otherwise_named(cloud, run, stopped
     (restored,) = Volume.of(copy)
     assert (restored.id != volume.id, restored.read_in(copy)) == (True, "weights")
     assert cloud.client.get(restored.url).json()["volume"]["name"] == "results"
+
+
+def test_an_import_warns_of_names_that_its_project_uses_already(cloud, run):
+    guest = Guest.boot(cloud, {})
+    Volume.create(cloud, name="scores").attach(guest).raise_for_status()
+    run("export", guest.id, "vm.tar", "--volumes")
+    assert run("import", "vm.tar", "--json", user="bo")["warnings"] == []
+    again = run("import", "vm.tar", user="bo")
+    assert "Another server is also named" in again
+    assert "Another volume is also named 'scores'" in again
 
 
 def test_a_server_that_boots_from_a_volume_needs_its_volumes(cloud, teams, run):

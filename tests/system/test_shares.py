@@ -93,6 +93,24 @@ def test_a_share_of_another_project_is_refused_like_an_unknown_one(teams, user, 
     assert "no such share. Use one of: set." in response.text
 
 
+def test_the_hint_in_the_plural_is_refused_if_it_names_a_share(teams):
+    assert "`--hint share=results --hint share=set`" in teams.create(teams.small, hints={"shares": "set,results"}).text
+    assert teams.boot(teams.small, hints={"shares": "1024"})["status"] == "ACTIVE"
+
+
+def test_an_import_gets_only_the_shares_that_it_asks_for(teams, tmp_path, capsys):
+    def jetbridge(*words, user="ana"):
+        code = run([*words, "--url", teams.cloud.url, "--user", user, "--password", "secret"])
+        return code, "".join(capsys.readouterr())
+
+    file = str(tmp_path / "vm.tar")
+    assert "import with --share results" in jetbridge("export", boot(teams), file)[1]
+    copy = json.loads(jetbridge("import", file, "--share", "set", "--json")[1])["id"]
+    assert shares_of(teams, copy) == {"set": BOTH["set"]}
+    code, text = jetbridge("import", file, "--share", "results", user="bo")
+    assert (code, "no such share. Use one of: set." in text) == (1, True)
+
+
 def test_the_number_of_shares_is_limited(teams):
     assert "at most 16" in teams.create(teams.small, hints={"share": list(map(str, range(17)))}).text
 

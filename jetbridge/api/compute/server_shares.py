@@ -16,7 +16,11 @@ from jetbridge.reasons import some
 def check_shares(conn: Connection, project_id: str, hints: Mapping[str, Sequence[str]]) -> None:
     """Raise ``Invalid`` for a share that no host offers to the project. Another project's share looks like none."""
     names = limits.SHARES.check(requested_shares(hints))
-    offered = shares.of_project(conn, project_id) if names else {}
+    misspelt = [name.strip() for value in hints.get(f"{SHARE_HINT}s", ()) for name in value.split(",")]
+    offered = shares.of_project(conn, project_id) if names or misspelt else {}
+    if meant := [name for name in offered if name in misspelt]:  # any other value may be for a filter plug-in
+        fix = " ".join(f"--hint {SHARE_HINT}={name}" for name in meant)
+        raise Invalid(f"The scheduler hint {SHARE_HINT}s mounts nothing. Write `{fix}`.")
     for name in names:
         if name not in offered:
             fix = (

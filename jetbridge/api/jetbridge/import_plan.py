@@ -12,6 +12,7 @@ from pydantic import TypeAdapter, ValidationError
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create
 from jetbridge.api.compute.server_requests import CreateServer, check_new_server
+from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.validation import describe_validation, shorten
@@ -24,6 +25,7 @@ from jetbridge.image import fields
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.network import Network
+from jetbridge.model.share import SHARE_HINT
 from jetbridge.model.space import GIB
 from jetbridge.network.nics import choose
 from jetbridge.network.ports import visible_networks
@@ -39,6 +41,7 @@ class ImportOptions:
     flavor: str | None = None
     networks: Sequence[str] = ()
     key_name: str | None = None
+    shares: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -80,6 +83,9 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     boot = bottom or manifest.boot_volume
     images = {each.name: _image(call, name, each, properties if each is boot else {}) for each in disks}
     networks = _networks(call, manifest, options)
+    hints = {SHARE_HINT: list(options.shares)} if options.shares else {}
+    with call.services.database.read() as conn:
+        check_shares(conn, call.context.project, hints)
     server: dict[str, Any] = {
         "name": name,
         "flavorRef": flavor.flavorid,
@@ -105,7 +111,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         ],
     }
     try:
-        body = CreateServer.model_validate({"server": server})
+        body = CreateServer.model_validate({"server": server, "os:scheduler_hints": hints})
         _VOLUME_NAMES.validate_python([each.volume.name or None for each in disks if each.volume])
     except ValidationError as error:
         raise Invalid(f"The export cannot be imported. {describe_validation(error.errors())}") from None

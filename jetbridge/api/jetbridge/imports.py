@@ -31,7 +31,8 @@ from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import imported_images, shelved_firmware
+from jetbridge.db import imported_images, servers, shelved_firmware
+from jetbridge.db import volumes as volume_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.findings import ERROR
@@ -62,11 +63,12 @@ def router(services: ApiServices) -> APIRouter:
         network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
         key_name: str | None = None,
         check: bool = False,
+        share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
     ) -> Any:
         """With ``check``, the body needs only the start of the file, and nothing changes."""
         if not threads.available_tokens:
             raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
-        options = ImportOptions(name, flavor, network, key_name)
+        options = ImportOptions(name, flavor, network, key_name, share)
         work = partial(_import, replace(call, version=MAXIMUM), _blocking(pieces(request.stream())), options, check)
         return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
 
@@ -93,6 +95,7 @@ def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_chec
     reader = archive.Reader(body)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
+    warnings = _name_clashes(call, plan)
     server = None if only_check else _receive(call, plan, reader)
     return {
         "id": server and server.uuid,
@@ -103,7 +106,23 @@ def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_chec
         "volumes": [each.volume.name for each in plan.manifest.files if each.volume],
         "exported_at": plan.manifest.created_at,
         "left_out": plan.manifest.left_out,
+        "warnings": warnings,
     }
+
+
+def _name_clashes(call: Call, plan: ImportPlan) -> list[str]:
+    """Warn of the names that the project uses already. Clients refuse a name that two objects have."""
+    project, name = call.context.project, plan.body.server.name
+    with call.services.database.read() as conn:
+        clashes = [("server", name)] if servers.by_name(conn, name, project_id=project) else []
+        taken = {each.name for each in volume_rows.listing(conn, project_id=project) if not each.snapshot_of}
+    names = dict.fromkeys(each.volume.name for each in plan.manifest.files if each.volume)
+    clashes += [("volume", each) for each in names if each and each in taken]
+    return [
+        f"Another {noun} is also named {shared!r}, so commands need their IDs. Rename one with"
+        f" `openstack {noun} set --name NAME ID`."
+        for noun, shared in clashes
+    ]
 
 
 def _require_capacity(call: Call, plan: ImportPlan) -> None:

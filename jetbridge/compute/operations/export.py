@@ -155,5 +155,5 @@ def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *,
         "the ISO image in the CD-ROM drive": files.iso,
         "the kernel and ramdisk images": any(map(spec.image_properties.get, BOOT_FILES)),
     }
-    shares = (f"the share {name}" for name in requested_shares(spec.hints))
+    shares = (f"the share {name} (import with --share {name})" for name in requested_shares(spec.hints))
     return (*(text for text, applies in parts.items() if applies), *by_hand, *shares)
