@@ -118,7 +118,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
             tag=wanted.tag,
             compute_node_id=node_of(conn, volume.host),
         )
-        require_one_host((*server.attached_volumes, device), server.compute_node_id)
+        require_one_host((*server.listed_volumes, device), server.compute_node_id)
         block_devices.add(conn, server.uuid, [device])
         return server, device, workflows.begin(conn, call.context, server, "attach-volume", volume=uuid)
 
