@@ -96,7 +96,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
 def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, Any]:
     from jetbridge.install.plan import ACCOUNT
 
-    plan, shelved = installation.plan_purge(), installation.owned().shelved
+    plan, owned = installation.plan_purge(), installation.owned()
+    shelved = owned.shelved
     _show_units(installation)
     for guest in plan.guests:
         typer.echo(f"delete {_describe(guest)}")
@@ -110,6 +111,11 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"keep   {cell(path)}: {reason}")
     for vgpu in (each for guest in plan.guests for each in guest.vgpus):
         typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
+    if owned.elsewhere:
+        warn(
+            f"the servers on joined hosts keep running, and Jetbridge can never manage them again: {cell(some(owned.elsewhere, 5))}."
+            " To remove them, delete them through the API before the purge"
+        )
     if not (installation.units or plan.guests or plan.paths or with_account):
         typer.echo("Nothing to do.")
     elif not dry_run:

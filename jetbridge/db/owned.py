@@ -12,12 +12,14 @@ from jetbridge.errors import DatabaseUnusable
 
 @dataclass(frozen=True)
 class Owned:
-    """IDs. ``shelved`` holds the names of servers whose only disk is an image, and ``busy`` of those with a task."""
+    """IDs. ``shelved`` holds the names of servers whose only disk is an image, ``busy`` of those with a task, and
+    ``elsewhere`` of those on joined hosts."""
 
     images: tuple[str, ...] = ()
     volumes: tuple[str, ...] = ()
     shelved: tuple[str, ...] = ()
     busy: tuple[str, ...] = ()
+    elsewhere: tuple[str, ...] = ()
 
 
 def read_owned(path: Path) -> Owned:
@@ -32,11 +34,13 @@ def read_owned(path: Path) -> Owned:
                 rows = conn.execute(f"SELECT {column} FROM {table} WHERE {condition}") if table in tables else ()
                 return tuple(value for (value,) in rows)
 
+            joined = "deleted = 0 AND host IN (SELECT host FROM host_credentials WHERE joined_at IS NOT NULL)"
             return Owned(
                 values("id", "images"),
                 values("id", "volumes"),
                 values("display_name", "instances", "deleted = 0 AND vm_state = 'shelved_offloaded'"),
                 values("display_name", "instances", "deleted = 0 AND task_state IS NOT NULL AND host IS NOT NULL"),
+                values("display_name", "instances", joined) if "host_credentials" in tables else (),
             )
     except sqlite3.Error as error:
         raise DatabaseUnusable(url=path, reason=error) from error

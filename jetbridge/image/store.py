@@ -50,7 +50,7 @@ TINY_ID = str(uuid.uuid5(uuid.NAMESPACE_DNS, "tiny.images.jetbridge"))
 
 _CHUNK_BYTES = 1024 * 1024
 _UPLOADING = ".uploading"
-_INSTALLED = ".builtin-installed"
+BUILTIN_MARKER = ".builtin-installed"
 
 
 def utc_now() -> datetime:
@@ -278,7 +278,7 @@ class ImageDirectory:
         If an operator deletes ``tiny``, it is not installed again.
         """
         self._recover()
-        marker = self.folder / _INSTALLED
+        marker = self.folder / BUILTIN_MARKER
         with self.database.read() as conn:
             deleted = rows.was_deleted(conn, TINY_ID)
         known = {image.id: image for image in self.list()}

@@ -15,11 +15,14 @@ from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.db.owned import Owned, read_owned
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.image import notes
+from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
 from jetbridge.install.guests import Guest, find_guests
 from jetbridge.install.plan import ACCOUNT, CONFIG, KEPT_UNITS, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
 from jetbridge.service.statedir import DATABASE_NOTE
+from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 
@@ -27,7 +30,7 @@ UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service")
 _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _STATE_FILE = re.compile(
     r"(jetbridge|placement)\.(sqlite3(-wal|-shm|-journal)?|log(\.\d+)?)"
-    r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|host-name\.[0-9a-f]{8}"
+    r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|ballast|host-name\.[0-9a-f]{8}"
 )
 _CONFIG_FILE = re.compile(
     r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper)?\.service)"
@@ -124,7 +127,9 @@ class Installation:
         owned = self.owned()
         owners = self.folders.owners()
         yield from (self.folders.path(name) for name, owner in owners.items() if re.fullmatch(_UUID, owner or ""))
-        yield from _existing([self.folders.root / IMAGE_CACHE, *(self.images / image for image in owned.images)])
+        yield from _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID])
+        images = [self.images / image for image in owned.images]
+        yield from _existing([*images, *map(notes.path_of, images), self.images / BUILTIN_MARKER])
         yield from _existing(self.volumes / f"{volume}.{kind}" for volume in owned.volumes for kind in ("raw", "json"))
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])

@@ -29,7 +29,7 @@ from jetbridge.virt.storage import (
     ScratchKind,
 )
 
-_STORAGE_ID = ".storage-id"
+STORAGE_ID = ".storage-id"
 _BASE_LINK = ".base"
 _ISO = "cdrom.iso"
 _SCRATCH_DISKS = {"ephemeral": EPHEMERAL_DISK, "swap": "swap.qcow2"}
@@ -101,11 +101,11 @@ class Disks(ABC):
 
     def storage_id(self) -> str:
         """Return an ID that is equal on all hosts that mount the same ``root``."""
-        path = self.root / _STORAGE_ID
+        path = self.root / STORAGE_ID
         with self.folders.errors(f"reading {path}"):
             if not path.exists():
                 self.root.mkdir(parents=True, exist_ok=True)
-                with tempfile.NamedTemporaryFile("w", dir=self.root, prefix=_STORAGE_ID) as new:
+                with tempfile.NamedTemporaryFile("w", dir=self.root, prefix=STORAGE_ID) as new:
                     print(uuid.uuid4(), file=new, flush=True)
                     with suppress(FileExistsError):  # another host was first
                         publish(Path(new.name), path)

@@ -13,9 +13,13 @@ from jetbridge.cli.main import run
 from jetbridge.db import images
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
+from jetbridge.image import notes
+from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install.plan import CONFIG, UNITS
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.service import ballast
 from jetbridge.service.statedir import StateDir
+from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 
 pytest.importorskip("libvirt")
@@ -89,6 +93,8 @@ def test_it_removes_only_the_units_and_init_brings_them_back(machine):
 
 def test_a_purge_after_an_uninstall_leaves_nothing(machine):
     machine.run("init", "--yes", "--listen", "127.0.0.3")
+    for name in (ballast.FILE, f"images/{BUILTIN_MARKER}", f"instances/{STORAGE_ID}", notes.path_of(machine.image)):
+        (machine.state / name).touch()  # a running service creates these
     machine.run("uninstall")
     machine.run("uninstall", "--purge", "--yes")
     assert (machine.files(), machine.domains(), machine.state.exists()) == (set(), {}, False)
@@ -130,3 +136,15 @@ def test_it_waits_for_operations_and_names_shelved_servers(machine):
         database.executemany("INSERT INTO instances VALUES (?, ?, ?, ?, ?)", rows)
     assert "operation is running on moving" in machine.run("uninstall", code=1)
     assert "shelved server asleep" in machine.run("uninstall", "--force")
+
+
+def test_a_purge_names_the_servers_on_joined_hosts_before_it_asks(machine):
+    (machine.state / "jetbridge.sqlite3").unlink()
+    with closing(sqlite3.connect(machine.state / "jetbridge.sqlite3")) as database, database:
+        database.executescript("""
+            CREATE TABLE instances (display_name, vm_state, task_state, host, deleted);
+            INSERT INTO instances VALUES ('near', 'active', NULL, 'node', 0), ('far', 'active', NULL, 'gpu2', 0);
+            CREATE TABLE host_credentials (host, joined_at);
+            INSERT INTO host_credentials VALUES ('node', NULL), ('gpu2', '2026-01-01');
+        """)
+    assert "never manage them again: far." in machine.run("uninstall", "--purge", code=2)
