@@ -13,7 +13,7 @@ from typing import BinaryIO
 _MAGIC = b"QFI\xfb"
 _HEADER = struct.Struct(">4sIQIIQIIQ24xQ")
 _OFFSET = 0x00FF_FFFF_FFFF_FE00
-_COMPRESSED, _ZERO, _DIRTY = 1 << 62, 1, 1
+_COMPRESSED, _ZERO, _DIRTY, _ZSTD = 1 << 62, 1, 1, 8
 
 
 def backing_file(path: Path) -> Path | None:
@@ -39,15 +39,41 @@ def read_disk(file: BinaryIO, disk_format: str, offset: int, size: int) -> bytes
     return data[offset - (first << bits) :][:size]
 
 
+def is_truncated(path: Path) -> bool:
+    """Whether a table or cluster starts beyond the end of the file, where QEMU would silently read zeros."""
+    size = path.stat().st_size
+    with path.open("rb") as file:
+        magic, version, _, _, bits, _, _, l1_size, l1_offset, features = _HEADER.unpack(_at(file, 0, _HEADER.size))
+        if magic != _MAGIC or not 9 <= bits <= 21 or (version > 2 and features & ~(_DIRTY | _ZSTD)):
+            return False
+        if l1_size and l1_offset + 8 * l1_size > size:
+            return True
+        for table in {entry & _OFFSET for entry in _numbers(file, l1_offset, 8 * l1_size)} - {0}:
+            if table >= size or any(_start(entry, bits) >= size for entry in _numbers(file, table, 1 << bits)):
+                return True
+    return False
+
+
+def _start(entry: int, bits: int) -> int:
+    """Return the offset of a cluster's data in the file, or 0 if the cluster reads as zeros."""
+    if entry & _COMPRESSED:
+        return entry & ((1 << (70 - bits)) - 1)
+    return 0 if entry & _ZERO else entry & _OFFSET
+
+
 def _cluster(file: BinaryIO, entry: int, bits: int) -> bytes:
-    size = 1 << bits
+    size, start = 1 << bits, _start(entry, bits)
     if not entry & _COMPRESSED:
-        return bytes(size) if entry & _ZERO or not entry & _OFFSET else _at(file, entry & _OFFSET, size)
+        return _at(file, start, size) if start else bytes(size)
     try:
-        packed = _at(file, entry & ((1 << (70 - bits)) - 1), 2 * size)
+        packed = _at(file, start, 2 * size)
         return zlib.decompressobj(-zlib.MAX_WBITS).decompress(packed, size).ljust(size, b"\0")
     except zlib.error as error:
         raise ValueError(f"a compressed cluster is damaged: {error}") from None
+
+
+def _numbers(file: BinaryIO, offset: int, size: int) -> tuple[int, ...]:
+    return struct.unpack(f">{size // 8}Q", _at(file, offset, size))
 
 
 def _number(file: BinaryIO, offset: int) -> int:

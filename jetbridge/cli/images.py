@@ -18,6 +18,7 @@ from jetbridge.cli.output import print_json, warn
 
 image = typer.Typer(no_args_is_help=True, help="Add images. `openstack image` lists, changes and deletes them.")
 
+_ARCHIVES = ((0, b"\x28\xb5\x2f\xfd", "unzstd"), (0, b"PK\3\4", "unzip"), (257, b"ustar", "tar -xf"))
 _IMAGES = "/image/v2/images"
 
 
@@ -64,6 +65,7 @@ def add(
     """
     from jetbridge.cli.image_source import is_url, local_image
     from jetbridge.image.firmware import PROPERTY, firmware_of
+    from jetbridge.qcow2 import is_truncated
 
     file_name = PurePosixPath(unquote(urlsplit(source).path) if is_url(source) else source).name
     name = name or re.sub(r"(\.(qcow2|img|raw|iso))?(\.(xz|gz|bz2))?$", "", file_name) or "image"
@@ -75,6 +77,8 @@ def add(
     try:
         with local_image(source, checksum) as file:
             found = disk_format.value if disk_format else _format_of(file, source)
+            if is_truncated(file):
+                raise CliError(f"{source} is incomplete: the qcow2 file ends before its data does. Download it again")
             needed = firmware.value if firmware else firmware_of(file, found)
             properties = {PROPERTY: needed} if firmware or needed == "uefi" else {}
             _upload(client, path, file, {"disk_format": found, **properties})
@@ -110,8 +114,13 @@ def _format_of(file: Path, source: str) -> str:
 
     found = detect(file)
     if found is None:
+        with file.open("rb") as content:
+            start = content.read(512)
+        for offset, magic, command in _ARCHIVES:
+            if start.startswith(magic, offset):
+                raise CliError(f"{source} is an archive. Unpack it with `{command}`, and add the disk image")
         raise CliError(
-            f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page or an archive."
+            f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page."
             " If it is a raw disk, add --format raw"
         )
     if found not in tuple(Format):

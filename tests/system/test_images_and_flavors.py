@@ -3,6 +3,8 @@
 import hashlib
 import json
 import lzma
+import shutil
+import subprocess
 import threading
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -10,6 +12,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.qcow2 import is_truncated
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.unit.image.test_firmware import ESP, as_qcow2, gpt_disk
 
@@ -92,6 +95,28 @@ def test_a_failure_leaves_no_image_and_no_download(cloud, jetbridge, mirror, tmp
     ]:
         assert text in jetbridge("image", "add", *words, code=code)
     assert (images(cloud), list(scratch.iterdir())) == (before, [])
+
+
+@pytest.mark.parametrize(("kind", "command"), [("zip", "unzip"), ("gztar", "tar -xf")])
+def test_an_archive_is_refused_with_the_command_that_unpacks_it(jetbridge, tmp_path, kind, command):
+    (tmp_path / "disk").write_bytes(gpt_disk(ESP))
+    archive = shutil.make_archive(tmp_path / "packed", kind, tmp_path, "disk")
+    assert f"Unpack it with `{command}`" in jetbridge("image", "add", archive, code=1)
+
+
+@pytest.mark.parametrize(
+    "options", ["", "-c", "-c -o compression_type=zstd", "-o compat=0.10", "-o preallocation=metadata"]
+)
+def test_an_interrupted_qcow2_download_is_refused(jetbridge, tmp_path, options):
+    (tmp_path / "disk").write_bytes(gpt_disk(ESP) + bytes(range(256)) * 4096 + bytes(1 << 20))
+    file = tmp_path / "cut.qcow2"
+    subprocess.run(["qemu-img", "convert", "-O", "qcow2", *options.split(), tmp_path / "disk", file], check=True)
+    assert not is_truncated(file)
+    whole = file.read_bytes()
+    for size in (1000, 4 * 65536, 5 * 65536 + 512):  # before the L1 table, the L2 table and most data
+        file.write_bytes(whole[:size])
+        assert is_truncated(file)
+    assert "is incomplete" in jetbridge("image", "add", file, code=1)
 
 
 def test_the_service_detects_the_firmware_of_a_browsers_upload(cloud):
