@@ -151,7 +151,7 @@ class Client:
             guess = other = ""
             if self.guessed:
                 guess = f" (the default: {self.guessed} does not exist)"
-                other = ", or give the --state-dir of the running service"
+                other = ", or give the --state-dir of the running service. For another machine, run `jetbridge login`"
             raise CliError(
                 f"nothing listens at {self.base}{guess}: start it with {START}{other}", UNREACHABLE
             ) from None
@@ -195,7 +195,10 @@ class Client:
         message = _message(body) or f"{self.base} answered {response.status_code}"
         if response.status_code == 401:
             hint = "set JETBRIDGE_USER and JETBRIDGE_PASSWORD" if not self.user else f"as user {self.user!r}"
-            raise CliError(f"{self.base} refused the credentials, {hint}: {message}", FAILURE)
+            fix = ""
+            if self.user and self.base.startswith("https:"):
+                fix = f". If the password has changed, run `jetbridge login {self.base}`"
+            raise CliError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
         if response.status_code == 404:
             raise CliError(message + _list_command_hint(message), NOT_FOUND)
         raise CliError(message, FAILURE)

@@ -10,6 +10,7 @@ import textwrap
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import urlsplit
 
 import typer
 
@@ -143,7 +144,14 @@ def init(
     typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
     if remote:
         typer.echo("  jetbridge user add NAME --invite")
-        typer.echo(f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}.")
+        from jetbridge.api.middleware.guards import is_loopback
+
+        if is_loopback(urlsplit(remote.url).hostname or ""):
+            typer.echo(f"Only this machine reaches {remote.url}. For other computers, give --listen its DNS name.")
+        else:
+            typer.echo(
+                f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}."
+            )
         if remote.is_guess:
             note("if clients reach this machine by another name or address, repeat the command with --name")
 

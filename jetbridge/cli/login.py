@@ -27,7 +27,7 @@ from jetbridge.cli.prompts import read_password
 if TYPE_CHECKING:
     from jetbridge.identity.invitation import Invitation
 
-_ADDRESS = re.compile(r"https?://[^/\s]+/?")
+_ADDRESS = re.compile(r"(https?://[^/\s]+)(/|/ui/?|/ui/#(?!/invitation)\S*)?")  # also a page of the web console
 
 
 def login(
@@ -69,8 +69,13 @@ def login(
     target = target or str(typer.prompt("Invitation", err=True))
     clouds = OwnClouds.find()
     entries = clouds.entries()  # fails before the invitation is used up
-    invitation = None if _ADDRESS.fullmatch(target) else Invitation.parse(target)
-    base = invitation.base_url if invitation else target.rstrip("/")
+    if re.fullmatch(r"[^/\s]+:\d+", target):
+        target = f"https://{target}"
+    if address := _ADDRESS.fullmatch(target):
+        invitation, base = None, address[1]
+    else:
+        invitation = Invitation.parse(target)
+        base = invitation.base_url
     known = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
     if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
         warn(f"{base} has no TLS, so your password crosses the network unencrypted")
@@ -112,11 +117,8 @@ def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:
 
 def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:
     """Return the user, the project and the new password."""
-    if from_stdin or sys.stdin.isatty():
-        password = read_password("Choose a password", new=True)
-    else:
-        password = secrets.token_urlsafe(18)
-        note("generating a password. `jetbridge user passwd` replaces it with one of your own")
+    is_chosen = from_stdin or sys.stdin.isatty()
+    password = read_password("Choose a password", new=True) if is_chosen else secrets.token_urlsafe(18)
     try:
         user = client.post("/jetbridge/v1/invitations/redeem", {"secret": invitation.secret, "password": password})
     except CliError as error:
@@ -125,6 +127,8 @@ def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[s
                 f"{error.message} If you have already chosen a password, add --user NAME", NOT_FOUND
             ) from None
         raise
+    if not is_chosen:
+        note("generated a password. `jetbridge user passwd` replaces it with one of your own")
     return user["user"]["name"], user["user"]["project"], password
 
 
@@ -132,7 +136,10 @@ def _log_in(client: Client, user: str | None, known: Mapping[str, Any], from_std
     """Check an existing password. Return the user, the project and the password."""
     auth = _mapping(known.get("auth"))
     if not (name := user or auth.get("username")):
-        raise CliError("give an invitation, or --user NAME with the address", USAGE)
+        raise CliError(
+            "the first login on a computer needs your invitation's whole URL. If it is already used, add --user NAME",
+            USAGE,
+        )
 
     def attempt(password: str) -> tuple[str, str, str]:
         identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}

@@ -131,6 +131,23 @@ def test_a_failed_login_does_not_use_up_the_invitation(clouds, jetbridge, as_roo
     assert connect(None, None).trust().cert_store_stats()["x509"] == 1
 
 
+def test_a_second_computer_is_told_how_to_follow_a_new_password(machine, clouds, jetbridge, as_root):
+    invitation = as_root("add", "eve", "--invite")
+    assert "needs your invitation" in jetbridge("login", machine.url, code=2)
+    assert "generat" not in jetbridge("login", invitation[:-93] + "0" * 40 + invitation[-53:], code=3)
+    jetbridge("login", invitation)
+    as_root("passwd", "eve", typed="changed elsewhere\n")
+    assert f"run `jetbridge login {machine.url}`" in jetbridge("servers", code=1)
+    for address in (f"{machine.url}/ui/", f"{machine.url}/ui/#/servers", machine.url.removeprefix("https://")):
+        assert "logged in as eve" in jetbridge("login", address, "--password-stdin", typed="changed elsewhere\n")
+    assert list(entries(clouds)) == ["work", "jetbridge"]
+
+
+def test_a_loopback_address_is_not_advertised_to_other_computers(tmp_path, jetbridge):
+    output = jetbridge("init", "--root", tmp_path / "root", "--yes", "--listen", "127.0.0.1")
+    assert "Only this machine reaches https://127.0.0.1" in output
+
+
 def test_local_clients_keep_working(machine, jetbridge, monkeypatch):
     with openstack_client(machine.cloud, machine.root / CLOUDS) as openstack:
         assert "small" in openstack.ok("flavor", "list")
