@@ -31,7 +31,15 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import console_tickets, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.console_tickets import Ticket
-from jetbridge.errors import Conflict, Forbidden, JetbridgeError, LimitReached, ServiceUnavailable, Unauthorized
+from jetbridge.errors import (
+    Conflict,
+    Forbidden,
+    JetbridgeError,
+    LimitReached,
+    ServiceUnavailable,
+    Unauthorized,
+    UnknownDestination,
+)
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
@@ -169,7 +177,11 @@ class ConsoleProxy:
             logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
             method, request = "open_console", {"server_uuid": server.uuid, "kind": ticket.kind.value}
         with hiding(context, server.host):
-            return self._services.bus.call(context, "compute", method, request, source="api", server=server.host)
+            try:
+                return self._services.bus.call(context, "compute", method, request, source="api", server=server.host)
+            except UnknownDestination:
+                reason = "The server's host is not connected. Retry later, or ask an admin to check `jetbridge status`."
+                raise ServiceUnavailable(reason=reason) from None
 
 
 async def connect_relay(relay: Payload) -> SocketStream:

@@ -115,7 +115,15 @@ def test_each_deployment_carries_a_tunnel(launch, deployment):
 
 def test_only_members_of_the_project_get_a_tunnel(teams):
     assert "could not be found" in refusal(teams, teams.vm, user="bo")
-    assert "jetbridge:servers:tunnel" in refusal(teams, teams.vm, user="admin")
+    assert "servers:tunnel to be performed. The server is in another" in refusal(teams, teams.vm, user="admin")
+
+
+def test_a_host_without_an_agent_is_explained(teams):
+    teams.cloud.change("update instances set host = 'gone' where display_name = 'vm'")
+    try:
+        assert "host is not connected" in refusal(teams)
+    finally:
+        teams.cloud.change("update instances set host = 'h1' where display_name = 'vm'")
 
 
 @pytest.mark.parametrize("body", [{"port": 0}, {"port": 65536}, {"port": "22"}, {"port": 7, "address": "192.0.2.1"}])

@@ -14,6 +14,7 @@ from jetbridge.api.fields import Body
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
+from jetbridge.errors import Forbidden
 from jetbridge.model.console import ConsoleKind
 from jetbridge.network.tunnels import tunnel_nics
 
@@ -29,7 +30,12 @@ def router(services: ApiServices) -> APIRouter:
     def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
         """``path`` is relative to the API's address. It opens any number of connections until it expires."""
         server = find_server(services, call.context, key)
-        call.require_owner(server.project_id, server.user_id)
+        try:
+            call.require_owner(server.project_id, server.user_id)
+        except Forbidden as error:
+            if server.project_id == call.context.project:
+                raise
+            raise Forbidden(f"{error.message} The server is in another project: use its console instead.") from None
         tunnel_nics(server, neutron=services.neutron is not None)
         require_running(server)
         return {"tunnel": {"server": server.uuid, "path": issue_ticket(call, server, ConsoleKind.TUNNEL, body.port)}}
