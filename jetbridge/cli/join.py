@@ -89,7 +89,9 @@ def join(
     if is_system and machine.has_systemd():
         _start(state, issued.host)
     else:
-        typer.echo(f"\nJoined. Start the agent with `jetbridge compute --state-dir {state}` and its configuration.")
+        typer.echo(
+            f"\nJoined. Start or restart the agent with `jetbridge compute --state-dir {state}` and its configuration."
+        )
     if aliases and files:
         note("flavors name GPUs by alias. If the controller's jetbridge.conf lacks these lines, add them under [pci],")
         note("restart it, and run `jetbridge flavor generate`:\n" + "\n".join(f"  {line}" for line in aliases))

@@ -80,6 +80,10 @@ def status(
             out.print(f"version  {name}: the agent on {some(hosts_of_version, 10)}", style="yellow", markup=False)
         for host, problem in links["problems"].items():
             out.print(f"{host} is refused: {problem}", style="red", markup=False)
+        for host in links.get("revoked", ()):
+            out.print(
+                f"{host} is revoked. `jetbridge hosts token {host}` lets it join again", style="red", markup=False
+            )
     placement = report["placement"]
     reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
     where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")

@@ -153,11 +153,13 @@ def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
     cloud.until(session.link.ended.is_set, "a reply that nobody awaits ends the session")
 
 
-def test_revoking_a_host_ends_its_session(cloud, scripted):
+def test_revoking_a_host_ends_its_session(cloud, scripted, capsys):
     agent = cloud.agents["h2"]
     assert run(["hosts", "revoke", "h2", "--url", cloud.url]) == 0
     cloud.service.joined.tick()
     cloud.until(lambda: "Run `jetbridge hosts token" in agent.state, "the host is refused", lambda: agent.state)
+    run(["status", "--url", cloud.url])
+    assert "h2 is revoked" in capsys.readouterr().out
     del cloud.credentials["h2"]
 
 

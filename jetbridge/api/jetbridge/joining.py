@@ -87,4 +87,5 @@ def summary(conn: Connection) -> dict[str, Any]:
         "on_database": len(hosts - joined.keys()),
         "other_versions": dict(versions),
         "problems": {host: each.problem for host, each in sorted(joined.items()) if each.credential and each.problem},
+        "revoked": sorted(host for host, each in joined.items() if host in hosts and not each.credential),
     }
