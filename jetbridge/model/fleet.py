@@ -25,6 +25,7 @@ HYPERVISOR_CALLS: tuple[str, ...] = (
     "domain_xml",
     "attach_device",
     "detach_device",
+    "resize_volume",
     "create_mdev",
     "start_mdev",
     "destroy_mdev",

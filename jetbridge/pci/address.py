@@ -155,10 +155,7 @@ class RegexPattern:
         return None
 
     def matches(self, address: PciAddress) -> bool:
-        return all(
-            (linear_time(mine) or re.compile(mine)).match(theirs)
-            for mine, theirs in zip(self.texts, address.texts, strict=True)
-        )
+        return all(_match(mine, theirs) for mine, theirs in zip(self.texts, address.texts, strict=True))
 
     def covers(self, other: AddressPattern) -> bool:
         """Compare the expressions by their text, so False may be a false negative."""
@@ -170,6 +167,10 @@ AddressPattern = GlobPattern | RegexPattern
 
 def _glob_field(name: str, text: str, maximum: int, width: int) -> str:
     return ANY if text in ("", ANY) else f"{parse_hex(name, text, maximum):0{width}x}"
+
+
+def _match(expression: str, text: str) -> bool:
+    return (linear_time(expression) or re.compile(expression)).match(text) is not None
 
 
 @lru_cache(maxsize=1024)

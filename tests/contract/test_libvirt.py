@@ -82,6 +82,11 @@ def test_libvirt_holds_every_golden_guest_as_it_was_written(connection: LibvirtC
             nic if written.tap else dataclasses.replace(nic, tap=None)
             for nic, written in zip(held.interfaces, guest.interfaces, strict=True)
         )
+        # libvirt gives a drive its address on the controller.
+        filled_in["disks"] = tuple(
+            disk if written.address else dataclasses.replace(disk, address=None)
+            for disk, written in zip(held.disks, guest.disks, strict=True)
+        )
         if guest.boot_device is None:
             filled_in["boot_device"] = None  # type: ignore[assignment]
         assert dataclasses.replace(held, **filled_in) == guest  # type: ignore[arg-type]

@@ -8,7 +8,7 @@
   changes: [True -> False]
   reason: both sides always have four fields
 - file: jetbridge/pci/address.py
-  line: "return all(re.match(mine, theirs) for mine, theirs in zip(self.texts, address.texts, strict=True))"
+  line: "return all(_match(mine, theirs) for mine, theirs in zip(self.texts, address.texts, strict=True))"
   changes: [True -> False]
   reason: both sides always have four fields
 - file: jetbridge/pci/device_spec.py

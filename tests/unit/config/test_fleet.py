@@ -136,7 +136,7 @@ def test_names(pattern: str, names: list[str]) -> None:
 
 def test_simulate_calls_are_those_of_the_connection() -> None:
     calls = {name for name in vars(HypervisorConnection) if not name.startswith("_")}
-    parts = {"host", "consoles", "dhcp", "disks", "firmware", "folders"}
+    parts = {"host", "consoles", "dhcp", "disks", "exports", "firmware", "folders", "shares", "tunnels", "volumes"}
     lookups = {"domain_by_name", "domain_by_uuid", "domain_snapshots", "guest_cpu_features"}
     assert calls - set(HYPERVISOR_CALLS) == {"close", "subscribe", *parts, *lookups}
     assert set(HYPERVISOR_CALLS) - calls == {"fetch_disk", "flatten_disk", "grow_disk", "snapshot_disk"}
