@@ -1,10 +1,11 @@
 #include "guest.h"
 
 #define LPC_BRIDGE (0x1f << 3)
+#define PIIX4_PM (1 << 3 | 3) /* its counterpart on the machine type pc */
 #define LPC_PMBASE 0x40
 #define TIMER_VECTOR 0x20
 
-static u16 pm; /* the ICH9's power management ports: status, enable, control */
+static u16 pm; /* the chipset's power management ports: status, enable, control */
 
 struct gate { u16 low, selector, flags, high; };
 static struct gate idt[TIMER_VECTOR + 1];
@@ -15,7 +16,9 @@ __asm__(".globl on_timer\non_timer: pushl %eax\n movb $0x20,%al\n outb %al,$0x20
 
 void power_init(void)
 {
-    pm = pci_read(LPC_BRIDGE, LPC_PMBASE) & 0xff80;
+    u32 chipset = pci_read(LPC_BRIDGE, 0) == 0x29188086 ? LPC_BRIDGE : PIIX4_PM;
+
+    pm = pci_read(chipset, LPC_PMBASE) & 0xffc0;
     out16(pm + 2, 1 << 8); /* enable the power button, or a press sets no status bit */
     idt[TIMER_VECTOR] = (struct gate){(u32)on_timer & 0xffff, 8, 0x8e00, (u32)on_timer >> 16};
     __asm__ volatile("lidt %0" ::"m"(idt_register));
@@ -41,7 +44,7 @@ int power_button_pressed(void) { return in16(pm) >> 8 & 1; }
 void power_off(void)
 {
     serial_drain();
-    out16(pm + 4, 1 << 13); /* sleep enable, type 0: S5 of QEMU's q35 */
+    out16(pm + 4, 1 << 13); /* sleep enable, type 0: QEMU's S5 */
     for (;;)
         __asm__ volatile("cli\n hlt");
 }
