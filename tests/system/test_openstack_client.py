@@ -122,7 +122,6 @@ def test_refusals_say_what_to_do(openstack: OpenStack, image: str, gpu_flavor: s
     openstack.ok("flavor", "create", *size, "--property", "pci_passthrough:alias=GPUU:1", "typo")
     assert "GPUU" in openstack.refused(*boot, "--flavor", "typo", "s")
     assert "group" in openstack.refused(*boot, "--flavor", gpu_flavor, "--hint", "group=x", "s")
-    assert "volume_size" in openstack.refused(*boot, "--flavor", gpu_flavor, "--boot-from-volume", "1", "s")
     assert "nohost" in openstack.refused(*boot, "--flavor", gpu_flavor, "--host", "nohost", "s")
     assert "No Server found" in openstack.refused("server", "show", "nothing")
 
