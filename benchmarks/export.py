@@ -14,8 +14,10 @@ from typing import Any
 
 from benchmarks.disk_transfer import make_disk
 from benchmarks.measure import report, rss_mb
+from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
 from tests.guest.test_foreign_guests import RealCloud
+from tests.guest.test_moves import upload
 
 
 def timed(*commands: list[str | Path]) -> tuple[float, int]:
@@ -30,7 +32,9 @@ def timed(*commands: list[str | Path]) -> tuple[float, int]:
 
 
 def measure(cloud: RealCloud, data_mb: int, repeat: int) -> dict[str, Any]:
-    server = cloud.wait(cloud.boot(cloud.flavor(f"disk-{data_mb}", {}, ram=64, disk=4 * data_mb // 1024)), "ACTIVE")
+    flavor = cloud.flavor(f"disk-{data_mb}", {}, ram=64, disk=4 * data_mb // 1024)
+    image = upload(cloud, "raw", tiny_disk(), os_shutdown_timeout="0")  # this guest ignores the power button
+    server = cloud.wait(cloud.boot(flavor, imageRef=image), "ACTIVE")
     cloud.act(server["id"], "os-stop")
     cloud.wait(server["id"], "SHUTOFF")
     disk = cloud.state / "instances" / server["OS-EXT-SRV-ATTR:instance_name"] / "root.qcow2"

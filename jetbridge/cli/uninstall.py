@@ -89,6 +89,9 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     elif not dry_run:
         installation.remove_units()
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
+        typer.echo(
+            "If AppArmor denies a guest its image, `jetbridge init` brings back the service, which can start it."
+        )
         typer.echo("`jetbridge init` brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
     return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
 
