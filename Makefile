@@ -25,6 +25,11 @@ test-slow: setup-servers
 test-services: setup-servers
 	JETBRIDGE_TEST_DEPLOYMENT=separate $(BIN)/pytest --all tests/system
 
+.PHONY: test-joined
+# The system tests once more, with every host joined over the link.
+test-joined: setup-servers
+	JETBRIDGE_TEST_DEPLOYMENT=joined $(BIN)/pytest --all -n 3 --dist worksteal tests/system
+
 # The Placement tests against an external Placement, on PostgreSQL and on MariaDB.
 test-placement: setup-servers
 	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest --all tests/system/test_placement_*.py || exit 1; done

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -15,6 +16,7 @@ import sqlalchemy as sa
 import yaml
 from sqlalchemy.engine import URL
 
+from jetbridge.compute.agent import ComputeAgent
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.db.url import parse
@@ -22,12 +24,15 @@ from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Observer, no_observer
+from jetbridge.virt.simulated import SimulatedConnection
 from jetbridge.virt.simulated.state import Store
 from tests.schema import migrated
 from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
 from tests.system import foreign
 
+ALL_IN_ONE, SEPARATE, JOINED = "all-in-one", "separate", "joined"
+DEPLOYMENT = os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE)
 SHARED_POOL = httpx.Limits(max_connections=None, max_keepalive_connections=None)
 """With a limit, the pool closes an idle connection that it has just given to another thread."""
 DEADLINE = 120.0  # longer than the 60 s between periodic passes, which some waits depend on
@@ -218,10 +223,19 @@ class Cloud:
 
         assert self.service is not None
         context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
-        self.service.agents.settle_reports(10)  # the pass skips a server that a running report has locked
+        self.settle_reports(10)  # the pass skips a server that a running report has locked
         self.service.bus.call(context, "compute", "update_resources", {}, source="test", server=host_name)
 
+    def settle_reports(self, seconds: float) -> bool:
+        return self.service.agents.settle_reports(seconds)
+
     # --- inspection ---
+
+    def agent(self, host_name: str) -> ComputeAgent:
+        return self.service.agents[host_name]
+
+    def hypervisor(self, host_name: str) -> SimulatedConnection:
+        return self.agent(host_name).host.connection
 
     def sql(self, query: str, **values: Any) -> list[tuple[Any, ...]]:
         engine = sa.create_engine(self.database_url)
@@ -302,9 +316,16 @@ class Cloud:
         return content
 
 
+def new_cloud(folder: Path, settings: Settings | None = None) -> Cloud:
+    """Return a cloud in one process. With JETBRIDGE_TEST_DEPLOYMENT=joined, its hosts join over the link."""
+    from tests.system.joined import JoinedCloud  # it imports this module
+
+    return (JoinedCloud if DEPLOYMENT == JOINED else Cloud)(folder, settings)
+
+
 @contextmanager
 def running(folder: Path, content: Mapping[str, Any], settings: Settings | None = None) -> Iterator[Cloud]:
-    cloud = Cloud(folder, settings)
+    cloud = new_cloud(folder, settings)
     cloud.write_fleet(content)
     cloud.start()
     try:

@@ -15,7 +15,7 @@ from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
 from tests.system import host_boundary
-from tests.system.cloud import Cloud, running
+from tests.system.cloud import ALL_IN_ONE, DEPLOYMENT, JOINED, SEPARATE, Cloud, running
 from tests.system.separate import SeparateCloud
 
 Launch = Callable[..., Cloud]
@@ -28,13 +28,14 @@ on_every_database_at_length = pytest.mark.parametrize(
 )
 """The same, but database servers run only with ``--long``. `make test-load` covers them at a larger scale."""
 
-ALL_IN_ONE, SEPARATE = "all-in-one", "separate"
 on_both_deployments = pytest.mark.parametrize("deployment", [ALL_IN_ONE, SEPARATE], indirect=True)
 """For tests of behaviour that can differ between one process and many: messages, races and failures."""
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    many = os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE) == SEPARATE
+    if DEPLOYMENT == JOINED and (marker := item.get_closest_marker("direct_hosts")):
+        pytest.skip(marker.args[0])
+    many = DEPLOYMENT == SEPARATE
     if many and "deployment" not in getattr(item, "fixturenames", ()) and item.get_closest_marker("all_in_one"):
         pytest.skip("needs one process")
 
@@ -42,7 +43,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 @contextmanager
 def deployed(request: pytest.FixtureRequest, folder: Path, content: Mapping[str, Any]) -> Iterator[Cloud]:
     """Run a cloud for a module's tests: all-in-one, or separate services with JETBRIDGE_TEST_DEPLOYMENT=separate."""
-    if os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE) == ALL_IN_ONE:
+    if DEPLOYMENT != SEPARATE:
         with running(folder, content) as cloud:
             yield cloud
         return
@@ -72,7 +73,7 @@ def _fail_on_host_faults(host_faults: list[str]) -> Iterator[None]:
 @pytest.fixture
 def deployment(request: pytest.FixtureRequest) -> str:
     """Return the deployment that ``launch`` uses. JETBRIDGE_TEST_DEPLOYMENT sets the default."""
-    chosen: str = getattr(request, "param", os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE))
+    chosen: str = getattr(request, "param", DEPLOYMENT)
     if chosen == SEPARATE and request.node.get_closest_marker("all_in_one"):
         pytest.skip("looks into the process")
     return chosen
@@ -95,7 +96,7 @@ def launch(request: pytest.FixtureRequest, tmp_path: Path, database: str | None,
 
         def start(content: Mapping[str, Any], settings: Settings | None = None) -> Cloud:
             wanted = replace(settings or Settings(), database_connection=database)
-            if deployment == ALL_IN_ONE:
+            if deployment != SEPARATE:
                 return stack.enter_context(running(tmp_path, content, wanted))
             cloud = SeparateCloud(tmp_path, request.getfixturevalue("rabbit"), wanted)
             cloud.write_fleet(content)

@@ -3,41 +3,66 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import timedelta
+from functools import partial
 
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
-from jetbridge.config.settings import Settings
+from jetbridge.db import host_credentials
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import JetbridgeError
 from jetbridge.hostlink import credentials
 from jetbridge.hostlink.host import host_agent
+from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.virt.simulated import open_fleet_host
+from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from tests.servers.ports import free_port
 from tests.system.cloud import Cloud
 from tests.system.moves import post
 
 
 class JoinedCloud(Cloud):
+    """``start`` and ``stop`` apply to the controller and all hosts. ``start_host`` and ``stop_host`` apply to one."""
+
     def __init__(self, folder, settings=None):
-        super().__init__(folder, replace(settings or Settings(), hosts_listen="127.0.0.1", hosts_port=free_port()))
-        self.credentials, self.agents, self._running = {}, {}, {}
+        super().__init__(folder, settings)
+        self.credentials, self.agents, self._running, self._hypervisors, self._hosts = {}, {}, {}, {}, {}
+        self._port = free_port()
+        self._loop = None
 
     def own_fleet(self):
         return replace(load_fleet(self.fleet_file), hosts=())
 
     def start(self, *arguments, **options):
+        self.settings = replace(self.settings, hosts_listen="127.0.0.1", hosts_port=self._port)
         super().start(*arguments, **options)
-        self._loop, self._threads = asyncio.new_event_loop(), ThreadPoolExecutor(64)
-        threading.Thread(target=self._loop.run_forever, daemon=True).start()
-        for host in load_fleet(self.fleet_file).hosts:
-            self.start_host(host.name)
-        self.connected(*self.agents)
+        self._loop, self._threads = asyncio.new_event_loop(), ThreadPoolExecutor(256)
+        self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
+        self._thread.start()
+        try:
+            self.service.joined.listen()  # sooner than the first heartbeat would
+            for host in load_fleet(self.fleet_file).hosts:
+                self.start_host(host.name)
+            self._wait_for_sessions(*self._running)
+        except BaseException:
+            self.stop()
+            raise
+        self.settle_reports(60)
 
     def stop(self):
-        for name in list(self._running):
-            self.stop_host(name)
-        super().stop()
+        super().stop()  # first, because it waits for running operations
+        if self._loop is not None:
+            self._running.clear()
+            asyncio.run_coroutine_threadsafe(_cancel_all(), self._loop).result()
+            self._loop.call_soon_threadsafe(self._loop.stop)
+            self._thread.join()
+            self._loop.close()
+            self._threads.shutdown()
+            self._loop = None
 
     def token(self, name):
         return credentials.JoinToken.decode(post(self, f"/jetbridge/v1/hosts/{name}/token", {})["token"])
@@ -49,12 +74,16 @@ class JoinedCloud(Cloud):
 
     def start_host(self, name, change=lambda agent: None):
         if name not in self.credentials:
-            self.join(self.token(name))
-        (host,) = (each for each in load_fleet(self.fleet_file).hosts if each.name == name)
+            self.join(self._stored_token(name))
+        fleet = load_fleet(self.fleet_file)
+        (host,) = (each for each in fleet.hosts if each.name == name)
         connection, files = open_fleet_host(host, self.state / "sim")
-        settings = apply_overrides(Settings(), host.config, name)
+        self._hypervisors[name] = connection
+        settings = apply_overrides(fleet_settings(self.settings, fleet), host.config, name)
+        connection.volumes = SimulatedVolumes(connection.folders, settings.volume_dir)
         agent = host_agent(self.credentials[name], settings, connection, files, host.disk_gb, self._threads)
         change(agent)
+        self._hosts[name] = host
         self.agents[name], self._running[name] = agent, asyncio.run_coroutine_threadsafe(agent.run(), self._loop)
 
     def stop_host(self, name):
@@ -62,8 +91,70 @@ class JoinedCloud(Cloud):
         self.until(lambda: name not in self.service.joined.sessions, f"the session of {name} has ended")
 
     def connected(self, *names):
+        self._wait_for_sessions(*names)
+        self.reported()
+
+    def reload(self, content):
+        """Apply a changed fleet as an operator would: join new hosts, and restart those with new options."""
+        self.write_fleet(content)
+        wanted = {host.name: host for host in load_fleet(self.fleet_file).hosts}
+        added = [name for name in wanted if name not in self._running]
+        removed = [name for name in self._running if name not in wanted]
+        changed = [name for name in self._running if name in wanted and wanted[name] != self._hosts[name]]
+        for name in changed:
+            before, host = self._hosts[name], wanted[name]
+            if (before.config, before.disk_gb) == (host.config, host.disk_gb):
+                self._hosts[name] = host
+                self.hypervisor(name).apply_hardware(host)
+                self.agent(name).inventory()
+            else:
+                self.stop_host(name)
+                self.start_host(name)
+        for name in removed:
+            self.stop_host(name)
+        for name in added:
+            self.start_host(name)
+        self._wait_for_sessions(*self._running)
+        return {"added": added, "removed": removed, "changed": changed}
+
+    def settle_reports(self, seconds):
+        return all(each._agents.settle_reports(seconds) for each in list(self.service.joined.sessions.values()))
+
+    def agent(self, host_name):
+        return self.service.joined.sessions[host_name].agent
+
+    def hypervisor(self, host_name):
+        return self._hypervisors[host_name]
+
+    def _stored_token(self, name):
+        """Issue a token without the API, which may require a login."""
+        secret, pair = secrets.token_urlsafe(), self.service.joined.listen()
+        expires_at = utcnow() + timedelta(hours=1)
+        self.service.database.write(
+            partial(host_credentials.issue, host=name, token=credentials.digest(secret), expires_at=expires_at)
+        )
+        fingerprint, addresses = credentials.fingerprint(pair.certificate), (f"127.0.0.1:{self._port}",)
+        return credentials.JoinToken(host=name, addresses=addresses, fingerprint=fingerprint, secret=secret)
+
+    def _wait_for_sessions(self, *names):
+        """Raise the controller's reason if it cannot start a host's agent."""
+
         def states():
             return [self.agents[name].state for name in names]
 
-        self.until(lambda: all(each.startswith("connected") for each in states()), "the hosts are connected", states)
-        self.reported()
+        def connected():
+            if all(each.startswith("connected") for each in states()):
+                return True
+            for name, problem in self.sql("SELECT host, problem FROM host_credentials WHERE problem IS NOT NULL"):
+                if name in names and self.agents[name].state.endswith(problem):
+                    raise JetbridgeError(problem)
+            return False
+
+        self.until(connected, "the hosts are connected", states)
+
+
+async def _cancel_all():
+    tasks = asyncio.all_tasks() - {asyncio.current_task()}
+    for task in tasks:
+        task.cancel()
+    await asyncio.gather(*tasks, return_exceptions=True)

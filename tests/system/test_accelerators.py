@@ -12,7 +12,7 @@ import pytest
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.virt.guest import parse_domain
 from tests.system.clients import openstack_client
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.cloud import Cloud, fleet, gpu, host, new_cloud
 from tests.system.conftest import deployed
 from tests.system.invariants import check_at_rest
 
@@ -266,7 +266,7 @@ def test_a_leftover_accelerator_request_is_deleted_by_the_next_pass(accelerators
 
 def test_a_host_with_a_device_in_both_device_specs_does_not_start(tmp_path: Path) -> None:
     both = host("h1", [gpu(1)], config={"accelerator": {"device_spec": [{**T4, "type": "GPU"}]}})
-    cloud = Cloud(tmp_path)
+    cloud = new_cloud(tmp_path)
     cloud.write_fleet(fleet(both))
     with pytest.raises(
         InvalidConfiguration, match=r"0000:01:00.0 .*\[pci\]device_spec line 1.*\[accelerator\]device_spec line 1"

@@ -25,7 +25,7 @@ from hypothesis.stateful import (
 )
 
 from tests.long.operations import DISCOVERY_FAULTS, FLAVORS, content
-from tests.system.cloud import Cloud
+from tests.system.cloud import new_cloud
 from tests.system.invariants import Journals, check_always, check_at_rest, holdings
 
 pytestmark = pytest.mark.slow
@@ -43,7 +43,7 @@ class Api(RuleBasedStateMachine):
     def __init__(self) -> None:
         super().__init__()
         self.folder = Path(tempfile.mkdtemp(prefix="jetbridge-api-"))
-        self.cloud = Cloud(self.folder)
+        self.cloud = new_cloud(self.folder)
         self.journals = Journals(self.cloud)
         self.hardware = dict.fromkeys(HOSTS, "whole")
         self.flavors: dict[str, str] = {}

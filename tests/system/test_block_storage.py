@@ -105,7 +105,7 @@ def test_an_extend_keeps_the_data_and_never_shrinks(storage):
     storage.extend(volume, 4)
     assert storage.wait(volume)["size"] == 4
     assert read_data(storage.file(volume)) == "kept"
-    assert storage.cloud.service.agents["h1"].host.connection.volumes.size_gb(volume) == 4
+    assert storage.cloud.hypervisor("h1").volumes.size_gb(volume) == 4
     assert "only grow" in storage.refused(400, "POST", f"/volumes/{volume}/action", {"os-extend": {"new_size": 4}})
 
 
@@ -292,7 +292,7 @@ def test_nothing_is_created_or_forgotten_while_the_disk_is_not_mounted(launch, t
     assert list(folder.glob("*")) == []
     assert folder.exists() == mount_point_stays
     away.replace(folder)
-    cloud.service.agents["h1"].periodic()
+    cloud.agent("h1").periodic()
     storage.wait_gone(deleted)
     assert [each.stem for each in folder.glob("*.raw")] == [kept]
     assert storage.show(kept)["size"] == 1

@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.errors import InvalidLibvirtMdevConfig, JetbridgeError, PciConfigInvalidSpec, PciInvalidAlias
 from jetbridge.steps.observer import Moment
-from tests.system.cloud import T4, Cloud, fleet, gpu, host
+from tests.system.cloud import T4, Cloud, fleet, gpu, host, new_cloud
 from tests.system.conftest import Launch, on_both_deployments
 
 pytestmark = pytest.mark.slow
@@ -119,7 +119,7 @@ def test_a_build_whose_guest_can_not_be_stopped_is_sent_to_no_other_host_and_say
         if (step, moment) == ("start", Moment.CHANGED):
             raise JetbridgeError("the host is out of luck")
 
-    cloud = Cloud(tmp_path)
+    cloud = new_cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)], **stuck), host("h2", [gpu(1)], **stuck)))
     cloud.start(observe)
     try:
@@ -280,7 +280,7 @@ def test_same_named_aliases_that_disagree_stop_the_start_and_free_the_state_fold
 @pytest.mark.all_in_one
 def test_two_services_cannot_share_a_state_folder(launch: Launch) -> None:
     first = launch(fleet(host("h1", [])))
-    second = Cloud(first.folder)
+    second = new_cloud(first.folder)
     with pytest.raises(JetbridgeError, match="is used by another jetbridge"):
         second.start()
     assert first.client.get("/flavors").status_code == 200

@@ -12,7 +12,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import SimulatedConnection
-from tests.system.cloud import T4, Cloud, fleet, gpu, host
+from tests.system.cloud import T4, Cloud, fleet, gpu, host, new_cloud
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest
 
@@ -29,7 +29,7 @@ def boot(cloud: Cloud) -> str:
 
 def hypervisor(cloud: Cloud, name: str) -> SimulatedConnection:
     assert cloud.service is not None
-    connection = cloud.service.agents[name].host.connection
+    connection = cloud.hypervisor(name)
     assert isinstance(connection, SimulatedConnection)
     return connection
 
@@ -255,7 +255,7 @@ def crashing_handler(folder: Path, step: str) -> Cloud:
             died.append(name)
             raise ThreadCrash
 
-    cloud = Cloud(folder, Settings(service_down_time=600, report_interval=1, update_resources_interval=1))
+    cloud = new_cloud(folder, Settings(service_down_time=600, report_interval=1, update_resources_interval=1))
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     cloud.start(observe)
     return cloud
@@ -361,7 +361,7 @@ def test_heartbeats_continue_while_every_worker_is_busy(tmp_path: Path) -> None:
     def heartbeats() -> set[tuple[str, str]]:
         return set(cloud.sql("SELECT id, last_seen_up FROM services WHERE deleted = 0"))
 
-    cloud = Cloud(tmp_path, Settings(workers=1, report_interval=1))
+    cloud = new_cloud(tmp_path, Settings(workers=1, report_interval=1))
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     cloud.start(block_the_worker)
     try:

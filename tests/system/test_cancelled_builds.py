@@ -8,7 +8,7 @@ import pytest
 
 from tests.system import points
 from tests.system.allocations import check_allocations
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.cloud import fleet, gpu, host, new_cloud
 from tests.system.invariants import check_at_rest
 
 pytestmark = pytest.mark.all_in_one
@@ -24,7 +24,7 @@ def test_a_server_deleted_on_the_way_to_its_host_claims_nothing(tmp_path: Path, 
             cloud.delete(deleted[0])
             cloud.wait_gone(deleted[0])
 
-    cloud = Cloud(tmp_path)
+    cloud = new_cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     request.addfinalizer(points.watch(delete))
     request.addfinalizer(cloud.stop)

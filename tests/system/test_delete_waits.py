@@ -10,7 +10,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.steps.observer import Moment
 from tests.system.allocations import client_of, consumers
-from tests.system.cloud import T4, Cloud, fleet, gpu, host
+from tests.system.cloud import T4, fleet, gpu, host, new_cloud
 from tests.system.conftest import Launch
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -52,7 +52,7 @@ def test_resources_allocated_after_a_delete_are_released_at_once(tmp_path: Path)
             client_of(cloud).put_allocations(server_id, chosen.by_provider, str(chosen.project), str(chosen.user))
             deleted.append(server_id)
 
-    cloud = Cloud(tmp_path, Settings(update_resources_interval=3600))  # no periodic pass
+    cloud = new_cloud(tmp_path, Settings(update_resources_interval=3600))  # no periodic pass
     own = {"pci": {"device_spec": []}, "accelerator": {"device_spec": [{**T4, "type": "GPU"}]}}
     cloud.write_fleet(fleet(host("h1", [gpu(1)], config=own)))
     cloud.start(observe)

@@ -38,7 +38,7 @@ def cloud(tmp_path_factory):
 
 @pytest.fixture(params=DRIVERS, ids=lambda driver: driver.kind)
 def driver(request, cloud):
-    return request.param(cloud.service.agents["h1"].host)
+    return request.param(cloud.agent("h1").host)
 
 
 @pytest.fixture(scope="class")
@@ -46,7 +46,7 @@ def claim(cloud):
     """The claim of a stopped server with one device of every kind."""
     guest = Guest.boot(cloud, EVERYTHING, "port")
     guest.do("os-stop")
-    yield store.current_claim(cloud.service.agents["h1"].host, guest.id)
+    yield store.current_claim(cloud.agent("h1").host, guest.id)
     delete_all(cloud)
 
 
@@ -96,7 +96,7 @@ class TestTheEndOfAClaim:
 class TestOrphans:
     @pytest.fixture(scope="class", autouse=True)
     def _deleted_in_the_database(self, cloud, claim):
-        agent = cloud.service.agents["h1"]
+        agent = cloud.agent("h1")
         agent.host.database.write(lambda conn: servers.soft_delete(conn, claim.server.uuid))
         ownership.undefine_domain(agent.host, None, claim.server.uuid)
         yield

@@ -12,7 +12,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.steps.observer import Moment
-from tests.system.cloud import DEADLINE, Cloud, fleet, gpu, host
+from tests.system.cloud import DEADLINE, fleet, gpu, host, new_cloud
 from tests.system.moves import Guest, check_agreement, force_down
 
 
@@ -55,7 +55,7 @@ class HeldDrain:
 
 @contextmanager
 def held_drain(folder, step="copy-disks"):
-    cloud = Cloud(folder)
+    cloud = new_cloud(folder)
     held = HeldDrain(cloud, step)
     cloud.write_fleet(fleet(host("h1", [gpu(1)]), host("h2", [gpu(2)])))
     cloud.start(held.observe)

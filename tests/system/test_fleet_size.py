@@ -23,7 +23,7 @@ def clouds(tmp_path_factory):
             cloud = stack.enter_context(running(tmp_path_factory.mktemp("fleet"), content))
             cloud.reported()
             cloud.service.ticker.stop()
-            cloud.service.agents.settle_reports(cloud.deadline)
+            cloud.settle_reports(cloud.deadline)
             cloud.client.get(f"{cloud.url}/metrics").raise_for_status()
             one, nine = (cloud.flavor(f"g{n}", {"pci_passthrough:alias": f"GPU:{n}"}) for n in (1, 9))
             for name in ("h00", "h01"):
@@ -31,8 +31,8 @@ def clouds(tmp_path_factory):
             for _ in range(size // 2):
                 cloud.wait(cloud.boot(nine), "ERROR")
             # A host's first pass makes other queries than later ones, and the ticker may or may not have run it.
-            cloud.service.agents["h00"].periodic()
-            cloud.service.agents.settle_reports(cloud.deadline)
+            cloud.agent("h00").periodic()
+            cloud.settle_reports(cloud.deadline)
             started.append(cloud)
         yield started
 
@@ -43,7 +43,7 @@ def cost(cloud, work):
     before = len(cloud.events)
     with cloud.service.database.statement_hook(statements.append):
         work(cloud)
-        cloud.service.agents.settle_reports(cloud.deadline)
+        cloud.settle_reports(cloud.deadline)
     calls = sorted(event.target for event in cloud.events[before:])
     return sum(text.startswith("SELECT") for text in statements), calls
 
@@ -57,8 +57,8 @@ def get(path):
     [
         pytest.param(get("/jetbridge/v1/status"), id="status"),
         pytest.param(get("/metrics"), id="metrics"),
-        pytest.param(lambda cloud: cloud.service.agents["h00"].periodic(), id="periodic pass"),
-        pytest.param(lambda cloud: record_audit(cloud.service.agents["h00"].host), id="periodic audit"),
+        pytest.param(lambda cloud: cloud.agent("h00").periodic(), id="periodic pass"),
+        pytest.param(lambda cloud: record_audit(cloud.agent("h00").host), id="periodic audit"),
     ],
 )
 def test_queries_and_requests_do_not_grow_with_the_fleet(clouds, work):

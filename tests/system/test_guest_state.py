@@ -11,7 +11,7 @@ from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.servers.ports import free_port
-from tests.system.cloud import Cloud, fleet, gpu, host, running
+from tests.system.cloud import fleet, gpu, host, new_cloud, running
 from tests.system.moves import HOSTS, Guest, check_agreement, delete_all, flavor, force_down, post
 from tests.system.test_boot_reconcile import hypervisor
 
@@ -86,7 +86,7 @@ def test_deleting_a_shelved_server_erases_its_firmware_state(cloud):
 @pytest.mark.slow
 def test_unshelving_erases_the_image_and_the_firmware_state_through_the_image_api(tmp_path):
     port = free_port()
-    cloud = Cloud(tmp_path, Settings(glance_endpoint_override=f"http://127.0.0.1:{port}/image"))
+    cloud = new_cloud(tmp_path, Settings(glance_endpoint_override=f"http://127.0.0.1:{port}/image"))
     cloud.write_fleet(FLEET)
     cloud.start(port=port)
     try:

@@ -78,7 +78,7 @@ def test_servers_get_distinct_addresses_that_survive_a_restart(cloud, boot):
 @pytest.mark.all_in_one
 def test_a_server_from_before_reservations_gets_an_address_at_the_next_pass(cloud, boot):
     server = boot()
-    dhcp = cloud.service.agents["h1"].host.connection.dhcp
+    dhcp = cloud.hypervisor("h1").dhcp
     dhcp.release("default", server["addresses"]["default"][0]["OS-EXT-IPS-MAC:mac_addr"])
     cloud.change("UPDATE virtual_interfaces SET fixed_ips = '[]', automatic_ips = NULL")
     cloud.until(lambda: cloud.update_resources("h1") or dhcp.subnet("default").reservations, "an address is reserved")

@@ -27,14 +27,13 @@ def test_boot_delete_and_periodic_passes_never_scan_a_growing_table(
             pytest.skip("SQLite tells its plans without statistics")
         flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
         assert cloud.service is not None
-        assert cloud.service.agents is not None
         with cloud.service.database.statement_hook(statements.add):
             server = cloud.boot(flavor)
             cloud.wait(server, "ACTIVE")
             cloud.delete(server)
             cloud.wait_gone(server)
             for _ in range(2):
-                cloud.service.agents["one"].periodic()
+                cloud.agent("one").periodic()
         engine = sa.create_engine(cloud.database_url)
         with engine.connect() as conn:
             plans = {

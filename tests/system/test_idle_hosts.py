@@ -31,8 +31,7 @@ def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:
 
 def agent_of(bench: Bench, name: str) -> ComputeAgent:
     assert bench.cloud.service is not None
-    assert bench.cloud.service.agents is not None
-    return bench.cloud.service.agents[name]
+    return bench.cloud.agent(name)
 
 
 def run_periodic(bench: Bench, name: str) -> list[str]:

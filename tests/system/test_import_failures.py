@@ -26,7 +26,7 @@ def test_a_volume_that_grew_after_the_request_is_imported_with_its_new_size(clou
     guest = Guest.boot(cloud, {})
     volume = Volume.marked(guest)
     guest.do("os-stop")
-    cloud.service.agents["h1"].host.connection.volumes.grow(volume.id, 2)  # an extend records the size afterwards
+    cloud.hypervisor("h1").volumes.grow(volume.id, 2)  # an extend records the size afterwards
     assert run(cloud, "export", guest.id, "vm.tar", "--volumes") == run(cloud, "import", "vm.tar") == 0
     assert cloud.sql(f"SELECT size_gb FROM volumes WHERE id != '{volume.id}'") == [(2,)]
 

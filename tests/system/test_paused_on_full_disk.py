@@ -24,7 +24,7 @@ def paused(cloud):
     """This machine's disk has space, so the simulator refuses the resume until a test allows it."""
     cloud.reload(fleet(host("h1", [], simulate=STUCK)))
     server = cloud.wait(cloud.boot(cloud.size), "ACTIVE")
-    cloud.service.agents["h1"].host.connection.guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
+    cloud.hypervisor("h1").guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
     yield cloud.wait(server["id"], "PAUSED")
     cloud.delete(server["id"])
     cloud.wait_gone(server["id"])
@@ -43,7 +43,7 @@ def test_commands_show_the_cause(cloud, paused, command, capsys):
 def test_the_guest_resumes_by_itself_and_the_cause_goes(cloud, paused):
     assert (paused["fault"]["code"], paused["fault"]["message"]) == (507, FULL_DISK)
     allow_resume(cloud)
-    cloud.service.agents["h1"].periodic()
+    cloud.agent("h1").periodic()
     assert "fault" not in cloud.wait(paused["id"], "ACTIVE")
     assert cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["paused_on_full_disk"] == {}
 
@@ -52,7 +52,7 @@ def test_the_guest_resumes_by_itself_and_the_cause_goes(cloud, paused):
 def test_a_host_reboot_starts_it_like_a_running_guest(launch):
     cloud = launch(fleet(host("h1", [], simulate=STUCK), DEFAULT={"resume_guests_state_on_host_boot": True}))
     server = cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")
-    cloud.service.agents["h1"].host.connection.guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
+    cloud.hypervisor("h1").guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
     cloud.wait(server["id"], "PAUSED")
     cloud.stop()
     open_fleet_host(load_fleet(cloud.fleet_file).hosts[0], cloud.state / "sim")[0].reboot_host()
@@ -66,6 +66,6 @@ def test_unpause_works_and_a_later_pause_by_the_owner_lasts(cloud, paused):
     cloud.wait(paused["id"], "ACTIVE")
     cloud.act(paused["id"], "pause")
     cloud.wait(paused["id"], "PAUSED")
-    cloud.service.agents["h1"].periodic()
+    cloud.agent("h1").periodic()
     server = cloud.show(paused["id"])
     assert (server["status"], "fault" in server) == ("PAUSED", False)

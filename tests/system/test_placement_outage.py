@@ -17,7 +17,7 @@ from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
 from tests.servers.external_placement import CHOSEN, ExternalPlacement
 from tests.system.allocations import consumers
-from tests.system.cloud import Cloud, gpu, host
+from tests.system.cloud import Cloud, gpu, host, new_cloud
 from tests.system.invariants import check_at_rest
 from tests.system.test_placement_boot import in_placement
 
@@ -65,7 +65,7 @@ def cloud_with_trigger(
     folder: Path, settings: Settings, **host_config: object
 ) -> Iterator[tuple[Cloud, EventTrigger, str]]:
     """Run a cloud of one host with two GPUs. Yield it with its event list and a one-GPU flavor."""
-    cloud, events = Cloud(folder, settings), EventTrigger()
+    cloud, events = new_cloud(folder, settings), EventTrigger()
     cloud.events = events
     cloud.write_fleet(in_placement(host("gpu1", DEVICES, **host_config)))
     cloud.start()

@@ -415,8 +415,7 @@ def test_a_restart_with_nothing_changed_asks_once_for_each_host(tmp_path: Path) 
         cloud.events.clear()
         cloud.start()
         assert cloud.service is not None
-        assert cloud.service.agents is not None
-        assert cloud.service.agents.settle_reports(60)
+        assert cloud.settle_reports(60)
         requests = [
             event for event in cloud.events if event.target == "placement" and event.source.startswith("compute:")
         ]

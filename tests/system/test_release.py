@@ -99,7 +99,7 @@ def refusal(guest, action, argument=None):
 
 
 def hypervisor(cloud):
-    return cloud.service.agents["h1"].host.connection
+    return cloud.hypervisor("h1")
 
 
 def domain(guest):

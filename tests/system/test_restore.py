@@ -52,7 +52,7 @@ def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
     cloud.wait_gone(new)
     cloud.update_resources("h1")
     assert cloud.domains("h1") == before
-    cloud.service.agents["h1"].host.connection.start_domain("instance-00000001")
+    cloud.hypervisor("h1").start_domain("instance-00000001")
 
 
 @pytest.mark.parametrize("change", ["unshelve", "migrate", "rebuild"])

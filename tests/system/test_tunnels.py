@@ -141,7 +141,7 @@ def test_a_closed_port_a_stopped_server_and_one_without_a_port_are_named(teams):
 
 
 def test_neutron_and_sriov_ports_are_refused_by_name(teams):
-    with teams.cloud.service.agents["h1"].host.database.read() as conn:
+    with teams.cloud.agent("h1").host.database.read() as conn:
         server = servers.get(conn, teams.vm)
     (normal,) = server.networks
     direct = replace(normal, vnic_type=VnicType.DIRECT)
@@ -212,7 +212,7 @@ class TestAntiSpoofing:
         server, port = guest
         teams.cloud.act(server, "os-stop")
         teams.cloud.wait(server, "SHUTOFF")
-        old, dhcp = port["fixed_ips"][0]["ip_address"], teams.cloud.service.agents["h1"].host.connection.dhcp
+        old, dhcp = port["fixed_ips"][0]["ip_address"], teams.cloud.hypervisor("h1").dhcp
         dhcp.release("default", port["mac_address"])
         dhcp.reserve("default", "52:54:00:00:00:01", old)
         teams.cloud.update_resources("h1")

@@ -157,7 +157,7 @@ def guest(cloud: Cloud, server: dict[str, Any]) -> str:
 
 def simulated(cloud: Cloud, name: str) -> SimulatedConnection:
     assert cloud.service is not None
-    connection = cloud.service.agents[name].host.connection
+    connection = cloud.hypervisor(name)
     assert isinstance(connection, SimulatedConnection)
     return connection
 
@@ -353,7 +353,7 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
     clean.change(own, owner=mine, uuid=uuid)
     clean.act(mine, "os-stop")
     clean.wait(mine, "SHUTOFF")
-    with clean.service.agents["two"].host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
+    with clean.agent("two").host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
         simulated(clean, "two").destroy_mdev(f"mdev_{uuid.replace('-', '_')}_0000_3b_00_0")
         assert found() == [("vgpus", uuid, "(nvidia-222) is not on pci_0000_3b_00_0")]
     clean.update_resources("two")

@@ -70,7 +70,7 @@ class Rig:
 
     @property
     def connection(self):
-        return self.cloud.service.agents[self.name].host.connection
+        return self.cloud.hypervisor(self.name)
 
     def _create(self, aliases, specs=None, *, networks="none", **size):
         specs = {**({"pci_passthrough:alias": aliases} if aliases else {}), **(specs or {})}
