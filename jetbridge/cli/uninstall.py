@@ -84,14 +84,16 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     kept |= dict.fromkeys(installation.separate_units(), "init did not write this unit")
     for path, purpose in kept.items():
         typer.echo(f"keep   {path}: {purpose}")
+    rules = installation.image_rules
+    if rules.are_needed and installation.base_images():
+        typer.echo(f"change {rules.path}: let libvirt read the guests' images")
     if not (installation.units or kept):
         typer.echo("Nothing to do.")
     elif not dry_run:
         installation.remove_units()
+        if rules.are_needed:
+            rules.allow(installation.base_images())
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
-        typer.echo(
-            "If AppArmor denies a guest its image, `jetbridge init` brings back the service, which can start it."
-        )
         typer.echo("`jetbridge init` brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
     return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
 
@@ -108,6 +110,8 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"delete shelved server {cell(name)}")
     for path in plan.paths:
         typer.echo(f"delete {cell(path)}")
+    if rules := installation.image_rules.without(plan.kept):
+        typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
     if with_account := installation.can_remove_account(plan.kept):
         typer.echo(f"delete the system user {ACCOUNT}")
     for path, reason in plan.kept.items():
@@ -119,7 +123,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
             f"the servers on joined hosts keep running, and Jetbridge can never manage them again: {cell(some(owned.elsewhere, 5))}."
             " To remove them, delete them through the API before the purge"
         )
-    if not (installation.units or plan.guests or plan.paths or with_account):
+    if not (installation.units or plan.guests or plan.paths or rules or with_account):
         typer.echo("Nothing to do.")
     elif not dry_run:
         confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
@@ -147,6 +151,7 @@ def _delete(installation: Installation, confirmed: list[Guest], with_account: bo
                 for guest in plan.guests:
                     typer.echo(f"deleting {guest.domain}")
                     remove_guest(connection, guest)
+        installation.image_rules.remove(installation.image_rules.without(plan.kept))
         installation.delete(plan.paths)
     finally:
         lock.release()

@@ -19,12 +19,15 @@ from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
 from jetbridge.install.guests import Guest, find_guests
+from jetbridge.install.image_rules import ImageRules
 from jetbridge.install.plan import ACCOUNT, CONFIG, KEPT_UNITS, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
+from jetbridge.qcow2 import backing_file
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders
 from jetbridge.virt.libvirt.connection import LibvirtConnection
+from jetbridge.virt.libvirt.disks import QcowDisks
 
 UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service")
 _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -57,6 +60,7 @@ class Installation:
         self.folders = GuestFolders(PosixPath(self.state / "instances"), "localhost")
         self.images = self.settings.image_dir or self.state / "images"
         self.volumes = self.settings.volume_dir or self.state / "volumes"
+        self.image_rules = ImageRules(root)
 
     @cached_property
     def units(self) -> list[Path]:
@@ -81,6 +85,11 @@ class Installation:
             return [], {}
         with closing(self.connect()) as connection:
             return find_guests(connection)
+
+    def base_images(self) -> set[Path]:
+        """Return the files that the guests' root disks are based on."""
+        disks = self.folders.root.glob(f"*/{QcowDisks.disk_name}")
+        return {image for disk in disks if disk.is_file() and (image := backing_file(disk))}
 
     def remove_units(self) -> None:
         """Keep the units beside the configuration: they name the state folder and the address, for a later ``init``."""

@@ -15,6 +15,7 @@ from jetbridge.virt.helper import Helper
 MAX_DENIALS = 50
 """How many of the newest distinct denials are reported."""
 
+PROFILE_WRITER_FILE = "usr.lib.libvirt.virt-aa-helper"
 _PROFILE_WRITER = "virt-aa-helper"
 _GUEST_PROFILE = re.compile(r"libvirt-[0-9a-f-]{36}")
 _FIELD = re.compile(r'(\w+)=(?:"([^"]*)"|(\S+))')
@@ -38,11 +39,10 @@ class Denial:
     @property
     def fix(self) -> str:
         """Advise a rule for this one file."""
-        path = re.sub(r'([\\"*?\[\]{}^@])', r"\\\1", self.path)
+        path = quoted(self.path)
         if self.in_profile_writer:
-            name = "usr.lib.libvirt.virt-aa-helper"
-            return f'add `"{path}" r,` to /etc/apparmor.d/local/{name} and run `systemctl reload apparmor`'
-        rule = f'"{path}" {"rk" if self.access == "r" else "rwk"},'
+            return f"add `{path} r,` to /etc/apparmor.d/local/{PROFILE_WRITER_FILE} and run `systemctl reload apparmor`"
+        rule = f"{path} {'rk' if self.access == 'r' else 'rwk'},"
         return f"if this guest should have the file, add `{rule}` inside /etc/apparmor.d/libvirt/{self.profile}"
 
     @property
@@ -54,13 +54,18 @@ class Denial:
         return self.profile == f"libvirt-{domain_uuid}"
 
 
+def quoted(path: str) -> str:
+    """Return the pattern of a rule that matches only this path."""
+    return '"' + re.sub(r'([\\"*?\[\]{}^@])', r"\\\1", path) + '"'
+
+
 def parse_denials(lines: Iterable[str]) -> list[Denial]:
     """Return the distinct denials, oldest first."""
     found: dict[Denial, None] = {}
     for line in lines:
         if 'apparmor="DENIED"' not in line:
             continue
-        fields = {key: _value(key, quoted, bare) for key, quoted, bare in _FIELD.findall(line)}
+        fields = {key: _value(key, text, bare) for key, text, bare in _FIELD.findall(line)}
         denial = Denial(fields.get("profile", ""), fields.get("name", ""), fields.get("denied_mask", ""))
         of_libvirt = denial.in_profile_writer or _GUEST_PROFILE.fullmatch(denial.profile)
         if (
@@ -73,12 +78,12 @@ def parse_denials(lines: Iterable[str]) -> list[Denial]:
     return list(found)[-MAX_DENIALS:]
 
 
-def _value(key: str, quoted: str, bare: str) -> str:
+def _value(key: str, text: str, bare: str) -> str:
     """The kernel writes a name in hexadecimal if it has a space or an unusual character."""
     if key == "name" and bare:
         with suppress(ValueError):
             return bytes.fromhex(bare).decode(errors="replace")
-    return quoted or bare
+    return text or bare
 
 
 def read_denials(helper: Helper | None = None) -> list[Denial] | None:

@@ -39,7 +39,7 @@ class Machine:
         self.libvirt = LibvirtConnection(URI, "node", self.state)
         self.image, self.server = self.add_image(), str(uuid.uuid4())
         self.libvirt.folders.create("instance-00000001", self.server)
-        self.define("instance-00000001", self.state / "instances/instance-00000001/disk", self.server)
+        self.define("instance-00000001", self.state / "instances/instance-00000001/root.qcow2", self.server)
         self.libvirt.start_domain("instance-00000001")
 
     def run(self, *words, code=0):
@@ -117,6 +117,23 @@ def test_a_purge_keeps_what_is_not_provably_ours_and_what_other_guests_need(mach
     disks = (machine.root / "clone.qcow2", machine.state / "instances/instance-00000002/disk")
     assert machine.files() == {machine.image, *disks, *others}
     assert sorted(machine.domains()) == ["clone", "instance-00000002"]
+
+
+def test_apparmor_rules_for_the_images_stay_as_long_as_the_images(machine):
+    (rules := machine.root / "etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper").parent.mkdir(parents=True)
+    (rules.parents[1] / rules.name).touch()
+    rules.write_text(own := "/data/dataset r,")
+    assert f"change {rules}" in machine.run("uninstall", "--dry-run")
+    assert rules.read_text() == own
+    for _ in range(2):
+        machine.run("uninstall")
+        assert rules.read_text() == f'{own}\n"{machine.image}" r,  # written by jetbridge uninstall\n'
+    machine.define("clone", machine.root / "clone.qcow2")
+    machine.run("uninstall", "--purge", "--yes")
+    assert str(machine.image) in rules.read_text()
+    machine.image.unlink()
+    assert f"change {rules}" in machine.run("uninstall", "--purge", "--yes")
+    assert rules.read_text() == f"{own}\n"
 
 
 def test_a_purge_is_refused_while_something_else_may_use_the_data(machine):

@@ -5,11 +5,21 @@ import re
 import pytest
 
 from jetbridge.image import tiny
+from lab.cache import PROJECT
+from tests.guest.isolation import declare_shares
 from tests.stock.server import CONFIG, SECONDS
+from tests.system.transcript import commands_of, matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 
 BOOTED = tiny.MESSAGE.decode().strip()
+UNINSTALL, START, AUTOSTART, PURGE = commands_of(PROJECT / "docs/how-to/uninstall.md", "console stock")
+RULES = "/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper"
+
+
+def follow(server, command):
+    print(output := server.shell(command.text))
+    return matches(command.output, output)
 
 
 class TestLifetime:
@@ -17,9 +27,12 @@ class TestLifetime:
     @staticmethod
     def guest(server):
         server.shell("export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes")
+        declare_shares(server, "/data/shares")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}; systemctl enable --now jetbridge")
         image = server.image(server.boot_sector_image, "qcow2")
-        guest = server.boot("vm", server.flavor("gpu", server.gpu, ram=64), image)
+        volume = {"source_type": "blank", "destination_type": "volume", "volume_size": 1, "boot_index": -1}
+        flavor = server.flavor("gpu", server.gpu, ram=64)
+        guest = server.boot("vm", flavor, image, hints={"share": ["set"]}, block_device_mapping_v2=[volume])
         guest.log(BOOTED)
         return guest
 
@@ -38,20 +51,26 @@ class TestLifetime:
         )
 
     def test_the_guest_starts_with_its_gpu_after_an_uninstall(self, server, guest):
-        assert "keep   guest vm" in server.shell("jetbridge uninstall")
+        as_in_the_guide = [follow(server, UNINSTALL)]
         assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
         assert "jetbridge" not in server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
         guest.virsh("destroy")
-        guest.virsh("start")
+        as_in_the_guide += [follow(server, START), follow(server, AUTOSTART)]
         server.assert_confined(guest)
         assert server.host.driver("0000:00:02.0") == "vfio-pci"
+        running = guest.virsh("dumpxml")
+        assert [part for part in ("/volumes/", "virtiofs", "<filterref") if part not in running] == []
         assert server.denials() == []
+        assert all(as_in_the_guide)
 
     def test_a_purge_leaves_nothing(self, server, guest):
-        print(server.shell("jetbridge uninstall --purge --yes"))
-        left = (
-            "virsh list --all --name; find /etc /var/lib -maxdepth 1 -name jetbridge; getent passwd jetbridge || true"
+        as_in_the_guide = follow(server, PURGE)
+        left = server.shell(
+            f"""virsh list --all --name; find /etc/jetbridge /var/lib/jetbridge /etc/libvirt/hooks/* 2>/dev/null || true
+            getent passwd jetbridge || true; grep -s jetbridge {RULES} || true"""
         )
-        assert server.shell(left).strip() == ""
+        assert left.strip() == "", left
+        assert server.shell("cat /data/shares/set/file").strip() == "sample"
         assert "<host " not in server.shell("virsh net-dumpxml default")
         assert server.host.driver("0000:00:02.0") != "vfio-pci"
+        assert as_in_the_guide

@@ -1,0 +1,78 @@
+"""AppArmor rules with which ``virsh`` can start the guests that ``jetbridge uninstall`` keeps.
+
+libvirt's virt-aa-helper gives a guest only the images that it can read itself. The service names the image at each
+start instead (see virt/libvirt/backing.py). A name in the stored definition could become stale, but a rule cannot.
+"""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterable
+from pathlib import Path
+
+from jetbridge.errors import JetbridgeError
+from jetbridge.virt.apparmor import PROFILE_WRITER_FILE, quoted
+
+_PARSER = Path("/sbin/apparmor_parser")
+_MARK = "  # written by jetbridge uninstall\n"
+
+
+class ImageRules:
+    """Our marked lines in the administrator's additions to the profile of virt-aa-helper."""
+
+    def __init__(self, root: Path) -> None:
+        self._is_live = root == Path("/") and _PARSER.exists() and Path("/sys/kernel/security/apparmor").is_dir()
+        self._profile = root / "etc/apparmor.d" / PROFILE_WRITER_FILE
+        self.path = root / "etc/apparmor.d/local" / PROFILE_WRITER_FILE
+
+    @property
+    def are_needed(self) -> bool:
+        return self._profile.is_file()
+
+    def allow(self, images: Iterable[Path]) -> None:
+        """Replace our rules with one for each image."""
+        self._write(_rules(images))
+
+    def without(self, kept: Iterable[Path]) -> list[str]:
+        """Return our rules for all files except those in ``kept``."""
+        return sorted({line for line in self._lines() if line.endswith(_MARK)} - _rules(kept))
+
+    def remove(self, rules: Iterable[str]) -> None:
+        self._write({line for line in self._lines() if line.endswith(_MARK)} - set(rules))
+
+    def _lines(self) -> list[str]:
+        text = self.path.read_text(errors="surrogateescape") if self.path.exists() else ""
+        return [f"{line}\n" for line in text.removesuffix("\n").split("\n")] if text else []
+
+    def _write(self, rules: set[str]) -> None:
+        before = self._lines()
+        after = [*(line for line in before if not line.endswith(_MARK)), *sorted(rules)]
+        if after == before:
+            return
+        self._replace(after)
+        if self._is_live:
+            command = [str(_PARSER), "--replace", str(self._profile)]
+            done = subprocess.run(command, capture_output=True, text=True, check=False)
+            if done.returncode:
+                self._replace(before)
+                raise JetbridgeError(
+                    f"Could not load {self._profile}, so {self.path} is unchanged: {done.stderr.strip()}."
+                    " Correct this and repeat the command"
+                )
+
+    def _replace(self, lines: list[str]) -> None:
+        path = self.path.resolve()
+        path.parent.mkdir(exist_ok=True)
+        path.touch(0o644)
+        with tempfile.TemporaryDirectory(dir=path.parent) as folder:
+            (new := Path(folder, "new")).write_text("".join(lines), errors="surrogateescape")
+            shutil.copymode(path, new)
+            new.replace(path)
+
+
+def _rules(images: Iterable[Path]) -> set[str]:
+    """AppArmor sees paths without symbolic links."""
+    paths = (str(image.resolve()) for image in images)
+    return {f"{quoted(path)} r,{_MARK}" for path in paths if path.isprintable()}
