@@ -19,13 +19,13 @@ from statistics import fmean
 from typing import Any, NamedTuple
 
 from benchmarks.measure import report
-from benchmarks.schedulers import Jetbridge, Ledger, Model, Scheduler, best_fit, nova_weights
+from benchmarks.schedulers import CapacityTracker, Jetbridge, Model, Scheduler, best_fit, nova_weights
 from benchmarks.workload import Event, Workload, churn, fill, generate, read_trace
 
 CHURN_LOAD = 0.95
 LARGE = 8
 
-SCHEDULERS: dict[str, Callable[[Ledger], Scheduler]] = {
+SCHEDULERS: dict[str, Callable[[CapacityTracker], Scheduler]] = {
     **{model: partial(Jetbridge, model=model) for model in ("alias", "pci_in_placement", "device_profile")},
     "best_fit": partial(Model, weigh=best_fit),
     "nova_model": partial(Model, weigh=nova_weights),
@@ -44,8 +44,8 @@ class Result(NamedTuple):
 def replay(workload: Workload, name: str, scenario: str, seed: int) -> Result:
     """Run one scenario. The allocation is the final one in ``fill``, and the mean in ``churn``."""
     events, warm_up = _events(workload, scenario, random.Random(seed))
-    ledger, total = Ledger(workload.hosts), workload.gpus
-    scheduler = SCHEDULERS[name](ledger)
+    capacity, total = CapacityTracker(workload.hosts), workload.gpus
+    scheduler = SCHEDULERS[name](capacity)
     host_of: dict[int, int] = {}
     allocated, samples, large, refused = 0, [], 0, 0
     start = time.process_time()
@@ -53,15 +53,15 @@ def replay(workload: Workload, name: str, scenario: str, seed: int) -> Result:
         if delete:
             if server in host_of:
                 scheduler.delete(server)
-                ledger.add(host_of.pop(server), size, -1)
+                capacity.add(host_of.pop(server), size, -1)
                 allocated -= size.gpus
             continue
         host = scheduler.boot(server, size)
         if host is not None:
             host_of[server] = host
-            ledger.add(host, size, 1)
+            capacity.add(host, size, 1)
             allocated += size.gpus
-        elif ledger.fitting(size):
+        elif capacity.fitting(size):
             raise AssertionError(f"{name} refused {size}, which fits")
         if at >= warm_up:
             samples.append(allocated)

@@ -44,7 +44,7 @@ class Free(NamedTuple):
     disk_gb: int
 
 
-class Ledger:
+class CapacityTracker:
     """Tracks free capacity independently of the scheduler, so that every decision can be checked."""
 
     def __init__(self, hosts: Sequence[Size]) -> None:
@@ -81,17 +81,17 @@ class Scheduler(Protocol):
 class Model:
     """Chooses the host with the highest weight. ``weigh`` gets the free capacity of the hosts that fit."""
 
-    def __init__(self, ledger: Ledger, weigh: Callable[[Sequence[Free], Free], list[float]]) -> None:
-        self._ledger, self._weigh, self._largest = ledger, weigh, _largest(ledger.free)
+    def __init__(self, capacity: CapacityTracker, weigh: Callable[[Sequence[Free], Free], list[float]]) -> None:
+        self._capacity, self._weigh, self._largest = capacity, weigh, _largest(capacity.free)
 
     def boot(self, server: int, size: Size) -> int | None:
-        if not (hosts := self._ledger.fitting(size)):
+        if not (hosts := self._capacity.fitting(size)):
             return None
-        weights = self._weigh([self._ledger.free[at] for at in hosts], self._largest)
+        weights = self._weigh([self._capacity.free[at] for at in hosts], self._largest)
         return hosts[weights.index(max(weights))]
 
     def delete(self, server: int) -> None:
-        """Do nothing, because the ledger is the model's only state."""
+        """Do nothing, because the capacity tracker is the model's only state."""
 
 
 def _largest(hosts: Sequence[Free]) -> Free:
@@ -126,14 +126,16 @@ class Jetbridge:
     ``model`` is ``alias``, ``pci_in_placement`` or ``device_profile``.
     """
 
-    def __init__(self, ledger: Ledger, model: str) -> None:
+    def __init__(self, capacity: CapacityTracker, model: str) -> None:
         self._model = model
         weighing = WeigherOptions.from_settings(SETTINGS)
         self._options = SelectionOptions(active_filters(SETTINGS, {}), random.Random(1), weighing=weighing)
         self._cache = FilterCache(self._options.filters)
         self._interned = Interner().intern
-        self._fleet = Fleet(self._interned(_host(at, size, model)) for at, size in enumerate(ledger.hosts))
-        providers = (each for state, free in zip(self._fleet, ledger.free, strict=True) for each in _tree(state, free))
+        self._fleet = Fleet(self._interned(_host(at, size, model)) for at, size in enumerate(capacity.hosts))
+        providers = (
+            each for state, free in zip(self._fleet, capacity.free, strict=True) for each in _tree(state, free)
+        )
         self._placement = PlacementSnapshot(cast(Any, None), trees=ProviderTrees(providers), members={})
         self._servers: dict[int, _Server] = {}
 

@@ -43,7 +43,7 @@ def requested_profiles(spec: RequestSpec) -> tuple[RequestedProfile, ...]:
 
 @dataclass(frozen=True)
 class ServerBindings:
-    """Manages servers' ARQs. ``client`` is None if no accelerator service is available; ``why_none`` is the reason."""
+    """Manages servers' ARQs. ``client`` is None if no accelerator service is available, and ``why_none`` then says why."""
 
     database: Database
     client: AcceleratorClient | None

@@ -27,7 +27,7 @@ logger = logging.getLogger(__name__)
 
 TARGET = "accelerator"
 PROJECT_SINCE = "2.1"
-"""The first microversion in which a request can be bound for a project (Cyborg 5, Victoria)."""
+"""The first microversion that accepts a project in a binding (Cyborg 5, Victoria)."""
 VERSION_HEADERS = (f"accelerator {PROJECT_SINCE}", PROJECT_SINCE)
 """The standard form, and the only one that Cyborg 16 and older parse. Cyborg 17 deprecates the second."""
 

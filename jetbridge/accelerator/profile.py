@@ -14,7 +14,7 @@ from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.names import is_resource_class, is_trait
 
 PROFILE = "accel:device_profile"
-"""The extra spec of a flavor that names its device profile."""
+"""The flavor extra spec that names a device profile."""
 
 _NAME = re.compile(r"[a-zA-Z0-9_-]{1,255}")
 _AMOUNT = re.compile(r"[0-9]{1,9}")
@@ -89,7 +89,8 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
         if kind == "resources":
             if not is_resource_class(name):
                 raise Invalid(
-                    f"{where} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA, or CUSTOM_ followed by"
+                    f"{where} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA,"
+                    " or CUSTOM_ followed by"
                     " A to Z, 0 to 9 and underscores."
                 )
             if isinstance(value, bool) or not _AMOUNT.fullmatch(text) or int(text) == 0:

@@ -1,4 +1,4 @@
-"""Removes from a refusal the commands that only an administrator may run."""
+"""Removes admin-only commands from the hints in a refusal, for callers who may not run them."""
 
 from __future__ import annotations
 

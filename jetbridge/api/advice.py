@@ -90,7 +90,7 @@ def _sentences(context: RequestContext, holders: Sequence[Server]) -> Iterator[s
         yield f"Server {server.display_name} {state} such resources{f': {remedy}' if remedy else ''}."
     if len(visible) > MAX_NAMED:
         yield f"`jetbridge servers` lists {counted(len(visible) - MAX_NAMED, 'more holder')}."
-    # Of the servers that the caller cannot see, say neither names, projects nor numbers.
+    # Reveal no names, projects or counts of servers that the caller cannot see.
     if hidden := [each for each in holders if not context.sees(each.project_id)]:
         if any(map(_is_stopped, hidden)):
             yield "A stopped server of another project holds such resources: an administrator can release it."

@@ -50,7 +50,7 @@ class Call:
         return microversions.shape(view, full, self.version, self.allowed)
 
 
-# These dependencies never block. They are async because FastAPI would run each sync one in a worker thread.
+# These route dependencies never block. They are async because FastAPI would run each sync one in a worker thread.
 
 
 async def context_of(request: Request) -> RequestContext:

@@ -76,8 +76,8 @@ def fault(
 
     ``code`` names the kind of error, in the formats that have a field for it.
     """
-    front = "/" + path.lstrip("/").partition("/")[0]
-    body = SHAPES.get(front, _plain)(status, code or COMPUTE_NAMES.get(status, "error"), printable(message))
+    prefix = "/" + path.lstrip("/").partition("/")[0]
+    body = SHAPES.get(prefix, _plain)(status, code or COMPUTE_NAMES.get(status, "error"), printable(message))
     return JSONResponse(body, status_code=status, headers=dict(headers) if headers else None)
 
 

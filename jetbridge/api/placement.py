@@ -18,7 +18,7 @@ VERSION = "openstack-api-version"
 
 
 def is_served(services: ApiServices) -> bool:
-    """A Placement that uses Keystone belongs to a cloud, which has its own catalog entry and policy for it."""
+    """Return whether the API proxies Placement. One that uses Keystone has its own catalog entry and policy."""
     return services.placement is not None and services.settings.placement_auth_type != "password"
 
 

@@ -89,7 +89,8 @@ def add(
     added = client.get(path)
     if needed is None:
         warn(
-            f"could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property {PROPERTY}=uefi {added['id']}"
+            "could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property"
+            f" {PROPERTY}=uefi {added['id']}"
         )
     if as_json:
         print_json(added)
@@ -98,7 +99,7 @@ def add(
 
 
 def _refuse_taken(client: Client, name: str) -> None:
-    """`openstack server create --image NAME` fails once two images have the name."""
+    """Refuse a name that is in use, because `openstack server create --image NAME` fails for a duplicate."""
     try:
         same = client.get(_IMAGES, name=name)["images"]
     except CliError as error:

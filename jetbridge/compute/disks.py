@@ -193,7 +193,7 @@ def _require_owner(host: AgentHost, server_uuid: str, storage: str) -> None:
 
 
 def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport]) -> None:
-    """A joined source must not name another guest's folder, or a file with which this host tracks the guest."""
+    """Refuse file names from an untrusted source that lead to another guest's folder or to this host's records."""
     for file in files:
         if HostPath(file.path).parent.name != storage or not re.fullmatch(r"\w[\w-]*\.[\w.-]+|disk", file.name):
             reason = f"the source host offers {file.path!a}, which is not a file of this server"

@@ -1,6 +1,6 @@
-"""Checks that the domain of a released server has none of what the server gave back.
+"""Checks that a released server's domain no longer has the devices that the server gave back.
 
-It can differ after a restore of the database, a manual edit or ``virsh start``.
+It can still have them after a restore of the database, a manual edit or ``virsh start``.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 
 def vacate_stopped(host: AgentHost, view: HostView) -> None:
-    """Take other servers' devices out of the stopped domains. A running guest is left alone."""
+    """Remove the released devices from stopped domains. A running guest is left alone."""
     for claim, info in _released(view):
         if info.state in RUNNING or devices_of(host, [info]).keys() <= host.functions_of(claim).keys():
             continue

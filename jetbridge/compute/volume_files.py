@@ -60,7 +60,8 @@ def folder_problem(host: AgentHost) -> str | None:
     facts = host.connection.volumes.facts()
     if facts.problem is None and expected - {facts.folder_id}:
         return (
-            f"the volume folder {facts.path} ([jetbridge]volume_dir) is not the one that holds the host's volumes. Mount"
+            f"the volume folder {facts.path} ([jetbridge]volume_dir) is not the one that holds the host's volumes."
+            " Mount"
             " its disk, or move the earlier folder's files here, including the hidden ones"
         )
     return facts.problem
@@ -73,7 +74,7 @@ def require_folder(host: AgentHost) -> None:
 
 
 def prepare(host: AgentHost, volume: LocalVolume) -> str:
-    """Describe a volume before its file is created, so that no file is without an owner. Return the folder's ID."""
+    """Store the volume's note before its file is created, so that every file has an owner. Return the folder's ID."""
     require_folder(host)
     folder_id = host.connection.volumes.initialise()
     host.connection.volumes.store_note(volume.id, note_of(volume))

@@ -61,7 +61,7 @@ def _report(host: AgentHost) -> str | None:
 
 
 def _record(host: AgentHost, volume_id: str, note: str) -> None:
-    """The caller holds the volume's lock, so no delete can remove the file and the row between these steps."""
+    """Record a volume from its file. The caller holds the volume's lock, so a concurrent delete cannot interfere."""
     if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
         return
     found = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}

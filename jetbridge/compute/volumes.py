@@ -54,7 +54,8 @@ def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[Blo
 def not_provably_held(host: AgentHost, server: Server) -> set[str]:
     """Return the server's volumes that another guest has, or that its own guest lacks.
 
-    After a restore, the database may attach a volume that has been detached since, to keep it.
+    These must not be deleted with the server. After a restore, the database may still list a volume that a user has
+    detached in order to keep it.
     """
     recorded, found = {device.volume_id for device in server.volumes if device.volume_id}, set()
     for info, held in _volumes_by_domain(host):

@@ -122,7 +122,10 @@ class Attachments:
 
 @dataclass(frozen=True)
 class Situation:
-    """A server as of one transaction. ``busy``: an operation other than the caller's is in progress."""
+    """A snapshot of a server and its volumes.
+
+    ``busy`` is true if another operation than the caller's is in progress.
+    """
 
     server: Server
     nodes: frozenset[int]
@@ -145,7 +148,10 @@ class Situation:
 
 
 def settle(attachments: Attachments, now: Situation, devices: Collection[BlockDevice], *, build_failed: bool) -> None:
-    """Bring these rows to rest. An error leaves a row pending, and the periodic pass tries again."""
+    """Make the attachments of these rows match the server's claims.
+
+    An error leaves a row pending for the periodic pass.
+    """
     server = now.server
     for device in devices:
         try:
@@ -168,7 +174,7 @@ def settle(attachments: Attachments, now: Situation, devices: Collection[BlockDe
 
 
 def settle_idle_servers(database: Database, volumes: Volumes) -> None:
-    """Finish what operations could not, because the service or the server's host was down."""
+    """Settle the rows that operations left pending, because Block Storage or the server's host was down."""
     with database.read() as conn:
         found = [Situation.read(conn, uuid) for uuid in block_devices.unsettled_servers(conn)]
     for now in (each for each in found if not each.busy):

@@ -50,7 +50,7 @@ def confirm_overdue(database: Database, window: int, service_down_time: int) -> 
 
 
 def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_time: int) -> None:
-    """A failed shelve leaves the server as it was, and is retried."""
+    """Shelve or release the servers whose time limit has ended. A failed attempt is retried in a later pass."""
     with database.read() as conn:
         expired = [server for server, timer in time_limits.running(conn) if _is_expired(conn, server, timer, now)]
         up = services.up(conn, now, service_down_time) if expired else ()

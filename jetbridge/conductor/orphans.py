@@ -81,7 +81,7 @@ def delete_arqs(database: Database, bindings: ServerBindings) -> int:
 def delete_images(database: Database, snapshots: Snapshots, running_since: datetime | None = None) -> None:
     """Delete the shelve images and imported images that no server needs.
 
-    A silent import is given up only if the conductor has been running throughout. After a restore of the database, its
+    An import without a heartbeat is abandoned only if the conductor ran for the whole timeout. After a restore of the database, its
     image may be under a guest that the hosts have yet to report.
     """
     silent_since = utcnow() - IMPORT_TIMEOUT

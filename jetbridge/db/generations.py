@@ -39,8 +39,8 @@ _TALLY = sa.select(sa.func.count(), sa.func.sum(_t.id), sa.func.max(_t.id), sa.f
 class Generations:
     """The generation of every host.
 
-    ``numbers`` is in the order of ``ids``, and holds strings if the database returned strings. If two ``sign`` values
-    are equal, no host changed in between.
+    ``numbers`` is in the order of ``ids``, and holds strings if the database returned strings. ``sign`` is a checksum:
+    if two are equal, no host changed in between.
     """
 
     ids: tuple[int, ...] = ()
@@ -57,7 +57,7 @@ class Generations:
 
 def read(conn: Connection, since: Generations = Generations()) -> Generations:
     """Return the current generations, or ``since`` itself if nothing changed."""
-    if conn.dialect.name == "sqlite":  # there the checksum costs as much as the strings
+    if conn.dialect.name == "sqlite":  # on SQLite the checksum costs as much as reading all generations
         ids, numbers = sign = tuple(conn.execute(_TEXTS["sqlite"]).one())
         return since if sign == since.sign else Generations(_ids(ids), _split(numbers), sign)
     sign = tuple(conn.execute(_TALLY).one())

@@ -1,4 +1,7 @@
-"""Queries for the facts about claims that change without a new host generation, and for recent use of devices."""
+"""Queries for the queue policy: time limits, running operations and recent device use.
+
+These change without a new host generation, so the scheduler cannot cache them.
+"""
 
 from __future__ import annotations
 

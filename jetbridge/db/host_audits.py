@@ -32,7 +32,7 @@ def by_host(conn: Connection) -> dict[str, HostAudit]:
 
 
 def save(conn: Connection, node_id: int, audit: HostAudit) -> None:
-    """Only the host's agent writes its row."""
+    """Store a host's result. Only its agent writes the row, so no lock is needed."""
     values = {"ended_at": audit.ended_at, "findings": canonical(dict(audit.findings))}
     if not conn.execute(host_audits.update().where(_t.compute_node_id == node_id).values(values)).rowcount:
         conn.execute(host_audits.insert().values(compute_node_id=node_id, **values))

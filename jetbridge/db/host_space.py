@@ -23,7 +23,7 @@ def by_host(conn: Connection, host: str | None = None) -> dict[str, Space]:
 
 
 def save(conn: Connection, node_id: int, space: Space) -> None:
-    """Only the host's agent writes its row."""
+    """Store a host's report. Only its agent writes the row, so no lock is needed."""
     values = {"path": space.path, "total_bytes": space.total, "free_bytes": space.free, "reserve_bytes": space.reserve}
     if not conn.execute(host_space.update().where(_t.compute_node_id == node_id).values(values)).rowcount:
         conn.execute(host_space.insert().values(compute_node_id=node_id, **values))

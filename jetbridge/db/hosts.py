@@ -26,7 +26,7 @@ from jetbridge.errors import HostInUse, HostNotFound, NotFound
 from jetbridge.reasons import some
 
 MAX_NAMED = 5
-"""How many servers a refusal names."""
+"""The most servers that a refusal lists by name."""
 
 _n, _i, _b = tables.compute_nodes.c, tables.instances.c, tables.builds.c
 _IN_USE = sa.select(_n.id).where(
@@ -75,7 +75,8 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
         raise HostInUse(host=host, servers=some(held, MAX_NAMED))
     if stored := [each.id for each in volumes.listing(conn, host=host)]:
         raise HostInUse(
-            f"Host {host} has volumes or snapshots ({some(stored, MAX_NAMED)}): delete them first. If the host is gone for"
+            f"Host {host} has volumes or snapshots ({some(stored, MAX_NAMED)}): delete them first. If the host is"
+            " gone for"
             " good, use `openstack volume delete --force`."
         )
     volume_space.save_folder(conn, host, volume_space.VolumeFolder())

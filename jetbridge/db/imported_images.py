@@ -21,7 +21,10 @@ def add(conn: Connection, image_id: str) -> None:
 
 
 def keep(conn: Connection, image_ids: Collection[str], server_uuid: str | None = None) -> None:
-    """Record a heartbeat, or the server that the images are for. Raises ``Conflict`` if they were given up."""
+    """Record the import's heartbeat, or its new server.
+
+    Raises ``Conflict`` if the conductor has abandoned the import.
+    """
     update = imported_images.update().where(_t.image_id.in_(image_ids))
     if conn.execute(update.values(heartbeat=utcnow(), instance_uuid=server_uuid)).rowcount != len(image_ids):
         raise Conflict("The import stalled for too long, and its images were deleted. Import the file again.")

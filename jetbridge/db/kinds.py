@@ -102,7 +102,7 @@ def _count(conn: Connection, kind: str, rows: sa.Subquery, only: int | None) -> 
 
 
 class _Pci(DeviceKind):
-    """The scheduler reads its pools instead of ``inventories``."""
+    """PCI devices. The scheduler reads their pools, so ``inventories`` is not overridden."""
 
     _STATE = sa.case(
         (_d.instance_uuid.is_not(None), USED),
@@ -274,7 +274,7 @@ def _traits(text: str) -> frozenset[str]:
 
 
 class _Port(DeviceKind):
-    """The function of an SR-IOV port belongs to another kind."""
+    """Ports. An SR-IOV port's function is counted by the PCI or accelerator kind."""
 
     in_use = sa.exists().where(tables.virtual_interfaces.c.host == _n.host)
 

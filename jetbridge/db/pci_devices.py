@@ -38,7 +38,7 @@ _OF_INSTANCE = (
 
 _CHANGE = pci_devices.update().where(_t.id == sa.bindparam("row_id"))
 CARD: Any = sa.func.coalesce(_t.parent_addr, _t.address)
-"""The address of the card that a device is, or is a function of."""
+"""The address of a device's card: the PF's for a VF, otherwise its own."""
 
 _other = pci_devices.alias("other").c
 _WITH_RELATIVES = (

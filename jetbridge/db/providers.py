@@ -21,10 +21,10 @@ _OF_NODE = sa.select(placement_providers).where(_p.compute_node_id == sa.bindpar
 _REPORT = sa.select(provider_reports).where(_r.compute_node_id == sa.bindparam("node"))
 
 ROOT = "root"
-"""Kind of a host's own provider."""
+"""The kind of a host's root provider."""
 
 VGPU_CARD = "mdev"
-"""Kind of the provider of a card that carries vGPUs."""
+"""The kind of a vGPU card's provider."""
 
 PCI, ACCELERATOR = _DEVICES = ("pci", "accelerator")
 """Kinds of the providers that have one resource class each."""

@@ -108,7 +108,7 @@ def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[in
 def _in_cleanup(conn: Connection, uuids: Sequence[str]) -> set[str]:
     """Return the servers that a claim, device, port, image or operation still names.
 
-    A host that returns needs their rows as the decision to delete the guest. A table that is not listed above counts too.
+    A host that was down deletes a guest only if it finds the deleted server's row. A table that is not listed above counts too.
     """
     holders = (
         each for each in metadata.tables.values() if "instance_uuid" in each.c and each not in (*_HISTORY, *_KEPT)

@@ -1,6 +1,6 @@
 """Stores the queue, and the hosts that are promised to requests that have not claimed them yet.
 
-An entry counts only while its operation is unfinished, so no crash or delete can leave one in force.
+An entry applies only while its operation is unfinished, so a crash or a delete cannot leave a stale one.
 """
 
 from __future__ import annotations

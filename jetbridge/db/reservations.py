@@ -104,7 +104,7 @@ def purge(conn: Connection, before: datetime, *, dry_run: bool) -> int:
 
 
 def _nodes(conn: Connection, hosts: Iterable[str]) -> str:
-    """Hosts are stored by ID, which a rename keeps."""
+    """Return the compute node IDs of the hosts. IDs are stored because they survive a rename."""
     rows = conn.execute(sa.select(_n.host, _n.id).where(_n.host.in_(set(hosts)), _n.deleted == 0))
     ids = {row.host: row.id for row in rows}
     return canonical([ids.get(host, 0) for host in hosts])

@@ -60,7 +60,10 @@ def change(conn: Connection, node_id: int, *, save: Collection[Use] = (), drop: 
 
 
 def withhold(conn: Connection, node_id: int) -> None:
-    """Call this in every transaction that makes a device available."""
+    """Set the condition of the devices that await cleaning.
+
+    Call it in every transaction that makes a device available.
+    """
     if uses := of_node(conn, node_id):
         _apply(conn, node_id, uses)
 

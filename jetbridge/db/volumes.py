@@ -85,7 +85,7 @@ def orphaned_attachments(conn: Connection, **equal: str) -> list[Attachment]:
 
 
 def save_attachment(conn: Connection, attachment: Attachment) -> None:
-    """Lock its volume first."""
+    """Insert or replace an attachment. Lock its volume first."""
     delete_attachment(conn, attachment.id)
     row = to_row(volume_attachments, attachment, instance_uuid=attachment.server_uuid, status=str(attachment.status))
     conn.execute(volume_attachments.insert().values(row))

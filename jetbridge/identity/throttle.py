@@ -24,10 +24,11 @@ class _Failures:
 
 
 class LoginThrottle:
-    """After ``burst`` failures, an address waits ``delay`` seconds after each further one.
+    """Delays logins by address. After ``burst`` failures, an address waits ``delay`` seconds after each further one.
 
     A user who has logged in from an address gets a separate count there. Other people's failures on a shared machine or
-    behind a NAT then do not slow that user. A success resets nothing, or an attacker with one account could reset it.
+    behind a NAT then do not slow that user. A success resets nothing, or an attacker with one account could reset the
+    count.
     """
 
     def __init__(

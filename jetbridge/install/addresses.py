@@ -22,7 +22,7 @@ _DNS_NAME = re.compile(
 
 @dataclass(frozen=True)
 class Reach:
-    """``hosts`` are the names and addresses for clients. The first is the one in invitations."""
+    """How clients reach the API. ``hosts`` are its names and addresses, and invitations use the first."""
 
     bind: str
     hosts: tuple[str, ...]

@@ -71,7 +71,7 @@ def _files(xml: str) -> Iterator[Path]:
 
 
 def remove_guest(connection: LibvirtConnection, guest: Guest) -> None:
-    """libvirt gives the guest's devices back to the host, and deletes its UEFI variables and TPM state."""
+    """Remove the domain. libvirt returns its devices to the host, and deletes its UEFI variables and TPM state."""
     connection.destroy_domain(guest.domain)
     for network, mac in guest.nics:
         connection.dhcp.release(network, mac)

@@ -77,7 +77,8 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
         old_port = int(found[1])
     if own_url := re.search(rf"^\w+ *= *http://(127\.0\.0\.1|localhost):{old_port}/.*", config.text, re.MULTILINE):
         raise Invalid(
-            f"{config.path} has the line `{own_url[0]}`, which would stop working, because the API will serve only HTTPS."
+            f"{config.path} has the line `{own_url[0]}`, which would stop working, because the API will serve only"
+            " HTTPS."
             " Comment that section out first. Afterwards, give it the https address, and the authority in cafile."
         )
     port, old_host = request.port or old_port, urlsplit(settings.api_public_endpoint or "").hostname
@@ -227,7 +228,7 @@ def _copied(folder: Path, request: Request, reach: Reach) -> _Tls:
 
 
 def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: Reach) -> str:
-    """Return the first host that clients accept with this certificate. A name that the operator gave must be one."""
+    """Return the first host name for which the certificate is valid. A name that the operator gave must be valid."""
     in_certificate = [each for each in certificates.hosts_of(certificates.load(_read(cert))) if "*" not in each]
     trust = ca or Path(DEFAULT_CA_BUNDLE_PATH)
     given = reach.hosts[: len(request.names)] if request.listen.strip("[]") == reach.bind else reach.hosts

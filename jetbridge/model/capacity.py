@@ -74,7 +74,10 @@ def capacity_refusals(
 
 
 def _pinned_memory_refusals(state: HostState, wanted: int, *, pins_memory: bool) -> list[Reason]:
-    """Pinned memory cannot be swapped or shared, so the allocation ratio applies only to the rest."""
+    """Check the memory of guests with devices.
+
+    It cannot be swapped, so the allocation ratio applies only to the rest.
+    """
     real, pinned = state.memory_mb - state.reserved_memory_mb, state.memory_mb_pinned
     capacity = _memory_capacity(real, pinned, state.ram_allocation_ratio, pins_memory=pins_memory)
     free = max(capacity - state.memory_mb_used, 0)
@@ -87,7 +90,7 @@ def _pinned_memory_refusals(state: HostState, wanted: int, *, pins_memory: bool)
 def _small_page_refusals(
     state: HostState, wanted: int, topology: GuestTopology | None, *, pins_memory: bool
 ) -> list[Reason]:
-    """The kernel sets huge pages aside, even unused ones. The host and all other guests share the rest."""
+    """Check the memory outside huge pages. The kernel sets huge pages aside even if they are unused."""
     if state.numa is None or not (huge := huge_memory(state.numa)).total:
         return []
     if topology is not None:

@@ -19,8 +19,9 @@ class HopEvent:
     """One hop of a request between services.
 
     ``source`` and ``target`` are service names, such as api, compute:HOST or libvirt. ``what`` names the message or
-    call, and ``essentials`` holds attributes to display. ``at`` is a Unix time. ``seconds`` is the duration, once
-    known.
+    call. ``at`` is a Unix time, and ``seconds`` is the duration, once known.
+
+    Two fields keep the names of stored columns: ``seam`` is the kind of hop, and ``essentials`` holds its attributes.
     """
 
     seam: HopKind

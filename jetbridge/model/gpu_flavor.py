@@ -20,7 +20,10 @@ class HostSize:
 
 
 def gpu_flavor(alias: str, *hosts: tuple[HostSize, int]) -> Flavor:
-    """``hosts`` have a size and a number of GPUs. The flavor fits the smallest share."""
+    """Return a flavor that fits one GPU's share of every host.
+
+    ``hosts`` pairs each host's size with its number of GPUs.
+    """
 
     def share(field: str, limit: int) -> int:
         return max(1, min(limit, *(int(getattr(size, field) * (1 - _HOST_SHARE) / gpus) for size, gpus in hosts)))

@@ -16,7 +16,7 @@ _MAX_NAMED = 5
 
 
 class Use(enum.Enum):
-    """The value completes "Image X ...", and says what to do."""
+    """How a server uses an image. The value completes the message "Image X ...", and includes the fix."""
 
     DISK = "holds the only disk of {}. Unshelve or delete the server; that also deletes the image"
     SNAPSHOT = "is being written by a snapshot of {}. Wait for it, or delete the image to cancel it"

@@ -15,7 +15,10 @@ RESERVATION_HINT = "jetbridge:reservation"
 
 @dataclass(frozen=True)
 class Reservation:
-    """``spec`` and ``amounts`` describe one server. ``hosts`` has the host of each, or "" where it was removed."""
+    """A reservation.
+
+    ``spec`` and ``amounts`` describe one server. ``hosts`` has each server's host, or "" if that was removed.
+    """
 
     id: str
     name: str

@@ -11,7 +11,7 @@ from jetbridge.model.events import HopKind
 
 @dataclass(frozen=True)
 class Span:
-    """One stored hop. ``source``, ``target``, ``what`` and ``essentials`` are as in ``HopEvent``.
+    """One stored hop. ``seam`` is its kind and ``essentials`` its attributes, as in ``HopEvent``.
 
     - The IDs follow W3C Trace Context: ``trace_id`` has 32 hexadecimal digits, ``span_id`` and ``parent_id`` have 16.
     - ``parent_id`` is None for the root span.

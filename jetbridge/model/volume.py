@@ -31,7 +31,7 @@ class AttachmentStatus(enum.StrEnum):
 
 @dataclass(frozen=True)
 class Attachment:
-    """A server's right to a volume on one host. Cinder has more states than ``AttachmentStatus``."""
+    """A server's attachment of a volume on one host. Cinder may report states that ``AttachmentStatus`` lacks."""
 
     id: str
     volume_id: str
@@ -44,7 +44,7 @@ class Attachment:
 
 @dataclass(frozen=True)
 class Volume:
-    """Cinder has more states than ``VolumeStatus``.
+    """A volume. Cinder may report states that ``VolumeStatus`` lacks.
 
     ``host`` holds a local volume's file, so only its servers can use the volume. It is None for a volume in Cinder, and
     for a blank local volume that takes the host of its first server. ``attachments`` may leave out unfinished ones.

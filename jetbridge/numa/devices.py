@@ -108,12 +108,12 @@ class Devices:
             has = [0] * len(cells)
             shared = Counter[int | None]()
             for (node, card), count in kinds.items():
-                far, beside, near = worth[card]
+                far, on_socket, near = worth[card]
                 wanted -= far * count
                 if node in places:
                     at, socket = places[node]
-                    has[at] += (near - beside) * count
-                    shared[socket] += (beside - far) * count
+                    has[at] += (near - on_socket) * count
+                    shared[socket] += (on_socket - far) * count
             if wanted > 0:  # otherwise every placement meets it
                 by_cell = tuple(shared[cell.socket] for cell in cells) if any(shared.values()) else ()
                 demands.append(Demand(wanted, tuple(has), by_cell))
@@ -187,5 +187,5 @@ def _worth(card: Sequence[_Share], weights: Mapping[int, int]) -> tuple[int, int
     for share in card:
         for found, users in zip(worth, share.users, strict=True):
             found[share.part] += share.count * max((weights.get(at, 0) for at in users), default=0)
-    far, beside, near = (max(found.values()) for found in worth)
-    return far, beside, near
+    far, on_socket, near = (max(found.values()) for found in worth)
+    return far, on_socket, near

@@ -71,7 +71,7 @@ def with_reserved_pages(host: HostTopology, guests: Iterable[ForeignMemory]) -> 
 
 
 def _page_size(host: HostTopology, guest: ForeignMemory) -> int | None:
-    """None: the guest's small pages may be on any node, so they count only for the host as a whole."""
+    """Return the size of the pages to reserve, or None if the guest uses small pages on any node."""
     if guest.page_size_kb is None:
         return min(filter(None, map(smallest_page, host.cells)), default=None) if guest.nodes else None
     return guest.page_size_kb or min((pool.size_kb for cell in host.cells for pool in _huge_pools(cell)), default=None)

@@ -12,7 +12,7 @@ from jetbridge.numa.cpulist import format_cpu_list, parse_cpu_list
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, ThreadPolicy
 
 PAGE_WORDS = ("small", "large", "any")
-"""Page requests that leave the size to the host."""
+"""The page requests for which the host chooses the size."""
 
 _UNITS_KIB = {"": 1, "K": 1, "M": 1024, "G": 1024 * 1024}
 _PAGE_SIZE = re.compile(r"(?P<number>\d{1,12})\s*(?:(?P<unit>[KMG])(?:I?B)?)?", re.IGNORECASE | re.ASCII)

@@ -128,14 +128,18 @@ def group_in_use(
             return Problem(
                 "group_not_viable",
                 f"{address} shares IOMMU group {report['iommu_group']} with {member}"
-                f" ({class_name(reports[member]['class'])}), which the host uses: {_listed(used) or f'it is on {driver}'}.",
+                f" ({class_name(reports[member]['class'])}), which the host uses:"
+                f" {_listed(used) or f'it is on {driver}'}.",
                 "Move the card to a slot with its own group.",
             )
     return None
 
 
 def is_behind_vmd(address: str) -> bool:
-    """Linux numbers the domains of Intel VMD from 0x10000. libvirt and QEMU address only 16 bits."""
+    """Return whether the function is behind Intel VMD, whose domains start at 0x10000.
+
+    libvirt and QEMU accept only 16 bits.
+    """
     return len(address.partition(":")[0]) > 4
 
 
@@ -228,7 +232,8 @@ def _guest_needs(report: Report, reports: Reports, usage: Usage) -> Iterator[Con
             yield Concern(WARNING, problem, "never, because Grace GPUs are not supported")
         elif report["product_id"] in _SXM or any(map(_is_nvswitch, reports.values())):
             cause = (
-                f"On an HGX board with NVSwitches, the driver of a guest that gets a {health.ids_of(report)} GPU without"
+                f"On an HGX board with NVSwitches, the driver of a guest that gets a {health.ids_of(report)} GPU"
+                " without"
                 " them waits for the fabric, and CUDA fails with error 802."
             )
             fix = (
@@ -240,7 +245,8 @@ def _guest_needs(report: Report, reports: Reports, usage: Usage) -> Iterator[Con
         has = "may have" if usage.has_guid is None else "has"
         cause = f"The InfiniBand VF {address} {has} no GUID. Without one, its port stays down in the guest."
         fix = (
-            "After each boot, run `ip link set PF vf N node_guid GUID port_guid GUID` and `ip link set PF vf N state auto`,"
+            "After each boot, run `ip link set PF vf N node_guid GUID port_guid GUID` and `ip link set PF vf N state"
+            " auto`,"
             " and bind the VF's driver again. The subnet manager needs virtualization enabled."
         )
         yield Concern(INFO if usage.has_guid is None else WARNING, Problem("no_guid", cause, fix))

@@ -106,7 +106,8 @@ def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reaso
     subject = f"{_devices(count, 'free')} {_verb(count, 'match')} {label(situation.request)}"
     if blockers:
         text = (
-            f"{subject}, {situation.request.count} wanted, but {lost} can't be given: a PF and its VFs exclude each other, and the server's "
+            f"{subject}, {situation.request.count} wanted, but {lost} can't be given: a PF and its VFs exclude each"
+            " other, and the server's "
             f"{blockers} their {_opposite(situation, before)}"
         )
         return _reason(
@@ -139,7 +140,8 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     doubled = sorted(name for name, kinds in pools.items() if kinds > 1 and name in (situation.allowed or ()) and name)
     if doubled:
         text = (
-            f"{_devices(count)} {_verb(count, 'match')} {label(situation.request)}, but of different kinds on one card, for which Placement has"
+            f"{_devices(count)} {_verb(count, 'match')} {label(situation.request)}, but of different kinds on one"
+            " card, for which Placement has"
             f" one provider ({', '.join(doubled)}): it can't tell them apart"
         )
         hint = "give all VFs of a card the same tags in [pci]device_spec, or name the tag in the alias"
@@ -154,7 +156,8 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     if wired:
         return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", PHYSNET_ADVICE)
     hint = (
-        "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider inventory list UUID` those"
+        "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider"
+        " inventory list UUID` those"
         " that are reserved, and `openstack resource provider show --allocations UUID` the consumers of the others"
     )
     return _reason("placement.eligible", situation, before, after, text, hint)
@@ -236,7 +239,8 @@ def _looser_policy(situation: FitContext, before: Candidates) -> str:
     if request.from_port:
         return f"numa_affinity_policy {enough} on the port would accept them"
     return (
-        f"policy {enough} would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's"
+        f"policy {enough} would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the"
+        " image's"
         " hw_pci_numa_affinity_policy, or else the alias' numa_policy"
     )
 
@@ -272,7 +276,7 @@ def _single_misses(request: PciRequest, candidate: Candidate) -> set[tuple[str, 
 
 
 def _may_be_nic(pool: Pool) -> bool:
-    """Pools have no device class, so judge by the product, or else by the vendor."""
+    """Guess from the product, or else the vendor, whether the pool holds NICs. Pools have no device class."""
     if pool.parent_ifname or "physical_network" in pool.tags:
         return True
     known = PRODUCTS.get((pool.vendor_id, pool.product_id))

@@ -72,7 +72,7 @@ def fit(
 
 
 def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
-    """The guest's NUMA nodes count most, then NVLink, then shared PCIe switches."""
+    """Return a sort key for a choice. The guest's NUMA nodes count most, then NVLink, then shared PCIe switches."""
     taken = [take for takes in choice.takes.values() for take in takes]
     far = 0 if cells is None else sum(take.count for take in taken if take.pool.numa_node not in cells.chosen)
     fabrics = [fabric for take in taken if (fabric := take.pool.places.get(Level.FABRIC))]

@@ -200,7 +200,7 @@ def _enable(host: str, address: str) -> str:
 
 
 def blamed(error: str, devices: Iterable[str]) -> list[str]:
-    """Return the PCI addresses or mdev UUIDs against which a failed start gives evidence."""
+    """Return the PCI addresses or mdev UUIDs that a start error identifies as faulty."""
     return [
         device
         for device in devices

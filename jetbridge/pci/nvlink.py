@@ -91,7 +91,10 @@ def _require_unique(values: Iterable[object]) -> None:
 
 
 def configured_fabric(groups: Sequence[Partition]) -> Fabric:
-    """A group with NVSwitches is assigned whole, or as single GPUs without NVLink."""
+    """Build the topology from the options.
+
+    A group with NVSwitches is assigned whole, or as single GPUs without NVLink.
+    """
     boards = [group for group in groups if group.switches]
     singles = (Partition(gpu, (gpu,)) for board in boards for gpu in board.gpus)
     return Fabric({gpu: group.name for group in groups for gpu in group.gpus}, (*boards, *singles))
@@ -112,7 +115,7 @@ def addresses_of(listed: ListedPartition, modules: Mapping[int, str]) -> tuple[s
 
 
 def _listed_address(reported: str) -> str:
-    """Some versions print zeros instead of an empty string for a GPU that they cannot see. Raises ``ValueError``."""
+    """Parse a GPU's address. Some versions print zeros for a GPU that they cannot see. Raises ``ValueError``."""
     if (address := bus_id(reported)) == "0000:00:00.0":
         raise ValueError(f"{reported!r} is a placeholder")
     return address
@@ -121,7 +124,10 @@ def _listed_address(reported: str) -> str:
 def managed_fabric(
     listed: Sequence[ListedPartition], modules: Mapping[int, str], gpus: Collection[str], ours: Collection[str]
 ) -> Fabric:
-    """``gpus``: those that Fabric Manager controls. ``ours``: the ids of the partitions that Jetbridge activated."""
+    """Build the topology from Fabric Manager's partitions.
+
+    ``gpus`` are those that it controls, and ``ours`` the ids of the partitions that Jetbridge activated.
+    """
     partitions = {each.id: Partition(each.id, addresses_of(each, modules)) for each in listed}
     members = {gpu for partition in partitions.values() for gpu in partition.gpus}
     problems = {

@@ -43,7 +43,7 @@ def find_moves(records: Mapping[str, HealthRecord], devices: Sequence[PciDevice]
 
 
 def new_address(address: str, parent: str | None, moves: Moves) -> str:
-    """A VF keeps its distance from its PF."""
+    """Return a function's address after the moves. A VF keeps its offset from its PF."""
     slot = slot_of(parent or address)
     if slot not in moves:
         return address
@@ -57,7 +57,10 @@ def _number(slot: str) -> int:
 
 
 def renumbered(devices: Collection[PciDevice], moves: Moves, reports: Reports) -> list[PciDevice]:
-    """Return the rows that move. A provider stands for an address, so an owned row waits for the next report."""
+    """Return the rows that move.
+
+    Providers are named by address, so an owned row gets its new one at the next report.
+    """
     providers = {device.address: device.extra_info.get("rp_uuid") for device in devices}
     moved = []
     for device in devices:

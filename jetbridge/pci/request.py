@@ -18,7 +18,7 @@ class NumaPolicy(enum.StrEnum):
 
 
 Properties = Mapping[str, str | None]
-"""Property name to wanted value; all must hold. An empty mapping matches every pool."""
+"""The required value of each property. An empty mapping matches every pool."""
 
 
 @dataclass(frozen=True)

@@ -81,7 +81,7 @@ def _wiring(survey: Survey, devices: Devices) -> dict[str, Wiring]:
 
 
 def _problems(survey: Survey, devices: Devices, records: Records) -> dict[str, Problem]:
-    """Later sources take precedence."""
+    """Return each device's problem. Later sources take precedence."""
     reports = survey.reports
     problems = {
         **_split_units(devices),
@@ -95,7 +95,7 @@ def _problems(survey: Survey, devices: Devices, records: Records) -> dict[str, P
 
 
 def _split_units(devices: Devices) -> dict[str, Problem]:
-    """An earlier release or a change of firmware can leave one group with two owners."""
+    """Find IOMMU groups and cards with two owners, which an earlier release or a firmware change can cause."""
     return {
         address: Problem(
             "group_split",

@@ -1,4 +1,4 @@
-"""How the host itself uses a PCI function. ``virt.usage`` reads it, and ``pci.assessment`` judges it."""
+"""How the host itself uses a PCI function. ``virt.usage`` reads it, and ``pci.assessment`` evaluates it."""
 
 from __future__ import annotations
 

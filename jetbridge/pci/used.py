@@ -110,7 +110,7 @@ def with_conditions(devices: Devices, uses: Collection[Use]) -> list[PciDevice]:
 
 
 def problem_of(use: Use, host: str, failure: str | None) -> Problem | None:
-    """``failure`` is the reason why the last cleaning failed."""
+    """Return the problem to show for an uncleaned function. ``failure`` says why its last cleaning failed."""
     command = f"`jetbridge devices clean {host} {use.address}`"
     if use.clearance is Clearance.ADMIN:
         return Problem(

@@ -1,4 +1,8 @@
-"""The free resources of one host over time. Times are seconds from now, and an interval excludes its end."""
+"""The free resources of one host over time.
+
+Running servers (holds) and planned ones (bookings) are subtracted from the host's capacity. Times are seconds from now,
+and an interval excludes its end. The package's docstring defines the terms.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ UNDATED = 1e15
 
 
 class Hold(NamedTuple):
-    """A holder, and when its resources are free again."""
+    """A running server, and the time at which its resources are free again."""
 
     holder: Holder
     until: float
@@ -33,7 +37,7 @@ class Booking(NamedTuple):
 
 
 class _Steps:
-    """A quantity that changes at some times."""
+    """A step function of time: ``values[i]`` applies from ``times[i]`` until the next time."""
 
     def __init__(self, times: list[float], values: list[int]) -> None:
         self.times, self.values = times, values
@@ -56,7 +60,7 @@ class _Steps:
 
 
 class Calendar:
-    """Answers whether a server fits beside the holders, without taking what any booking needs."""
+    """Checks whether a server fits on a host without delaying any booking."""
 
     def __init__(self, host: Host, holds: Iterable[Hold] = (), bookings: Iterable[Booking] = ()) -> None:
         self.host, self.cards = host, cards_of(host.pools)
@@ -84,26 +88,27 @@ class Calendar:
         return Calendar(self.host, (hold for hold in holds if hold.until), self.bookings)
 
     def has_room(self, demand: Demand) -> bool:
-        """Return whether the holders leave enough for the server now, whatever is booked."""
+        """Return whether the running servers leave enough for the demand now. Bookings are ignored."""
         return all(self.unheld(resource) >= amount for resource, amount in required(demand).items())
 
     def unheld(self, resource: Resource) -> int:
+        """Return the amount that no running server holds now. Bookings are ignored."""
         if resource not in self._unheld:
             self._free(resource)
         return self._unheld[resource]
 
     def least(self, resource: Resource, start: float, end: float) -> int:
-        """Return the least that is neither held nor booked in the interval."""
+        """Return the lowest free amount during the interval, after subtracting holds and bookings."""
         return self._free(resource).least(start, end)
 
     def conflict(self, demand: Demand, start: float, end: float) -> Booking | None:
-        """Return a booking that would lack resources if the server held its own in this interval."""
+        """Return a booking that would lack resources if ``demand`` were taken during the interval, or None."""
         for booking in self.bookings:
             if booking.start < end and start < booking.end:
                 for resource, amount in required(booking.demand).items():
                     if taken := self.cards.taken(demand, resource):
                         left = self.least(resource, max(start, booking.start), min(end, booking.end))
-                        # The booking's own worst choice does not count against it: its claim finds what fits.
+                        # ``left`` already excludes the booking's worst-case use, so add that back.
                         if left + self.cards.taken(booking.demand, resource) - taken < amount:
                             return booking
         return None
@@ -128,11 +133,11 @@ class Calendar:
         yield from (booking.end for booking in self.bookings if booking.end < UNDATED)
 
     def spare(self, demand: Demand, time: float) -> int:
-        """Count the devices of the server's kinds that would be left beside it. A shortage is negative."""
+        """Count the matching devices that would stay free if the demand were served. A shortage is negative."""
         return sum(self.least(need.pools, time, time) - need.count for need in demand.needs)
 
     def narrowed(self, demand: Demand) -> Demand:
-        """Return the demand of a server that claims now: it cannot get the devices of servers that stay."""
+        """Return the demand without the pools that running servers occupy and are not about to release."""
         held = self._held(hold for hold in self.holds if not hold.holder.leaving)
         card_of, free = self.cards.card_of, self.cards.free
 
@@ -163,10 +168,14 @@ class Calendar:
 
     def _free_amount(self, name: str) -> _Steps:
         gains = [self.cards.taken(hold.holder.demand, name) for hold in self.holds]
-        return self._rising(self.host.amounts.get(name, 0), gains)
+        return self._steps_from_gains(self.host.amounts.get(name, 0), gains)
 
     def _free_devices(self, pools: frozenset[str]) -> _Steps:
-        """Add the holders to an empty host, last to leave first. What each one takes is what its end gives back."""
+        """Return the free devices of the pools over time.
+
+        The holders are added to an empty host, the last to leave first. The devices that each one removes are then
+        exactly those that become free when it ends.
+        """
         cards = self.cards
         free = {card: cards.free(card, pools, {}) for card in cards.cards(pools)}
         total, gains = sum(free.values()), []
@@ -181,9 +190,10 @@ class Calendar:
                     before, free[card] = free[card], cards.free(card, pools, held)
                     gain += before - free[card]
             gains.append(gain)
-        return self._rising(total, gains[::-1])
+        return self._steps_from_gains(total, gains[::-1])
 
-    def _rising(self, total: int, gains: list[int]) -> _Steps:
+    def _steps_from_gains(self, total: int, gains: list[int]) -> _Steps:
+        """Return a step function that rises by each hold's gain at its end, up to ``total``."""
         times, values = [0.0], [total - sum(gains)]
         for (_, until), gain in zip(self.holds, gains, strict=True):
             if until == times[-1]:

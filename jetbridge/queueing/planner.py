@@ -1,4 +1,8 @@
-"""One pass over the queue: starts what fits, and promises hosts to the first requests that do not (backfill)."""
+"""One pass over the queue, with backfill.
+
+The pass starts the requests that fit now, and promises a host and a start time to the first ones that do not. The
+package's docstring defines the terms.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +65,7 @@ class Planner:
         return reserved + ordered
 
     def _has_rival(self, request: Request) -> bool:
-        """Return whether an earlier request has a promise of devices that this one could use."""
+        """Return whether devices that this request could use are already promised to an earlier one."""
         for host, demand in self.table.demands(request.shape, request.host):
             calendar = self.calendar(request, host)
             for booking in calendar.bookings:
@@ -70,7 +74,7 @@ class Planner:
         return False
 
     def length(self, request: Request, slot: Slot | None = None) -> float:
-        """Return for how long the request would keep others from its devices."""
+        """Return the seconds for which the request would occupy its devices, including shutdown and cleaning."""
         return min((request.seconds or inf) + self.table.turnover, slot.end if slot else inf)
 
     def calendar(self, request: Request, host: str) -> Calendar:
@@ -95,7 +99,10 @@ class Planner:
 
     @contextmanager
     def released(self, slot: Slot) -> Iterator[None]:
-        """Free a slot for its owner. Missing slots do not count meanwhile: they must not block one that has room."""
+        """Remove the slot's booking during the block, so that the reservation's owner can use its resources.
+
+        Slots that have no host are removed too, because they must not block one that has a host.
+        """
         lifted = [
             slot,
             *(each for slots in self._slots.values() for each in slots if each.missing and each is not slot),
@@ -107,7 +114,7 @@ class Planner:
             self.table.book(each)
 
     def take_later_slot(self, request: Request, before: float) -> float:
-        """Count a slot as the request's if it is usable sooner than ``before``. Return the earlier of the two times."""
+        """Assign a future slot to the request if one starts sooner than ``before``. Return the earlier time."""
         for slot in self.slots_for(request):
             usable = slot.start < min(before, slot.end - self.table.turnover)
             if usable and not slot.missing and request.host in (None, slot.host):
@@ -123,7 +130,7 @@ class Planner:
         return [slot.host] if slot.host in hosts else [host for host in hosts if self._may_move(slot, host)]
 
     def _may_move(self, slot: Slot, host: str) -> bool:
-        """A slot moves with its server, so the host needs room until the reservation's end, also after that server."""
+        """Return whether the slot can move to the host, which needs capacity until the reservation ends."""
         start = max(slot.start, self.table.turnover)
         return slot.missing or self.table.tightest(slot.reservation.shape, start, slot.end, host) is not None
 
@@ -139,7 +146,7 @@ class Planner:
                 promise = self.soonest(request, length, slot)
                 if promise is None or promise.start > self.table.turnover + 1:
                     return False
-                self._keep(request, promise, length - promise.start if length == slot.end else length)
+                self._book_promise(request, promise, length - promise.start if length == slot.end else length)
                 length, slot.host = length + promise.start, promise.host
             slot.start, slot.occupied = length, True
         self._slots[request.project, request.flavor].remove(slot)
@@ -160,14 +167,15 @@ class Planner:
         return True
 
     def _fit(self, request: Request, host: str) -> tuple[int, str]:
-        """Fill the fullest host first, which keeps whole hosts free for large requests."""
+        """Return a sort key that prefers the fullest host, which keeps whole hosts free for large requests."""
         return self.calendar(request, host).spare(request.shape.demands[host], 0), host
 
     def promise(self, request: Request, length: float) -> None:
+        """Book the earliest start for the request, or an undated one if no start is known."""
         if promise := self.soonest(request, length) or self._undated(request):
-            self._keep(request, promise, length)
+            self._book_promise(request, promise, length)
 
-    def _keep(self, request: Request, promise: Promise, length: float) -> None:
+    def _book_promise(self, request: Request, promise: Promise, length: float) -> None:
         start, host, victims = self.promises[request.server] = promise
         booking = Booking(request.shape.demands[host], start, start + length if start < UNDATED else inf, Cause.QUEUED)
         if victims:
@@ -178,7 +186,7 @@ class Planner:
             self.table.actual(host).book(booking)
 
     def soonest(self, request: Request, length: float, slot: Slot | None = None) -> Promise | None:
-        """Return the earliest known start. Of those that preemption could reach, it is the one with the fewest victims."""
+        """Return the earliest known start on any host. Among immediate starts, prefer the fewest preemptions."""
         best, near = None, self.table.turnover + 1
         if slot is not None and request.host is None:
             best = self.soonest(request._replace(host=slot.host), length, slot)
@@ -200,7 +208,7 @@ class Planner:
         calendar, turnover = self.calendar(request, host), self.table.turnover
         after = slot.start if slot else 0
         if host in request.refused_on and self.table.actual(host).has_room(demand):
-            # The cause is unknown here, so the next departure is the next chance.
+            # The scheduler refused this host for a reason that the policy cannot see. Retry when a server ends.
             after = max(after, min((hold.until for hold in self.table.actual(host).holds), default=inf))
 
         def fits(time: float) -> bool:
@@ -222,7 +230,10 @@ class Planner:
         return None
 
     def _undated(self, request: Request) -> Promise | None:
-        """Promise the host that lacks the fewest devices, so that servers without a time limit cannot keep filling it."""
+        """Promise the host that lacks the fewest devices, without a start time.
+
+        Servers without a time limit could otherwise keep filling that host.
+        """
         lacking = [
             (-self.calendar(request, host).spare(demand, UNDATED), host)
             for host, demand in self.table.demands(request.shape, request.host)

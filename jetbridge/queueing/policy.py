@@ -1,4 +1,7 @@
-"""The decisions about waiting requests, and about requests that do not wait."""
+"""Decides when waiting requests start, and where other requests may start without delaying them.
+
+The package's docstring defines the terms.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ def plan(state: State) -> Plan:
 
 
 def _passed(planner: Planner, ordered: Sequence[Request]) -> tuple[str, ...]:
-    """Return the requests that a smaller and newer one passes, if they are their project's oldest for those devices."""
+    """Return the requests that a smaller, newer one overtakes. Only a project's oldest for those devices counts."""
     passed: dict[str, None] = {}
     waiting = [each for each in ordered if each.server not in planner.starts]
     shapes = {each.shape for each in waiting}
@@ -79,7 +82,7 @@ def admit(state: State, request: Request) -> Admission:
     What its server already holds counts as free, as in a resize.
     """
     own = [each for each in state.holders if each.server == request.server]
-    if any(each.reservation for each in own):  # its slot moves with it
+    if any(each.reservation for each in own):  # its reservation slot moves to the new host
         state = replace(state, holders=[each for each in state.holders if each not in own])
     planner = Planner(state)
     table = planner.table
@@ -124,7 +127,7 @@ def _promised(planner: Planner, request: Request, obstacles: Mapping[str, Cause 
                 continue
             booking = calendar.conflict(demand, 0, planner.length(request))
             cause = booking.cause if booking else None
-        # An undated promise may come due at any moment, so even a short request could delay it.
+        # A promise without a start time may become due at any moment, so even a short request could delay it.
         if cause is None and calendar.conflict(demand, UNDATED, inf):
             cause = Cause.QUEUED
         if cause is not None:
@@ -147,7 +150,7 @@ def can_ever_fit(state: State, request: Request) -> bool:
 
 
 def shortage(state: State, shape: Shape, only: str | None = None) -> Cause | None:
-    """Return ``NEVER`` or ``UNAVAILABLE`` if no server's end can make room for the shape."""
+    """Return ``NEVER`` or ``UNAVAILABLE`` if the shape would not fit even after all servers have ended."""
 
     def repaired(host: Host) -> Host:
         return replace(host, pools=tuple(pool._replace(withheld=0) for pool in host.pools))

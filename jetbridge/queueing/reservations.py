@@ -29,23 +29,23 @@ def grant(state: State, shape: Shape, count: int, start: datetime, end: datetime
         tightest = sorted(demands, key=lambda name: (table.firm(name).spare(demands[name], time), name))
         found: list[str] = []
         for name in tightest:
-            found += [name] * _room(table.firm(name), demands[name], time, length, count - len(found))
+            found += [name] * _count_fitting(table.firm(name), demands[name], time, length, count - len(found))
         return found
 
     if len(hosts := hosts_at(begin)) == count:
         return Grant(tuple(hosts))
-    # A host's room can grow only at one of its own ends, so its last count bounds the count at any later time.
+    # A host's capacity grows only when one of its holds or bookings ends, so until then its last count is a bound.
     bounds = {name: hosts.count(name) for name in demands}
     ends = {(time, name) for name in demands for time in table.firm(name).ends() if time > begin}
     for time, name in sorted(ends):
-        bounds[name] = _room(table.firm(name), demands[name], time, length, count)
+        bounds[name] = _count_fitting(table.firm(name), demands[name], time, length, count)
         if sum(bounds.values()) >= count and len(hosts_at(table.seconds(table.time(time)))) == count:
             return Grant((), table.time(time), Cause.BUSY)
-    empty = (_room(Calendar(table.hosts[name]), each, 0, 1, count) for name, each in demands.items())
+    empty = (_count_fitting(Calendar(table.hosts[name]), each, 0, 1, count) for name, each in demands.items())
     return Grant((), None, shortage(state, shape, host) or (Cause.BUSY if sum(empty) >= count else Cause.NEVER))
 
 
-def _room(calendar: Calendar, demand: Demand, start: float, length: float, limit: int) -> int:
+def _count_fitting(calendar: Calendar, demand: Demand, start: float, length: float, limit: int) -> int:
     """Count the servers that fit in the interval, up to ``limit``."""
     booking, count = Booking(demand, start, start + length, Cause.RESERVED), 0
     while count < limit and calendar.fits(demand, booking.start, booking.end):
@@ -57,7 +57,7 @@ def _room(calendar: Calendar, demand: Demand, start: float, length: float, limit
 
 
 def review(state: State) -> dict[str, Standing]:
-    """Return the standing of each reservation that has not ended. The caller stores the hosts, so that they stay."""
+    """Return the hosts and the risk of each current reservation. The caller stores the hosts to keep them stable."""
     return {
         name: Standing(tuple(sorted(slot.host for slot in slots)), sum(slot.missing for slot in slots))
         for name, slots in Timetable(state).slots.items()

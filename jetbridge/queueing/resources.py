@@ -1,7 +1,7 @@
 """Turns the devices of one host into countable resources, although different requests may compete for a card.
 
-Each set of pools that a request draws from is one resource. The host picks the devices when a server claims them, so a
-server that has not claimed yet counts against every such set with the most that it could take from it.
+Each set of pools that a request can use is one resource. The policy does not choose devices; the host does, at the
+claim. A server that has not claimed yet therefore counts against each such set with the most that it could take.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ MAX_UNIONS = 64
 def required(demand: Demand) -> Mapping[Resource, int]:
     """Return what must be free for a claim to succeed. Needs that share pools must also fit together (Hall's condition)."""
     sets = list(dict.fromkeys(need.pools for need in demand.needs))
-    for pools in sets:  # also visits the unions that it appends
+    for pools in sets:  # the loop also visits the unions that it appends
         for need in demand.needs:
             if pools & need.pools and pools | need.pools not in sets and len(sets) < MAX_UNIONS:
                 sets.append(pools | need.pools)
@@ -69,7 +69,10 @@ class Cards:
         return any(self.taken(one, need.pools) for need in other.needs)
 
     def _taken_by(self, need: Need, pools: frozenset[str]) -> int:
-        """The first device on a card also removes the card's other pools. Each further one costs only itself."""
+        """Return the most devices that a need removes from the pools.
+
+        The first device taken from a card also blocks the card's other pools. Each further one removes only itself.
+        """
         costs: list[int] = []
         for card in self.cards(need.pools):
             offered = self.free(card, pools, {})
@@ -82,5 +85,5 @@ class Cards:
 
 @lru_cache(maxsize=1024)
 def cards_of(pools: tuple[Pool, ...]) -> Cards:
-    """Equal hosts share one ``Cards``, and with it the results of ``taken``."""
+    """Return the ``Cards`` of these pools. Equal hosts share one object, and with it the cache of ``taken``."""
     return Cards(pools)

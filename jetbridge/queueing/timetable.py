@@ -1,4 +1,7 @@
-"""The calendars of all hosts, with the holders and the reservations of one state entered."""
+"""The calendars of all hosts, filled with the running servers and the reservations of one ``State``.
+
+The package's docstring defines the terms.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +60,10 @@ class Timetable:
         return self.now.replace(microsecond=0) + timedelta(seconds=ceil(microseconds / 1e6))
 
     def free_at(self, holder: Holder) -> float:
-        """Return when the holder's devices will have been cleaned. One that is overdue is expected to need as long again."""
+        """Return when the holder's devices will be free and clean.
+
+        An overdue shutdown is assumed to take as long again.
+        """
         end = inf if holder.ends is None else self.seconds(holder.ends)
         if holder.reservation is not None:
             reservation = self._reservations.get(holder.reservation)
@@ -104,7 +110,7 @@ class Timetable:
             slot.booking = None
 
     def tightest(self, shape: Shape, start: float, end: float, only: str | None = None) -> str | None:
-        """Return the host that has room for the whole interval and the fewest devices to spare."""
+        """Return the best-fitting host: it has capacity for the whole interval, and the fewest devices left over."""
         fitting = (
             (self.firm(host).spare(demand, start), host)
             for host, demand in self.demands(shape, only)
@@ -140,7 +146,7 @@ class Timetable:
                 slot.missing = True
         for slot in displaced:
             if slot.missing:
-                self.book(slot)  # so that it gets the devices when they return
+                self.book(slot)  # so that the reservation gets the devices when they are back in service
 
     def _host_for(self, slot: Slot, only: str | None = None) -> str | None:
         # Devices that are being cleaned or handed over are no reason to move a slot.

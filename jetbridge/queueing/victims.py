@@ -1,4 +1,4 @@
-"""Chooses the fewest preemptible servers whose shutdown makes room on one host."""
+"""Chooses the fewest preemptible servers (victims) whose shutdown lets a request fit on one host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,9 @@ def fewest_victims(calendar: Calendar, demand: Demand, time: float) -> tuple[str
         return None
     candidates.sort(key=lambda each: (each.started or datetime.max).replace(tzinfo=None), reverse=True)
     needed = list(candidates)
-    for holder in sorted(candidates, key=lambda each: -each.demand.devices)[::-1]:  # spare small and old ones first
+    for holder in sorted(candidates, key=lambda each: -each.demand.devices)[
+        ::-1
+    ]:  # keep small and old servers running if possible
         if suffice(others := [each for each in needed if each is not holder]):
             needed = others
     fewer = _smaller_set(_equivalent(calendar, demand, candidates), len(needed), suffice)

@@ -19,7 +19,7 @@ def allowances_at(
 ) -> list[Allowance]:
     """Return the limits with the use of the servers that will still hold their resources at ``start``.
 
-    Servers in reservations count with those. No server counts as an instance, because a stopped one can be started in
+    Servers that run in a reservation are counted through that reservation. No server counts as an instance, because a stopped one can be started in
     the reservation.
     """
     gone = set(reservations.members(conn)) | ({own_server} if own_server else set())

@@ -216,7 +216,8 @@ def scores(weights: Sequence[Weight], options: WeigherOptions) -> Sequence[Score
 
 def _packed(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) -> PackScore:
     """Score a host for a server with devices. ``stranded`` counts the devices that the server would strand."""
-    # The rest of an unused host is lost to large requests, as stranded devices are lost to all. Adding the two opens a
+    # Starting on an empty host keeps large requests off it, and stranded devices are lost to every request. Adding the
+    # two opens a
     # small host to save many devices, but never opens a host of the same size as one that is in use.
     opened = devices.free - devices.taken if devices.taken and devices.free == devices.total else 0
     return PackScore(

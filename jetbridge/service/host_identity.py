@@ -1,6 +1,6 @@
 """Keeps a host's name when its machine is renamed.
 
-Claims, providers, port bindings and the state of devices all hang on the name, so a new name would be a new, empty host.
+Claims, providers, port bindings and the state of devices are all keyed by the name, so a new name would be a new, empty host.
 """
 
 from __future__ import annotations

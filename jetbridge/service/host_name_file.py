@@ -31,7 +31,7 @@ def stored_host_name(folder: Path) -> str | None:
 
 
 def _path(folder: Path) -> Path:
-    """Each machine has its own file, so that a clone or a shared state folder does not take over another host."""
+    """Return this machine's file. Each machine has its own, so that a clone cannot take over another host."""
     machine = b""
     with suppress(OSError):
         machine = Path("/etc/machine-id").read_bytes()

@@ -115,7 +115,7 @@ def _configured_reserve(state: Path) -> int | None:
 
 
 def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None) -> None:
-    """Only images must leave the reserve: it exists to keep space for the databases."""
+    """Refuse to unpack an image into the reserve. Databases may use the reserve, which exists for them."""
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")

@@ -1,6 +1,7 @@
-"""What time limits, reservations and preemption share. Each takes a server's devices, but only from an idle server.
+"""Decides when a server must give up its devices: at a time limit, at the end of a reservation, or by preemption.
 
-A server that is overdue must therefore not begin new tasks, or prolong its present one.
+Such an eviction can start only on an idle server. An overdue server must therefore not begin new tasks, or prolong its
+present one.
 """
 
 from __future__ import annotations

@@ -25,7 +25,10 @@ RETRY_AFTER = timedelta(minutes=1)
 
 
 def begin(conn: Connection, server_uuid: str, grace_seconds: int) -> Operation | None:
-    """Queue the shutdown, or a step towards it. A busy server is kept from new tasks, and a later pass tries again."""
+    """Queue the shutdown, or the step that must precede it.
+
+    A busy server is barred from new tasks and retried later.
+    """
     server, now = servers.get(conn, server_uuid, deleted_too=True), utcnow()
     if server.deleted or server.host is None or server.launched_at is None or server.is_released:
         return None

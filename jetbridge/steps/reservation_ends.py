@@ -50,7 +50,10 @@ def release_servers(database: Database, bus: Bus, settings: Settings, source: st
 
 
 def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
-    """Decide under the server's row lock, because it may have been started again, or another conductor came first."""
+    """Queue the release if it is still due.
+
+    Check under the server's row lock, because a start or another conductor may have come first.
+    """
     server, now = servers.get(conn, uuid, deleted_too=True), utcnow()
     end = reservations.ends(conn, uuid).get(uuid)
     if end is None or end > now or (server.task_state is not None and not server.deleted):

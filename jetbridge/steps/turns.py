@@ -1,4 +1,7 @@
-"""Starts the workflows with which servers take turns on devices. Call ``workflows.announce`` after the commit."""
+"""Queues the release of a server's GPUs, CPUs and memory, and the start that claims them again.
+
+Call ``workflows.announce`` after the commit.
+"""
 
 from __future__ import annotations
 

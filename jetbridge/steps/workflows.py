@@ -89,7 +89,7 @@ def begin_builds(
 ) -> list[Operation]:
     """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does.
 
-    Servers that ``may_wait`` take their turns one by one instead.
+    Servers that ``may_wait`` in the queue are scheduled one by one instead.
     """
     for server in created:
         consumers.note(conn, server.uuid)

@@ -79,7 +79,7 @@ def parse_denials(lines: Iterable[str]) -> list[Denial]:
 
 
 def _value(key: str, text: str, bare: str) -> str:
-    """The kernel writes a name in hexadecimal if it has a space or an unusual character."""
+    """Decode a logged value. The kernel uses hexadecimal for a name with a space or an unusual character."""
     if key == "name" and bare:
         with suppress(ValueError):
             return bytes.fromhex(bare).decode(errors="replace")
@@ -97,7 +97,7 @@ def read_denials(helper: Helper | None = None) -> list[Denial] | None:
 
 
 def _audit_log() -> list[str]:
-    """While auditd runs, denials go to its log instead of the kernel's."""
+    """Read auditd's log. While auditd runs, denials go there instead of the kernel log."""
     try:
         return Path("/var/log/audit/audit.log").read_text(errors="replace").splitlines()
     except FileNotFoundError:

@@ -20,7 +20,10 @@ _HEADER_BYTES = 16
 
 
 def device_state(report: Report, files: HostFiles) -> DeviceState:
-    """A file that is missing or unreadable counts as healthy. The link and error state of a VF is that of its PF."""
+    """Read a function's state.
+
+    A missing or unreadable file counts as healthy. A VF has its PF's link and error state.
+    """
     address = report["address"]
     if parent := report.get("parent_addr"):
         vgpu_type = files.read_text(type_file(address))

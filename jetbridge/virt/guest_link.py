@@ -62,7 +62,8 @@ def connect(link: GuestLink, address: str, port: int) -> socket.socket:
             return guest
     except ConnectionRefusedError:
         raise Conflict(
-            f"Nothing listens on port {port} at {address}. The program must listen on that address, not only on localhost."
+            f"Nothing listens on port {port} at {address}. The program must listen on that address, not only on"
+            " localhost."
         ) from None
     except OSError as error:
         raise Conflict(f"Cannot connect to port {port} at {address}: {error}. Check the guest's firewall.") from None
@@ -92,7 +93,10 @@ def _resolve(link: GuestLink, address: str) -> None:
 
 
 def _verify(link: GuestLink, address: str, *, has_answered: bool) -> None:
-    """The bridge forgets a quiet guest after five minutes, so it has to know the MAC only after an answer."""
+    """Check that the address and the MAC lead to the guest's tap device.
+
+    The bridge forgets a quiet guest after five minutes, so it must know the MAC only once the guest has responded.
+    """
     holder = _holder(link, address)
     if holder is not None and holder != link.mac:
         raise Conflict(f"Another machine than the server's port {link.mac} answers at {address}. Ask an admin.")

@@ -24,7 +24,8 @@ def read_nvlink() -> tuple[list[list[str]], dict[int, str]]:
             pynvml.nvmlShutdown()
     except pynvml.NVMLError as error:
         raise JetbridgeError(
-            f"Could not read NVLink from NVML: {error}. Run this on the GPU host while its GPUs are on the nvidia driver."
+            f"Could not read NVLink from NVML: {error}. Run this on the GPU host while its GPUs are on the nvidia"
+            " driver."
         ) from error
 
 
@@ -39,7 +40,7 @@ def _groups(gpus: dict[str, Any]) -> list[list[str]]:
 
 
 def _modules(gpus: dict[str, Any]) -> dict[int, str]:
-    """Only the GPUs of a baseboard have distinct module ids."""
+    """Return the address of each module id. Only the GPUs of a baseboard have distinct ids."""
     modules = {}
     for address, handle in gpus.items():
         with suppress(pynvml.NVMLError_NotSupported, pynvml.NVMLError_FunctionNotFound):

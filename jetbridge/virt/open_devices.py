@@ -62,7 +62,7 @@ def _open_files(process: Path) -> Iterator[str]:
 
 
 def _is_claimed(path: Path) -> bool:
-    """An exclusive open of a block device fails with EBUSY while it is in use (open(2)). Nothing is read."""
+    """Return whether a block device is in use: an exclusive open then fails with EBUSY (open(2)). Nothing is read."""
     try:
         if stat.S_ISBLK(path.stat().st_mode):
             with _EXCLUSIVE_OPEN:

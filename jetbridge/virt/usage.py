@@ -117,7 +117,10 @@ class _Function:
         return [name for name in self._list(f"drm/{card}") if name.startswith(f"{card}-")]
 
     def _has_guid(self) -> bool | None:
-        """A VF on its host driver shows its GUID. With NVIDIA's own driver package, its PF does too."""
+        """Return whether an InfiniBand VF has a GUID.
+
+        The VF shows it on its host driver; with NVIDIA's package, so does its PF.
+        """
         texts = [self._read(f"infiniband/{name}/node_guid") for name in self._list("infiniband")]
         for number in self._list("physfn/sriov"):
             if self._link(f"physfn/virtfn{number}") == self._address:

@@ -150,7 +150,7 @@ def _connector(connector: Connector) -> dict[str, Any]:
 
 
 def _may_see(context: RequestContext | None, project: str | None) -> bool:
-    """Cinder has checked a caller that has a Keystone token. For any other it saw only the service user."""
+    """Check the caller's access. Cinder has done that only for a caller with a Keystone token."""
     return context is None or context.token is not None or context.sees(project or "")
 
 

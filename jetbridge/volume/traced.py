@@ -13,7 +13,10 @@ from jetbridge.volume.volumes import Volumes
 
 @dataclass(frozen=True)
 class TracedVolumes:
-    """Implements ``Volumes``. ``span`` takes the name of a call and its attributes. Reads are polled, so they get none."""
+    """Implements ``Volumes``, with a span for each change. Reads get none, because they are polled.
+
+    ``span`` takes the name of a call and its attributes.
+    """
 
     volumes: Volumes
     span: Callable[[str, dict[str, str]], AbstractContextManager[object]]

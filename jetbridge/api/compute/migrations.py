@@ -78,7 +78,7 @@ def _view(operation: Operation) -> dict[str, Any]:
 
 
 def _status(operation: Operation, details: Details) -> str:
-    """Return Nova's word for the migration's state."""
+    """Return Nova's name for the migration's state."""
     if operation.state == "failed":
         return "error"
     if operation.state == "waiting":

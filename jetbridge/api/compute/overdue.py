@@ -15,7 +15,10 @@ from jetbridge.steps.evictions import CAUSES, Eviction, overdue
 
 
 def refuse_overdue(call: Call, conn: Connection, server: Server, *, shelving: bool = False) -> None:
-    """Raise ``Conflict`` if an eviction is due. It waits for an idle server, so new tasks could postpone it for ever."""
+    """Raise ``Conflict`` if the server is due for eviction.
+
+    An eviction needs an idle server, so new tasks could postpone it indefinitely.
+    """
     eviction = overdue(conn, server, utcnow())
     if eviction is None or call.allowed("jetbridge:servers:extend:beyond_max"):
         return

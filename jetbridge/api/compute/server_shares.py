@@ -14,7 +14,10 @@ from jetbridge.reasons import some
 
 
 def check_shares(conn: Connection, project_id: str, hints: Mapping[str, Sequence[str]]) -> None:
-    """Raise ``Invalid`` for a share that no host offers to the project. Another project's share looks like none."""
+    """Raise ``Invalid`` for a share that no host offers to the project.
+
+    Another project's share is reported as unknown.
+    """
     names = limits.SHARES.check(requested_shares(hints))
     misspelt = [name.strip() for value in hints.get(f"{SHARE_HINT}s", ()) for name in value.split(",")]
     offered = shares.of_project(conn, project_id) if names or misspelt else {}

@@ -45,7 +45,9 @@ def refuse_busy(call: Call, server_id: str, kind: str, *, without_gpus: bool = F
         POWER[kind].transition.check(server)
         require_up(call, conn, server, str(server.host))
         spec = turns.start_spec(conn, server, without_gpus=without_gpus)
-        call.services.quotas.reserve(conn, server, spec, call.context.request_id)  # it counts once the action begins
+        call.services.quotas.reserve(
+            conn, server, spec, call.context.request_id
+        )  # only a check: the quota is reserved when the action begins
         return server, spec
 
     server, spec = call.services.database.write(admit)
@@ -53,7 +55,7 @@ def refuse_busy(call: Call, server_id: str, kind: str, *, without_gpus: bool = F
 
 
 def state_hint(call: Call, server_id: str, action: str) -> str | None:
-    """Return how to go on after the server's state refused an action, if the server waits or runs without its GPUs."""
+    """Return advice for an action that the server's state forbids, if it is queued or runs without its GPUs."""
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
         entry = queue.of_server(conn, server.uuid)
@@ -65,7 +67,7 @@ def state_hint(call: Call, server_id: str, action: str) -> str | None:
 
 
 def _claims_again(server: Server, kind: str) -> bool:
-    """A hard reboot leaves a server that runs without its GPUs as it is."""
+    """Return whether the action must claim resources. A hard reboot of a server without its GPUs does not."""
     return server.footprint is not Footprint.FULL if kind == "start" else kind == "hard-reboot" and server.is_released
 
 

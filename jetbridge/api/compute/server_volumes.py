@@ -40,7 +40,7 @@ DeviceName = Annotated[str, StringConstraints(max_length=255, pattern=r"^/dev/x?
 
 
 class NewAttachment(fields.Body):
-    """As with Nova's libvirt driver, ``device`` is only a wish: the guest names its disks."""
+    """As with Nova's libvirt driver, ``device`` is only a hint: the guest names its disks."""
 
     volumeId: fields.Uuid
     device: DeviceName | None = None

@@ -53,7 +53,7 @@ def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
 
 
 def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Operation:
-    """``spec`` was derived from ``loaded``, so the server must not have changed since."""
+    """Queue the workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived."""
 
     def write(conn: Connection) -> Operation:
         server = find(call, loaded.uuid, conn)
@@ -108,8 +108,10 @@ def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
         require_up(call, conn, server, server.host)
     elif not any(agent.forced_down for agent in services.computes(conn, [server.host]).values()):
         raise Invalid(
-            f"Compute service of {server.host} is still in use. Power the host off, so that the server cannot run twice, and"
-            f" run: openstack compute service set --down {server.host} nova-compute. To leave a working host, use migrate."
+            f"Compute service of {server.host} is still in use. Power the host off, so that the server cannot run"
+            " twice, and"
+            f" run: openstack compute service set --down {server.host} nova-compute. To leave a working host, use"
+            " migrate."
         )
 
 

@@ -135,7 +135,7 @@ def delete(service_id: str, call: ComputeCall) -> Response:
 
     def write(conn: Connection) -> Service:
         service = db.get(conn, _key(call, service_id))
-        # Judge by heartbeats alone: an agent that is only forced down would keep running for a removed host.
+        # Check only the heartbeats: an agent that is only forced down would keep running for a removed host.
         if replace(service, forced_down=False).is_alive(utcnow(), call.services.settings.service_down_time):
             raise Conflict(f"Service {service_id} on host {service.host} is up: stop it before deleting it.")
         if service.binary == COMPUTE:

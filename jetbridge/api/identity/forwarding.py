@@ -1,4 +1,4 @@
-"""/identity in front of Keystone. The console may contact only its own origin, so it logs in and out here."""
+"""Forwards /identity to Keystone. The console may contact only its own origin, so it logs in and out here."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ router = APIRouter(prefix="/identity", include_in_schema=False)
 
 @router.post("/v3/auth/tokens")
 async def login(request: Request, body: Annotated[dict[str, Any] | None, Body()] = None) -> Response:
-    """Keystone sees only this server's address, so failed logins are slowed here."""
+    """Forward a login. Keystone sees only this server's address, so failed logins are throttled here."""
     throttle, client = request.state.authenticator.throttle, client_of(request)
 
     def forward() -> Response:

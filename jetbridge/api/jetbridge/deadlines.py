@@ -64,7 +64,10 @@ def router(services: ApiServices) -> APIRouter:
 
 
 def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
-    """While anything is promised, the scheduler stores the extension, because it may need the same devices."""
+    """Store the extension.
+
+    If the queue or a reservation may need the same devices, the scheduler decides and stores it.
+    """
     services, context = call.services, call.context
 
     def record(conn: Connection) -> None:
@@ -97,7 +100,8 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     releasing = server.task_state is TaskState.POWERING_OFF and releases_on_stop(server.flavor)
     if timer is None or server.task_state is TaskState.SHELVING or releasing:
         raise Conflict(
-            f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started after a release."
+            f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started"
+            " after a release."
         )
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):

@@ -49,7 +49,8 @@ def router(services: ApiServices) -> APIRouter:
         quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
         if quiesce and server.vm_state is not VmState.STOPPED:
             raise Conflict(
-                f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's"
+                f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running"
+                " guest's"
                 " file systems. Stop the server, then export it."
             )
         _check_volumes(server, wanted=body.volumes)
@@ -106,7 +107,7 @@ def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:
 
 
 def _view(call: Call, server: Server, operation: Operation) -> dict[str, Any]:
-    """``busy`` tells whether the export still keeps other actions from the server."""
+    """Return the view of an export. ``busy`` is true while it blocks other actions on the server."""
     export, error = operation.details["export"], operation.reason
     with call.services.database.read() as conn:
         hidden = hidden_hosts(conn, call.context, [error])

@@ -75,7 +75,7 @@ class ImportPlan:
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
     flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
-    _require_room(manifest, flavor)
+    _require_disk_fits(manifest, flavor)
     name, bottom = options.name or manifest.name, manifest.file("base") or manifest.file("root")
     properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
     guest_settings(flavor, effective_properties(flavor, properties))
@@ -140,8 +140,8 @@ def _same_flavor(call: Call, wanted: ExportedFlavor) -> Flavor:
     return same[0]
 
 
-def _require_room(manifest: Manifest, flavor: Flavor) -> None:
-    """Refuse before the upload. The host checks the disks' real sizes again."""
+def _require_disk_fits(manifest: Manifest, flavor: Flavor) -> None:
+    """Check the declared disk sizes before the upload. The host checks the real sizes again."""
     root, ephemeral = manifest.file("root"), manifest.file("ephemeral")
     image = manifest.file("base") or root
     as_large_as_image = -(-image.virtual_size // GIB) if image else 0

@@ -65,7 +65,7 @@ def router(services: ApiServices) -> APIRouter:
         check: bool = False,
         share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
     ) -> Any:
-        """With ``check``, the body needs only the start of the file, and nothing changes."""
+        """Import a server. With ``check``, only validate: the body then needs just the start of the file."""
         if not threads.available_tokens:
             raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
         options = ImportOptions(name, flavor, network, key_name, share)

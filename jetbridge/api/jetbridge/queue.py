@@ -58,7 +58,7 @@ def router(services: ApiServices) -> APIRouter:
 
 
 def _view(listed: Listed, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
-    """A request without a place has its devices, or is about to get them."""
+    """Return the view of a request. It has no place in the queue once it has been granted its devices."""
     spec, expected = listed.spec, place["expected_start"] if place else None
     return {
         "server_id": spec.instance_uuid,

@@ -27,7 +27,7 @@ from jetbridge.steps import workflows
 
 @dataclass(frozen=True)
 class Overrides:
-    """Overrides of the disk's own server and flavor, and of the scheduler's choice."""
+    """The caller's choices that replace the disk's own server and flavor, and the scheduler's host."""
 
     server: str | None = None
     flavor: str | None = None
@@ -93,7 +93,8 @@ def _server_for(call: Call, disk: UnusedDisk, named: str | None) -> tuple[Server
         server = find_server(call.services, call.context, named)
         if disk.note is not None and disk.note.project_id != server.project_id:
             raise Conflict(
-                f"Disk {disk.id} belongs to project {disk.note.project_id}. Give a server of that project with --server."
+                f"Disk {disk.id} belongs to project {disk.note.project_id}. Give a server of that project with"
+                " --server."
             )
         return server, False
     problem = "does not say which server it belongs to"

@@ -23,7 +23,7 @@ class FileSystem(NamedTuple):
 
 
 def own(services: ApiServices) -> list[FileSystem]:
-    """Measure now, because a full disk may keep the agents from storing their reports."""
+    """Measure the API's file systems now. A full disk may keep the agents from storing their reports."""
     found = [] if services.glance else [FileSystem("images", "", services.images.space())]
     url = services.database.url
     if url.get_backend_name() == "sqlite" and url.database:

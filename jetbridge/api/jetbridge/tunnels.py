@@ -28,7 +28,10 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)])
     def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
-        """``path`` is relative to the API's address. It opens any number of connections until it expires."""
+        """Issue a tunnel URL, which opens any number of connections until it expires.
+
+        ``path`` is relative to the API.
+        """
         server = find_server(services, call.context, key)
         try:
             call.require_owner(server.project_id, server.user_id)

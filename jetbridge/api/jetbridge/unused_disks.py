@@ -18,7 +18,7 @@ from jetbridge.model.image import ImageStatus
 
 
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
-    """With ``host``, only that host's folders."""
+    """Return the unused disks. With ``host``, return only that host's folders."""
     with services.database.read() as conn:
         found = [*_deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
     return found if host else [*found, *images(services, context)]
@@ -34,7 +34,7 @@ def find(services: ApiServices, context: RequestContext, disk_id: str, host: str
 
 
 def _deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
-    """Hosts on shared storage report the same folder. Prefer the host of its guest, and most of all a running one."""
+    """List each folder once, although all hosts on shared storage report it. Prefer the host that runs its guest."""
     ranked = sorted(disks, key=lambda disk: (disk.guest is not None, disk.guest != "shutoff"))
     chosen = {(disk.storage, disk.id, disk.server): disk for disk in ranked}
     return [disk for disk in disks if chosen[disk.storage, disk.id, disk.server] is disk]

@@ -156,7 +156,7 @@ def server_view(
 
 
 def verdict_view(stored: StoredVerdict, *, admin: bool, shown: Callable[[str], str] = str) -> dict[str, Any]:
-    """``shown`` adapts a text to the caller."""
+    """Return the view of a filter result. ``shown`` removes from a text what the caller may not see."""
     group, reason = stored.group, stored.group.reason
     return {
         "attempt": stored.attempt,

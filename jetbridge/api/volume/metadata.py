@@ -22,7 +22,7 @@ class MetadataBody(Body):
 
 
 def add_metadata(routes: APIRouter, embedded: EmbeddedVolumes, collection: str, read: str, write: str) -> None:
-    """``read`` and ``write`` are policy rules."""
+    """Add the routes. ``read`` and ``write`` are their policy rules."""
     path, snapshot = f"/v3/{collection}/{{key}}/metadata", collection == "snapshots"
 
     def change(context: RequestContext, key: str, to: Callable[[Mapping[str, str]], Mapping[str, str]]) -> Any:

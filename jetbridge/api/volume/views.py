@@ -157,7 +157,7 @@ def _matches(view: View, query: Mapping[str, str]) -> bool:
 
 
 def _metadata(text: str) -> dict[str, str]:
-    """Cinder's clients send a Python literal."""
+    """Parse the metadata filter, which Cinder's clients send as a Python literal."""
     try:
         if isinstance(value := ast.literal_eval(text), dict):
             return value

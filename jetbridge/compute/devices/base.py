@@ -327,7 +327,7 @@ class Replaces(Protocol):
 
 
 Background = Callable[[Callable[[], None]], None]
-"""Runs a piece of work on the process's pool, some time soon."""
+"""Submits a task to the process's worker pool."""
 
 
 class Cleans(Protocol):

@@ -274,7 +274,10 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
 
 
 def _shutdown_seconds(host: AgentHost, server: Server) -> float:
-    """The owner chooses the image, so its timeout cannot keep promised devices for longer than the grace period."""
+    """Return the shutdown timeout.
+
+    If the devices are promised to another request, cap the image's value at the grace period.
+    """
     now = host.now()
     with host.database.read() as conn:
         properties = request_specs.get(conn, server.uuid).image_properties

@@ -1,4 +1,7 @@
-"""The host's steps that release a stopped server and claim for it again. Its one claim shrinks and grows in place."""
+"""The host's steps that release a stopped server's GPUs, CPUs and memory, and claim them again at its next start.
+
+The server keeps one claim, which shrinks and grows in place.
+"""
 
 from __future__ import annotations
 

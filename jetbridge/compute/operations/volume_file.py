@@ -21,7 +21,7 @@ from jetbridge.steps.runner import Interrupted, Job
 def create(host: AgentHost, job: Job) -> None:
     volume = _load(host, job.operation.instance_uuid)
     folder_id = volume_files.prepare(host, volume)
-    if host.connection.volumes.size_gb(volume.id) is None:  # a file that exists is complete
+    if host.connection.volumes.size_gb(volume.id) is None:  # a file gets its name only when it is complete
         _write(host, job, volume)
     _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
 
@@ -56,7 +56,7 @@ def extend(host: AgentHost, job: Job) -> None:
 
 
 def record_failure(host: AgentHost, job: Job) -> None:
-    """A volume that could not be extended stays usable."""
+    """Record the error on the volume. One that could not be extended stays usable."""
     status = VolumeStatus.ERROR if job.operation.kind == "volume-create" else VolumeStatus.AVAILABLE
     _finish(host, job, status=status, growth_gb=0, fault=job.details.error)
 
@@ -92,7 +92,7 @@ def _load(host: AgentHost, volume_id: str) -> LocalVolume:
 
 @contextmanager
 def _held(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolume, str | None]]:
-    """Keep the volume's server from starting or stopping. Yield the volume, and the domain that has it open."""
+    """Lock the volume's server against starts and stops. Yield the volume, and the domain that has it open."""
     with host.database.read() as conn:
         servers = {each.server_uuid for each in volumes.attachments(conn, volume_id=volume_id)}
     with ExitStack() as locks:

@@ -84,7 +84,7 @@ class VolumeSteps:
                 continue
             with _blaming_host(job):
                 device = attachments.connect(device, claim)
-            if job.operation.kind == "build":  # it has no last step that would settle them
+            if job.operation.kind == "build":  # this workflow has no step ``settle-volumes``
                 attachments.keep(device, {claim.compute_node_id})
             elif device.state is BlockDeviceState.ATTACHED:
                 attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
@@ -99,7 +99,7 @@ class VolumeSteps:
         """Delete the attachments that the operation has left over, and free the volumes that no guest has."""
         with job.database.read() as conn:
             now = Situation.read(conn, job.server.uuid, job.operation.id)
-        # Beside another operation, only a row that belongs to this one is safe to change.
+        # While another operation runs, only a row that belongs to this one is safe to change.
         if not now.busy or job.details.volume:
             devices = _devices(job, now.server.volumes)
             settle(self._attachments(job), now, devices, build_failed=job.operation.kind == "build")

@@ -50,7 +50,7 @@ FilterFactory = Callable[[Settings], HostFilter]
 
 
 def merged(reasons: Sequence[Reason]) -> Reason:
-    """Merge reasons into one, with the first one's rule and the joined texts and hints."""
+    """Merge several reasons into one, with the first one's rule and the joined texts and hints."""
     first, *rest = reasons
     texts = list(dict.fromkeys(reason.text for reason in reasons))[:MAX_TEXTS]
     hints = list(dict.fromkeys(reason.hint for reason in reasons if reason.hint))[:MAX_TEXTS]

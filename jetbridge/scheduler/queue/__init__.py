@@ -1,1 +1,1 @@
-"""Applies the policy of ``jetbridge.queueing``: reads its state, serves the queue, and guards what it has promised."""
+"""Connects the scheduler to the queue policy in ``jetbridge.queueing``, whose docstring defines the terms."""

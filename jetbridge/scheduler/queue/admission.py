@@ -1,7 +1,8 @@
 """Keeps boots and moves from taking promised resources, and puts refused requests into the queue.
 
-Selection avoids promised hosts. Its choice is then checked again and recorded under the lock, so that every later
-promise, in any process, counts it until the server has claimed.
+A promise is capacity that is set aside for a waiting request or a reservation. Host selection avoids the hosts with
+such promises. Its choice is then checked again and recorded under the queue's lock, so that every scheduler process
+counts the server until it has claimed.
 """
 
 from __future__ import annotations
@@ -48,7 +49,7 @@ class Admissions:
     reader: StateReader
 
     def has_promises(self, conn: Connection) -> bool:
-        """While this is false, scheduling reads nothing else of the queue and takes no lock."""
+        """Return whether promises can exist. If not, scheduling reads nothing else of the queue and takes no lock."""
         return self.settings.reservations_enabled or queue.has_promises(conn, utcnow())
 
     def guard(self, specs: Sequence[RequestSpec]) -> Promised | None:
@@ -67,7 +68,7 @@ class Admissions:
             return self._schedule_granted(request, granted, select)
         with self.database.read() as conn:
             simple = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
-        if simple:  # the state is not read until there is a promise to keep
+        if simple:  # the queue's state is read only if a promise exists
             outcome = select(request)
             if outcome.selections is None or self.database.write(partial(_record_first, request, outcome.selections)):
                 return outcome
@@ -178,7 +179,10 @@ class Admissions:
 
 
 def _may_preempt(conn: Connection) -> bool:
-    """Return whether to look for preemptible servers. They outlive their flavor, which must not break a reservation."""
+    """Return whether to look for preemptible servers.
+
+    They can outlive their flavor, so always look while a promise exists.
+    """
     return holders.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
 
 
@@ -213,6 +217,6 @@ class NeverFits(Exception):
 
 
 def _scheduling(conn: Connection, server_uuid: str) -> Operation | None:
-    """Return the server's operation that asks for a host."""
+    """Return the server's operation that is waiting for the scheduler."""
     found = operations.unfinished(conn, instance_uuid=server_uuid)
     return next((each for each in found if each.host is None and each.kind != "delete"), None)

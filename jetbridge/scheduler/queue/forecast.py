@@ -1,4 +1,4 @@
-"""Words each waiting request's place in the queue. The texts name no host, server or project."""
+"""Describes each waiting request's place in the queue. The texts name no host, server or project."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Tells host selection which hosts a request must leave to the queue and to reservations. Pure."""
+"""Tells host selection which hosts it must skip, because they are promised to waiting requests or reservations.
+
+Pure.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,7 @@ ELSEWHERE = Reason("promised.elsewhere", "the queue or a reservation has promise
 
 
 class Guard:
-    """Admits the servers of one request, in order, on one view."""
+    """Applies the queue policy to the servers of one request, in order, on one snapshot."""
 
     def __init__(self, view: View, specs: Sequence[RequestSpec]) -> None:
         self._view = view
@@ -64,7 +67,7 @@ class Guard:
     def refusals(
         self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]]
     ) -> Mapping[Reason, Collection[str]]:
-        """Return the hosts to refuse if they pass the filters. A busy host that nobody awaits is left to the filters."""
+        """Return the hosts to refuse although they pass the filters. The filters refuse busy hosts without promises."""
         admission, refused = self.admission(spec, earlier), defaultdict(list)
         for host in self._view.models.keys() - admission.hosts:
             if (cause := admission.refused.get(host)) is not None:
@@ -101,7 +104,10 @@ class Guard:
         return True
 
     def _has_disk(self, spec: RequestSpec, host: str) -> bool:
-        """A preempted server keeps its disk, and a start has its own already."""
+        """Return whether the disk fits.
+
+        Preemption frees no disk, and a server that starts again already has its own.
+        """
         if (model := self._view.models.get(host)) is None:
             return False
         state = vacated(model, (), spec.instance_uuid)

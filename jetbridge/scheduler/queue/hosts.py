@@ -98,7 +98,8 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
 
 
 def vacated(model: HostModel, gone: Collection[str], starting: str) -> HostState:
-    """Return what the policy cannot count of a host without these servers: its disk, NUMA nodes and PCI devices.
+    """Return the host's disk, NUMA nodes and PCI devices as if these servers were stopped. The policy does not model
+    those.
 
     Stopped servers keep their disks. That of ``starting`` counts as free, because its request includes it.
     """
@@ -125,7 +126,7 @@ def amounts_of(spec: RequestSpec) -> Counter[str]:
 
 
 def _claimed(claim: Claim, current: Claim | None) -> tuple[tuple[str, int], ...]:
-    """Return a claim's amounts. Beside its server's current claim, it holds only the surplus."""
+    """Return a claim's amounts. A second claim on the same host counts only what exceeds the current one."""
     shared = amounts_of(current.spec) if current is not None and current is not claim else Counter()
     return tuple((amounts_of(claim.spec) - shared).items())
 

@@ -34,7 +34,7 @@ LEAVING = ("delete", "shelve", STOP_AND_RELEASE)
 
 
 class Kind(NamedTuple):
-    """What equal requests share. ``spec`` is that of any one of them, with its constraints."""
+    """A class of equal requests. ``spec`` is the request spec of any one of them, with its constraints."""
 
     spec: RequestSpec
     shape: Shape
@@ -118,7 +118,10 @@ class StateReader:
             stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}
             for key, server in {each.shape: server for server, each in entries.items()}.items():
                 spec, avoided = self._stored.get(key) or queue.request(conn, server)
-                stored[key] = replace(spec, instance_uuid=server), avoided  # the constraints are those of a present one
+                stored[key] = (
+                    replace(spec, instance_uuid=server),
+                    avoided,
+                )  # use the constraints of a server that still exists
             asked = [shape_key(conn, spec, excluded) for spec in specs]
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
             stored |= {each.id: (each.spec, ()) for each in booked}
@@ -183,7 +186,7 @@ class StateReader:
                     started = timer.started_at if timer else claim.server.launched_at
                     reservation = (
                         members.get(uuid) if claim.spec.omitted is None else None
-                    )  # released: its place is free
+                    )  # the server is released, so its reservation slot is free
                     yield Holder(
                         uuid, host, demand, ends, uuid in leaving, is_preemptible(flavor), started, reservation
                     )

@@ -54,7 +54,7 @@ class Reservations:
     def _reserve(self, context: RequestContext, asked: payloads.Reserve, conn: Connection, view: View) -> replies.Grant:
         spec, now = request_specs.from_json(asked["spec"]), view.state.now
         start, end = datetime.fromisoformat(asked["start"]), datetime.fromisoformat(asked["end"])
-        if reservations.matching(conn, asked["id"]):  # the message has come twice
+        if reservations.matching(conn, asked["id"]):  # a duplicate message
             return {"granted": True, "earliest": None, "reason": ""}
         others, limit = reservations.current(conn, now, spec.project_id), self.settings.reservations_max_per_project
         if len(others) >= limit:
@@ -111,7 +111,7 @@ def _extend(asked: payloads.ExtendTimeLimit, conn: Connection, view: View) -> No
     deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(asked["deadline"])
     if timer is None or deadline is None or server.uuid in holders.in_operation(conn, LEAVING):
         raise Conflict(f"{refused}: its time limit is no longer running.")
-    if wanted <= deadline:  # the message has come twice
+    if wanted <= deadline:  # a duplicate message
         return
     if (latest := latest_end(view.state, server.uuid)) is not None and wanted > latest:
         seconds = int((latest - deadline).total_seconds())

@@ -74,7 +74,7 @@ class QueueService:
         self._call_in(0)
 
     def poll(self) -> None:
-        """Run a pass if the queue, a reservation or a host has changed, or a time has come."""
+        """Run a pass if the queue, a reservation or a host has changed, or if the last plan's review time has come."""
         if not self._lock.acquire(blocking=False):
             self._call_in(POLL_SECONDS)
             return
@@ -146,7 +146,7 @@ class QueueService:
         return None
 
     def _checked_plan(self, conn: Connection, view: View) -> Plan:
-        """Plan until the filters agree. The policy counts resources, and knows neither NUMA nodes nor disks."""
+        """Return a plan that the filters accept, replanning if necessary. The policy ignores NUMA nodes and disks."""
         while True:
             state = self._with_refusals(view)
             plan = policy.plan(state)
@@ -170,7 +170,7 @@ class QueueService:
         return refused
 
     def _futile(self, view: View, plan: Plan) -> dict[str, str]:
-        """Return the requests that would not pass the filters even without their victims, and those victims' host."""
+        """Return the requests that would fail the filters even after their preemptions, each with its host."""
         hosts = {each.server: each.host for each in view.state.holders} if plan.preemptions else {}
         gone, futile = {each.server for each in view.state.holders if each.leaving}, {}
         for server, victims in plan.preemptions:

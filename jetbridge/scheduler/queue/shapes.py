@@ -63,7 +63,7 @@ class ShapeBuilder:
     def build(
         self, key: str, spec: RequestSpec, excluded: Collection[str], empty: Fleet, models: Mapping[int, HostModel]
     ) -> Shape:
-        """``spec`` has its constraints. Raises ``PlacementUnavailable``."""
+        """Return the shape of a request. ``spec`` must include its constraints. Raises ``PlacementUnavailable``."""
         spec = with_fleet_facts(spec, empty)
         results = filter_hosts(empty, self._cache.get(spec), HostLimits(excluded))
         known, matcher = self._demands.setdefault(key, {}), DeviceMatcher(spec)
@@ -117,7 +117,10 @@ class ShapeBuilder:
                 yield Need(group.resources[resource_class], frozenset(cards))
 
     def _allows(self, group: RequestGroup, provider: str | None, root: str) -> bool:
-        """Check the traits and aggregates of a group. A host's count for its providers, except a suffixed group's traits."""
+        """Check a group's traits and aggregates.
+
+        Providers inherit their host's, except for a suffixed group's traits.
+        """
         if self._placement is None:
             return True
         both = {provider, root}

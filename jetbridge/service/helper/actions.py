@@ -43,7 +43,10 @@ WRITABLE: Mapping[str, str] = {f"{_DEVICE}/nvidia/current_vgpu_type": r"[0-9]{1,
 
 @dataclass(frozen=True)
 class Machine:
-    """``settings`` reads the root-owned configuration. ``instances`` is the folder of the guest folders."""
+    """The helper's view of this machine.
+
+    ``settings`` reads the root-owned configuration, and ``instances`` holds the guest folders.
+    """
 
     settings: Callable[[], Settings]
     files: HostFiles

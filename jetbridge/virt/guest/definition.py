@@ -28,7 +28,7 @@ def has_tpm(xml: str) -> bool:
 
 
 def memory_of(xml: str) -> ForeignMemory:
-    """A guest counts with its maximum: its balloon can deflate at any time."""
+    """Return the guest's memory. The maximum counts, because its balloon can deflate at any time."""
     root = parse_xml(xml)
     memory, huge = root.find("memory"), root.find("memoryBacking/hugepages")
     page, tuning = root.find("memoryBacking/hugepages/page"), root.find("numatune/memory[@nodeset]")

@@ -64,5 +64,5 @@ def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple
 
 
 def _volume_controller(settings: GuestSettings) -> int:
-    """The other models have too few targets."""
+    """Return the index of the volumes' virtio-scsi controller. The other models have too few targets."""
     return 0 if settings.text("hw_scsi_model", VIRTIO_SCSI) == VIRTIO_SCSI else 1

@@ -109,7 +109,10 @@ def _branches(cards: Sequence[_Card], facts: Facts) -> list[_Branch]:
 
 
 class _Tree:
-    """In libvirt, the bus of an address is the index of the controller above it."""
+    """The guest's PCI controllers under construction.
+
+    In libvirt, an address's bus is the index of the controller above it.
+    """
 
     def __init__(self) -> None:
         self.controllers = [Controller("pci", 0, "pcie-root")]

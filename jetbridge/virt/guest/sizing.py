@@ -36,7 +36,7 @@ def with_vcpu_support(guest: GuestSpec, options: GuestOptions) -> GuestSpec:
 
 
 def _highest_apic_id(guest: GuestSpec) -> int:
-    """APIC ids have gaps: the counts of threads and cores are rounded up to powers of two."""
+    """Return the highest APIC id. The ids have gaps, because thread and core counts are rounded up to powers of two."""
     shape = guest.cpu.topology if guest.cpu else None
     if shape is None:
         return guest.vcpus - 1
@@ -71,7 +71,7 @@ def _check_requested_width(guest: GuestSpec, requested: int | None, options: Gue
 
 
 def _with_width_limit(guest: GuestSpec, limit: int | None, options: GuestOptions) -> GuestSpec:
-    """Firmware puts BARs at the top of the address space, and VFIO cannot map them beyond the IOMMU's width."""
+    """Limit the guest's address width to the IOMMU's. Firmware puts BARs at the top, where VFIO could not map them."""
     if limit is None:
         return guest
     if options.virt_type == "kvm":

@@ -190,7 +190,7 @@ def _default_machine(arch: str) -> str:
 
 
 def _pcie_ports(options: GuestOptions, machine: str) -> tuple[Controller, ...]:
-    """Spare ports let devices be attached to a running guest. Only machines with PCI Express have them."""
+    """Return the PCIe root ports, whose spares allow hot plug. Only machines with PCI Express have them."""
     pcie = (options.arch == "x86_64" and "q35" in machine) or (options.arch == "aarch64" and machine.startswith("virt"))
     if not pcie or options.num_pcie_ports == 0:
         return ()

@@ -32,7 +32,10 @@ class GuestVolume:
 
 
 def volume_disk(volume: GuestVolume, target: str, bus: str, address: DriveAddress | None = None) -> Disk:
-    """The format is always stated as raw. If it were probed, a guest could write a header that names a host's file."""
+    """Build a volume's disk.
+
+    Its format is always raw: with probing, a guest could write a header that names a host file.
+    """
     connection = volume.connection
     if connection.kind not in (LOCAL, RBD):
         raise NotSupported(f"Volume {connection.volume_id} has the connection type {connection.kind}. Use RBD.")
@@ -55,7 +58,7 @@ def volume_disk(volume: GuestVolume, target: str, bus: str, address: DriveAddres
 
 
 def scsi_disk(volume: GuestVolume, controller: int) -> Disk:
-    """Without an address, libvirt would add a controller of another model for every few disks."""
+    """Build a SCSI disk with a fixed address. Otherwise libvirt would add a controller for every few disks."""
     assert volume.slot is not None
     target = f"sd{drive_letters(_FIRST_TARGET + volume.slot)}"
     return volume_disk(volume, target, "scsi", DriveAddress(controller, target=volume.slot + 1))

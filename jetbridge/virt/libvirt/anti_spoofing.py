@@ -1,4 +1,4 @@
-"""Defines the network filter that holds a guest to its own MAC and IPv4 address.
+"""Defines the network filter that restricts a guest to its own MAC and IPv4 address.
 
 libvirt's ``clean-traffic`` would let a guest act as a DHCP server, and would block IPv6.
 """

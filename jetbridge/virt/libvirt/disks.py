@@ -121,7 +121,7 @@ class QcowDisks(Disks):
         return copy if base else self._convert(copy, folder / "flat")
 
     def _require_standalone(self, image: Path, disk_format: str, source: DiskExport) -> None:
-        """Another host's image must not make qemu-img read this host's files."""
+        """Refuse an image with a backing or data file. Another host's image must not make qemu-img read local files."""
         info = self._info(image) if disk_format == "qcow2" else None
         if info is None or "backing-filename" in info or "data-file" in info["format-specific"]["data"]:
             raise self._error(f"copying {source.path}", "the disk's image refers to another file")

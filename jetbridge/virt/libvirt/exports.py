@@ -22,7 +22,7 @@ class QcowExports(Exports):
         self._qcow = disks
 
     def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
-        """A guest's own disks are sent as they are. A volume is a sparse raw file, so only its data is copied."""
+        """Send a guest's own disks as they are. Convert a volume first, because it is a sparse raw file."""
         assert source.path is not None
         if source.volume is not None:
             copy = staging / source.stem

@@ -139,7 +139,7 @@ def _nvram(xml: str) -> Path | None:
 
 
 def _is_outdated(nvram: Path) -> bool:
-    """The 4 MiB build of OVMF, which a server gets if it is installed, hangs on the variables of the 2 MiB build."""
+    """Return whether the UEFI variables are from OVMF's 2 MiB build, on which the installed 4 MiB build hangs."""
     return nvram.stat().st_size == 128 * 1024 and Path("/usr/share/OVMF/OVMF_VARS_4M.fd").exists()
 
 

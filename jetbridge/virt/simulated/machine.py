@@ -140,7 +140,7 @@ class SimulatedMachine:
         self.emit(*(HypervisorEvent("device-added", name) for name in sorted(after - before)))
 
     def _stop_orphaned_mdevs(self) -> None:
-        """The kernel removes a mediated device with its parent, or that parent's driver. Its definition stays."""
+        """Stop the mdevs whose parent or driver is gone, as the kernel does. Their definitions stay."""
         for mdev in self.memory.mdevs.values():
             address = address_of(mdev.parent)
             part = self.hardware.parts.get(address or "")

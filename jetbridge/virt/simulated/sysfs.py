@@ -335,7 +335,7 @@ def _type_files(kind: MdevType, limit: int | None) -> dict[str, _Node]:
 
 
 def _config(part: Part) -> bytes:
-    """A read that no device answers returns all ones. So do the id registers of a healthy VF."""
+    """Return the configuration space. A dead device reads as all ones, and so do the id registers of a healthy VF."""
     if part.off_bus:
         return b"\xff" * 64
     ids = ("ffff", "ffff") if part.pci.parent_addr else (part.pci.vendor_id, part.pci.product_id)
@@ -343,7 +343,7 @@ def _config(part: Part) -> bytes:
 
 
 def _resource(part: Part) -> str:
-    """Start, end and flags of the regions: region 0 small, region 1 the large one. Only their sizes mean something."""
+    """Return the ``resource`` file, with a small region 0 and a large region 1. Only their sizes are meaningful."""
     lines = ["0x0000000000000000 0x0000000000ffffff 0x0000000000040200"]
     if part.bar_mb:
         lines.append(f"{0x38000000000:#018x} {0x38000000000 + part.bar_mb * 2**20 - 1:#018x} 0x000000000014220c")

@@ -144,7 +144,10 @@ class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Rep
         )
 
     def releases_early(self) -> bool:
-        """Accelerators on the same card stay reserved in Placement until a report finds the card free."""
+        """Return whether the host has accelerators.
+
+        Those on the same card stay reserved in Placement until a report finds it free.
+        """
         return bool(self.host.settings.accelerator_device_spec)
 
     def replace_unhealthy(self, context: RequestContext, claim: Claim) -> replacement.Exchange:

@@ -1,4 +1,4 @@
-"""Follows the reservation of a one-time-use device in Placement, through the mark in ``extra_info``. Pure."""
+"""Tracks the Placement reservation of a one-time-use device, with a mark in its ``extra_info``. Pure."""
 
 from __future__ import annotations
 

@@ -86,5 +86,5 @@ def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
         # A function that moved to [pci]device_spec is held back while a guest still has it as an accelerator.
         accelerator = device.condition is Condition.ACCELERATOR and not device.owned
         if holder is not None and holder.uuid != owner and holder.uuid not in view.busy and not accelerator:
-            whose = f"server {owner}" if device.owned else "nobody"
-            yield AuditFinding("domains", device.address, f"is owned by {whose}, and {describe_use(holder)}")
+            recorded = f"server {owner}" if device.owned else "no server"
+            yield AuditFinding("domains", device.address, f"is owned by {recorded}, and {describe_use(holder)}")

@@ -104,7 +104,7 @@ def on_bridge(host: AgentHost, domain: str, nic: NetworkRequest) -> str | None:
 
 
 def only_address(host: AgentHost, nic: NetworkRequest, port: Port) -> str | None:
-    """Return the address to which the anti-spoofing filter holds the NIC, or None if it gets no filter."""
+    """Return the only source address that the anti-spoofing filter allows, or None if the NIC gets no filter."""
     if not (port.port_security and host.settings.anti_spoofing):
         return None
     subnet = host.connection.dhcp.subnet(nic.network)

@@ -59,7 +59,7 @@ class PortDriver(DeviceDriver, Connects, CarriesTunnels):
         binding.unbind_ports(self.host, context, claim.server, nics)
 
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
-        """A released server keeps its ports bound, and with them its addresses."""
+        """Do nothing: a released server keeps its ports bound, and with them its addresses."""
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         host = self.host

@@ -166,8 +166,10 @@ class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
             elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in discovered.instances):
                 findings.append(AuditFinding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
             if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:
-                whose = "nobody's" if owner is None else f"server {owner}'s"
-                findings.append(AuditFinding("domains", vgpu.uuid, f"is {whose}, and {describe_use(holder)}"))
+                recorded = "no server" if owner is None else f"server {owner}"
+                findings.append(
+                    AuditFinding("domains", vgpu.uuid, f"is owned by {recorded}, and {describe_use(holder)}")
+                )
         return findings
 
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:
