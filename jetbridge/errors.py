@@ -215,22 +215,17 @@ class PlacementPciException(Invalid):
 
 
 class PlacementPciDependentDeviceException(PlacementPciException):
-    template = (
-        "Failed to report PCI devices to Placement: [pci]device_spec offers {device} beside {current}: a physical function and its"
-        " virtual functions exclude each other, write a line for the one or the others (docs/concepts/alias-passthrough.md: by product_id, or by function)"
-    )
+    template = "Failed to report PCI devices to Placement: [pci]device_spec offers {device} beside {current}: a physical function and its virtual functions exclude each other, so select either the PF or its VFs (docs/concepts/alias-passthrough.md: by product_id, or by function)"
 
 
 class PlacementPciMixedResourceClassException(PlacementPciException):
-    template = (
-        "Failed to report PCI devices to Placement: [pci]device_spec makes resource class {new_class} of {device}, but {current_class} of"
-        " {current}: virtual functions of one physical function need the same resource_class"
-    )
+    template = "Failed to report PCI devices to Placement: [pci]device_spec gives resource class {new_class} to {device}, but {current_class} to {current}: virtual functions of one physical function need the same resource_class"
 
 
 class PlacementPciMixedTraitsException(PlacementPciException):
     template = (
-        "Failed to report PCI devices to Placement: [pci]device_spec gives traits {new_traits} to {device}, but {current_traits} to"
+        "Failed to report PCI devices to Placement: [pci]device_spec gives traits {new_traits} to {device}, but"
+        " {current_traits} to"
         " {current}: virtual functions of one physical function need the same traits"
     )
 
@@ -239,8 +234,10 @@ class ProviderNotOurs(Conflict):
     """Placement has a provider with the required name that this deployment did not create."""
 
     template = (
-        "Placement has a resource provider named {name} (UUID {uuid}) that this Jetbridge did not create: it is left alone, and host"
-        " {host} is not reported. Give the host another name, or see whose it is and delete it (`openstack resource provider delete"
+        "Placement has a resource provider named {name} (UUID {uuid}) that this Jetbridge did not create: it is left"
+        " alone, and host"
+        " {host} is not reported. Give the host another name, or, if no other service owns that provider, delete it"
+        " (`openstack resource provider delete"
         " {uuid}`)"
     )
 
@@ -369,7 +366,7 @@ class ForbiddenWithAccelerators(NotSupported):
 
 
 class ForbiddenPortsWithAccelerator(NotSupported):
-    template = "{action} is not supported for server {server} and port {port}, whose device is an accelerator's: {fix}"
+    template = "{action} is not supported for server {server} and port {port}, whose device is an accelerator: {fix}"
 
 
 # --- hypervisor -------------------------------------------------------------------------------

@@ -96,7 +96,9 @@ class AcceleratorClient:
         found = [each for each in response.get("device_profiles", []) if each.get("name", name) == name]
         if len(found) != 1:
             got = (
-                "nothing: make it with `openstack accelerator device profile create`" if not found else str(len(found))
+                "nothing: create it with `openstack accelerator device profile create`"
+                if not found
+                else str(len(found))
             )
             raise DeviceProfileError(name=name, reason=f"expected one profile of that name, got {got}")
         (one,) = found

@@ -90,7 +90,8 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
         raise wrong("mdev_type", "write a type's name as in mdev_supported_types, such as nvidia-55")
     if (mdev_type is None) != (count is None):
         raise wrong(
-            "mdev_count", "mdev_type and mdev_count belong together: the type, and how many each function offers"
+            "mdev_count",
+            "mdev_type and mdev_count belong together: set both the type and the number of mdevs per function",
         )
     if count is not None and not (count.isascii() and count.isdecimal() and 1 <= int(count[:5]) <= _MAX_MDEVS):
         raise wrong("mdev_count", f"write a whole number from 1 to {_MAX_MDEVS}")

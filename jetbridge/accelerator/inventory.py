@@ -55,9 +55,9 @@ def declared(
             known, of_line = found[card]
             if _kind(spec) != _kind(of_line):
                 raise InvalidConfiguration(
-                    f"{spec.text} matches {address}, and {of_line.text} another function of the same card {card}: the functions of one"
-                    " card have to be of the same type, class and traits, for they share a resource provider. Let one line match"
-                    " all of them, or fewer"
+                    f"{spec.text} matches {address}, and {of_line.text} another function of the same card {card}: the"
+                    " functions of one card need the same type, class and traits, because they share a resource"
+                    " provider. Match them with one line, or leave some out"
                 )
             found[card] = (replace(known, handles=(*known.handles, *handles)), of_line)
             continue

@@ -22,7 +22,7 @@ def port_groups(profile: DeviceProfile | None, port_id: str) -> tuple[tuple[Requ
     if requested != 1:
         raise DeviceProfileError(
             name=profile.name,
-            reason=f"it asks for {requested} devices, and port {port_id} is one: use a profile of one device",
+            reason=f"it asks for {requested} devices, but port {port_id} takes exactly one: use a profile of one device",
         )
     return groups, warnings
 

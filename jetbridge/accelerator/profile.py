@@ -94,7 +94,7 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
                     " A to Z, 0 to 9 and underscores."
                 )
             if isinstance(value, bool) or not _AMOUNT.fullmatch(text) or int(text) == 0:
-                raise Invalid(f"{where} value {value!r} of {key}: write a whole number from 1 on.")
+                raise Invalid(f"{where} value {value!r} of {key}: write a whole number of at least 1.")
         elif kind == "trait":
             if not is_trait(name):
                 raise Invalid(
@@ -103,7 +103,7 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
             if text not in ("required", "forbidden"):
                 raise Invalid(f"{where} value {value!r} of {key}: write required or forbidden.")
         if f"{kind}:{name}" in kept:
-            raise Invalid(f"{where} key {kind}:{name} is there twice: write it once.")
+            raise Invalid(f"{where} key {kind}:{name} is repeated: write it once.")
         kept[f"{kind}:{name}"] = text
     if not any(key.startswith("resources:") for key in kept):
         raise Invalid(f"{where} asks for no device: add a key such as 'resources:PGPU': '1'.")

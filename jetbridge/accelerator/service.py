@@ -119,7 +119,8 @@ class AcceleratorService:
                 users = [arq for arq in arqs.listing(conn) if arq.device_profile_name == profile.name]
                 if users:
                     raise Conflict(
-                        f"Device profile {profile.name} is used by accelerator request {users[0].uuid}: delete its server, or it, first"
+                        f"Device profile {profile.name} is used by accelerator request {users[0].uuid}: delete its"
+                        " server, or it, first"
                     )
                 device_profiles.delete(conn, key)
 
@@ -290,7 +291,8 @@ def _start(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
         others = [arq for arq in arqs.listing(conn, instance_uuid=server) if arq.uuid not in bindings]
         if others:
             raise Conflict(
-                f"Server {server} has accelerator request {others[0].uuid} already: bind all requests of a server in one call"
+                f"Server {server} has accelerator request {others[0].uuid} already: bind all requests of a server in"
+                " one call"
             )
     for uuid, binding in bindings.items():
         arq = arqs.get(conn, uuid)
@@ -308,7 +310,7 @@ def _start(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
             project_id=binding.project_id or arq.project_id,
         )
         if not started:
-            raise Conflict(f"Accelerator request {uuid} is {arq.state}: only one that isn't bound can be bound")
+            raise Conflict(f"Accelerator request {uuid} is {arq.state}: unbind it before binding it again")
 
 
 def _take(conn: Connection, uuid: str) -> str | None:

@@ -23,7 +23,7 @@ _ERROR = {
 }
 _VERSION_PARAMETERS = (
     (SERVICE_HEADER, f"compute X.Y, from {MINIMUM} to {MAXIMUM}, or compute latest. Without it: {MINIMUM}."),
-    (COMPUTE_HEADER, "The same without the word compute; the other header wins."),
+    (COMPUTE_HEADER, "The microversion without the word compute. OpenStack-API-Version takes precedence."),
 )
 _LISTS_OF_SERVERS = ("/compute/v2.1/servers", "/compute/v2.1/servers/detail")
 
@@ -56,7 +56,7 @@ def _complete(operation: dict[str, Any], *, with_filters: bool) -> None:
     responses.pop("422", None)  # invalid input gets a 400
     content = {"application/json": {"schema": {"$ref": "#/components/schemas/Error"}}}
     responses["4XX"] = {"description": "What is wrong with the request, and what to do.", "content": content}
-    responses["503"] = {"description": "A service that is needed does not answer.", "content": content}
+    responses["503"] = {"description": "A required service is unavailable.", "content": content}
     parameters = operation.setdefault("parameters", [])
     for name, description in _VERSION_PARAMETERS:
         parameters.append(

@@ -134,12 +134,14 @@ class Client:
         except httpx.ConnectError as error:
             if "certificate has expired" in str(error):
                 raise CliError(
-                    f"the certificate of {self.base} has expired. Its administrator renews it with `jetbridge init --listen`",
+                    f"the certificate of {self.base} has expired. Its administrator renews it with `jetbridge init"
+                    " --listen`",
                     UNREACHABLE,
                 ) from None
             if "SSL" in str(error):
                 raise CliError(
-                    f"TLS to {self.base} failed: {error}. Use the certificate's name, and give its authority in OS_CACERT",
+                    f"TLS to {self.base} failed: {error}. Use the certificate's name, and give its authority in"
+                    " OS_CACERT",
                     UNREACHABLE,
                 ) from None
             if self.base.startswith("https:") and urlsplit(self.base).hostname not in _LOCAL:
@@ -205,8 +207,8 @@ class Client:
 
     def _not_jetbridge_error(self, response: Any) -> CliError:
         return CliError(
-            f"there is no Jetbridge at {self.base}: it answered {response.status_code} as another service would. Give --url"
-            " http://HOST:PORT of yours, `jetbridge up` prints it as ready",
+            f"there is no Jetbridge at {self.base}: it answered {response.status_code} as another service would. Give"
+            " --url http://HOST:PORT with the address that `jetbridge up` prints after 'ready'",
             UNREACHABLE,
         )
 

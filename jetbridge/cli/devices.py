@@ -30,7 +30,9 @@ def listing(
     ] = None,
     server: Annotated[
         str | None,
-        typer.Option("--server", help="Only those of this server (id or name).", autocompletion=completion.servers),
+        typer.Option(
+            "--server", help="List only the devices of this server (id or name).", autocompletion=completion.servers
+        ),
     ] = None,
     as_json: Json = False,
     url: Url = None,
@@ -137,7 +139,7 @@ def clean(
     host: Annotated[str, typer.Argument(help="The device's host.", autocompletion=completion.hosts)],
     address: Annotated[str, typer.Argument(help="Its address, such as 0000:3b:00.0.")],
     by_hand: Annotated[
-        bool, typer.Option("--by-hand", help="It is clean already: don't run the host's cleaner.")
+        bool, typer.Option("--by-hand", help="Mark the device as clean without running the host's cleaner.")
     ] = False,
     as_json: Json = False,
     url: Url = None,

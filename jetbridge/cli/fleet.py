@@ -13,7 +13,7 @@ from jetbridge.reasons import some
 MAX_NAMED = 10
 """How many hosts are named for each kind of change. The rest are counted, and ``--json`` lists all."""
 
-fleet = typer.Typer(no_args_is_help=True, help="Change the simulated fleet, and see what hardware can be simulated.")
+fleet = typer.Typer(no_args_is_help=True, help="Reload the simulated fleet, and list the hardware templates.")
 
 
 @fleet.command()

@@ -63,7 +63,8 @@ def lines(result: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
         shown.append(
             [
                 (
-                    "no journey is stored: its requests are older than [jetbridge]keep_days, or the service was killed in the second after them",
+                    "no journey is stored: its requests are older than [jetbridge]keep_days, or the service was"
+                    " killed before it stored them",
                     "",
                 )
             ]

@@ -63,7 +63,7 @@ app = typer.Typer(
 
 _RUN = "Run"
 _SEPARATE = "Run as separate services"
-_LOOK = "Look"
+_INSPECT = "Inspect"
 _DIAGNOSE = "Diagnose"
 _SHARE = "Share"
 _HARDWARE = "Hardware"
@@ -93,24 +93,24 @@ def with_plain_values(command: Any, parent: Any = None) -> Any:
 
 for _service in (services.api, services.conductor, services.scheduler, services.compute, services.placement):
     app.command(rich_help_panel=_SEPARATE)(_service)
-app.command(rich_help_panel=_LOOK)(status.status)
-app.command(rich_help_panel=_LOOK)(servers.servers)
-app.command(rich_help_panel=_LOOK)(servers.explain)
-app.command(rich_help_panel=_LOOK)(journey.journey)
-app.command(rich_help_panel=_LOOK)(servers.xml)
-app.command(rich_help_panel=_LOOK)(serial_console.console)
-app.command(rich_help_panel=_LOOK, context_settings=tunnels.SSH_CONTEXT)(tunnels.ssh)
-app.command(rich_help_panel=_LOOK)(tunnels.forward)
-app.add_typer(devices.devices, name="devices", rich_help_panel=_LOOK)
-app.command(rich_help_panel=_LOOK)(inventory.pools)
-app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_LOOK)
-app.command(rich_help_panel=_LOOK)(audit.audit)
-app.command(rich_help_panel=_LOOK)(database.sql)
+app.command(rich_help_panel=_INSPECT)(status.status)
+app.command(rich_help_panel=_INSPECT)(servers.servers)
+app.command(rich_help_panel=_INSPECT)(servers.explain)
+app.command(rich_help_panel=_INSPECT)(journey.journey)
+app.command(rich_help_panel=_INSPECT)(servers.xml)
+app.command(rich_help_panel=_INSPECT)(serial_console.console)
+app.command(rich_help_panel=_INSPECT, context_settings=tunnels.SSH_CONTEXT)(tunnels.ssh)
+app.command(rich_help_panel=_INSPECT)(tunnels.forward)
+app.add_typer(devices.devices, name="devices", rich_help_panel=_INSPECT)
+app.command(rich_help_panel=_INSPECT)(inventory.pools)
+app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_INSPECT)
+app.command(rich_help_panel=_INSPECT)(audit.audit)
+app.command(rich_help_panel=_INSPECT)(database.sql)
 app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
 app.command(rich_help_panel=_DIAGNOSE)(doctor.doctor)
 app.add_typer(nova.nova, name="nova", rich_help_panel=_DIAGNOSE)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
-app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_LOOK)
+app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_INSPECT)
 app.command(rich_help_panel=_SHARE)(quota.capacity)
 app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
@@ -132,7 +132,7 @@ app.command(rich_help_panel=_RUN)(export.export)
 app.command("import", rich_help_panel=_RUN)(export.import_)
 app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)
 app.add_typer(database.db, name="db", rich_help_panel=_RUN)
-app.command(rich_help_panel=_LOOK)(status.version)
+app.command(rich_help_panel=_INSPECT)(status.version)
 
 
 def _print_version(wanted: bool) -> None:

@@ -27,7 +27,12 @@ ConfigFile = Annotated[
     ),
 ]
 FleetFile = Annotated[
-    Path | None, typer.Option("--fleet", help="The simulated fleet all services serve.", show_default="real hosts")
+    Path | None,
+    typer.Option(
+        "--fleet",
+        help="The fleet file of the simulated hosts. All services must use the same one.",
+        show_default="real hosts",
+    ),
 ]
 
 

@@ -19,9 +19,8 @@ class ComputeOptions:
     cpu_dedicated_set: str | None = text(
         "[compute]cpu_dedicated_set",
         None,
-        "Host CPUs for guests with pinned CPUs, for example 4-15,^8. Without it and cpu_shared_set all CPUs are for "
-        "both kinds of guests, so that floating ones run on pinned CPUs too; with one of the two options alone the "
-        "host takes guests of that kind only.",
+        "Host CPUs for guests with pinned CPUs, for example 4-15,^8. If neither this nor cpu_shared_set is set,"
+        " pinned and unpinned guests share all CPUs. If only one is set, the host takes only that kind of guest.",
         "a CPU list such as 4-15,^8",
         type=CpuSet(),
         of_agents=True,
@@ -29,7 +28,7 @@ class ComputeOptions:
     cpu_shared_set: str | None = text(
         "[compute]cpu_shared_set",
         None,
-        "Host CPUs for guests whose CPUs float, and for emulator threads, for example 0-3.",
+        "Host CPUs for unpinned guests, and for emulator threads, for example 0-3.",
         "a CPU list such as 0-3",
         type=CpuSet(),
         of_agents=True,
@@ -102,14 +101,14 @@ class ComputeOptions:
     virt_type: str = choice(
         "[libvirt]virt_type",
         "kvm",
-        "kvm, or qemu for machines without hardware virtualization (slow). Devices can be given to guests with both.",
+        "kvm, or qemu for machines without hardware virtualization (slow). Both support passthrough.",
         ["kvm", "qemu"],
         of_agents=True,
     )
     num_pcie_ports: int = integer(
         "[libvirt]num_pcie_ports",
         0,
-        "PCIe root ports of each guest, for devices added later. 0: as many as libvirt makes by itself.",
+        "PCIe root ports of each guest, for devices added later. 0 leaves the number to libvirt.",
         minimum=0,
         maximum=28,
         of_agents=True,

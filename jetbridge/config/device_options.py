@@ -26,14 +26,10 @@ class Command(types.String):
 
 _CYBORG = service_options(
     "cyborg",
-    endpoint="URL of the accelerator service, such as http://controller:6666/v2. Without it and auth_url it is the "
-    "embedded one of `jetbridge up`. Separate services need it: http://API-HOST:8774/accelerator/v2 is the "
-    "one of `jetbridge api`.",
+    endpoint="URL of the accelerator service, such as http://controller:6666/v2. If neither this nor auth_url is set, `jetbridge up` uses its embedded service. Separate services must set it; `jetbridge api` serves one at http://API-HOST:8774/accelerator/v2.",
     example="http://controller:6666/v2",
-    auth_type="Authentication method. password: by Keystone, whose catalog also knows the URL when endpoint_override "
-    "is not set, and whose token is sent as the service token, too. http_basic: by username and password, "
-    "of a user with the role service. none: no authentication.",
-    project_name="For auth_type password: the project of the services, where the user has the roles admin and service.",
+    auth_type="Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is set. The token is also sent as the service token. http_basic: send the username and password of a user with the role service. none: no authentication.",
+    project_name="For auth_type password: the service project, in which the user has the roles admin and service.",
 )
 
 
@@ -110,8 +106,7 @@ class DeviceOptions:
         "[devices]enabled_mdev_types",
         (),
         "The vGPU types that this host offers, such as nvidia-558; `jetbridge vgpu types` shows what its cards have. "
-        "Which card carries which type is said in sections named after them, [mdev_nvidia-558]. Without any: no "
-        "vGPUs.",
+        "A section per type, such as [mdev_nvidia-558], assigns cards to it. If unset, the host offers no vGPUs.",
         "names of types separated by commas, such as nvidia-558",
         old=["[devices]enabled_vgpu_types"],
         of_agents=True,

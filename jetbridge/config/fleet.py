@@ -168,7 +168,9 @@ def _host(section: Section, config: Options, path: Path) -> FleetHost:
     memory_mb = section.integer("memory_mb", low=64)
     numa = _numa(own_numa) if section.has("numa") else None
     if numa is not None and (vcpus is not None or memory_mb is not None):
-        section.refuse("vcpus" if vcpus is not None else "memory_mb", "is for hosts without numa; take it out, or numa")
+        section.refuse(
+            "vcpus" if vcpus is not None else "memory_mb", "is for hosts without numa; remove this key, or the key numa"
+        )
     if numa is None and vcpus is None and memory_mb is None:
         numa = next((machine.numa for machine in machines if machine.numa), None)
     devices = tuple(_placed(device, numa) for machine in machines for device in machine.devices) + _devices(section)
@@ -349,7 +351,7 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
             address = vf_address(device.address, number, device.pf.vf_offset)
             if address is None:
                 _refuse(
-                    section, device, "pf.vfs", number + 1, f"VF {number} would lie behind the last bus; give fewer VFs"
+                    section, device, "pf.vfs", number + 1, f"VF {number} would lie beyond the last bus; use fewer VFs"
                 )
             _take(section, taken, address, f"VF {number} of {device.address}", "address")
             if device.pf.vf_interface:

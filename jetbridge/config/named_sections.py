@@ -38,7 +38,7 @@ _MDEV_FIELDS: tuple[Any, ...] = (
     text(
         "[mdev_TYPE]mdev_class",
         TypeOptions.mdev_class,
-        "The resource class that flavors ask for this type by, such as CUSTOM_SMALL_VGPU for "
+        "The resource class by which flavors request this type, such as CUSTOM_SMALL_VGPU for "
         "resources:CUSTOM_SMALL_VGPU=1.",
         "VGPU, or CUSTOM_ followed by A to Z, 0 to 9 and underscores",
         type=ResourceClass(),
@@ -46,13 +46,13 @@ _MDEV_FIELDS: tuple[Any, ...] = (
     integer(
         "[mdev_TYPE]max_instances",
         TypeOptions.max_instances,
-        "How many of this type a host may have at most. Several cards are filled in the order of their addresses. "
-        "Without it: as many as the cards can carry.",
+        "The most vGPUs of this type on one host. Several cards are filled in the order of their addresses. "
+        "The default is the cards' capacity.",
     ),
     flag(
         "[mdev_TYPE]display",
         TypeOptions.display,
-        "The guest's display is that of its vGPU, on a VNC socket of the host. The type's driver has to support it.",
+        "Use the vGPU as the guest's display, on a VNC socket of the host. The type's driver has to support it.",
     ),
     flag(
         "[mdev_TYPE]ramfb",

@@ -29,7 +29,7 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
         section = section_name(group)
         if section in options.SECTIONS_WITHOUT_OPTIONS_YET:
             raise InvalidConfiguration(
-                reason=f"{origin}: config: section {group!r} is for a part that this version of Jetbridge doesn't have; remove it"
+                reason=f"{origin}: config: section {group!r} is not supported by this version of Jetbridge; remove it"
             )
         of_host = isinstance(values, Mapping) and options.OF_HOSTS.issuperset((section, name) for name in values)
         if section in options.SECTIONS_OF_FILES_ALONE and not of_host:

@@ -24,7 +24,7 @@ class ProcessOptions:
         "[jetbridge]otlp_endpoint",
         None,
         "URL of an OpenTelemetry collector that takes OTLP over HTTP, such as http://collector:4318. The spans of all "
-        "requests go there too. Without it they are in the database only.",
+        "requests go there too. If unset, spans are only stored in the database.",
         "the URL of a collector, such as http://collector:4318",
     )
     log_max_mb: int = integer(
@@ -35,7 +35,7 @@ class ProcessOptions:
         "[database]connection",
         None,
         "URL of the database: postgresql://user:password@host/database, mariadb://user:password@host/database or "
-        "sqlite:////path/to/file. Without it: an SQLite file in the state folder. Only read from a file named "
+        "sqlite:////path/to/file. The default is an SQLite file in the state folder. Only read from a file named "
         "jetbridge*.conf.",
         "a URL such as postgresql://user:password@host/database",
         secret=True,
@@ -67,13 +67,13 @@ class ProcessOptions:
     oslo_messaging_rabbit_ssl_key_file: str | None = text(
         "[oslo_messaging_rabbit]ssl_key_file",
         None,
-        "PEM file with the key of that certificate. Without it: the key is in ssl_cert_file.",
+        "PEM file with the key of that certificate. If unset, the key must be in ssl_cert_file.",
         PEM,
     )
     oslo_messaging_rabbit_ssl_version: str | None = choice(
         "[oslo_messaging_rabbit]ssl_version",
         None,
-        "TLSv1_2: nothing else. SSLv23, or none: the newest version that both sides have.",
+        "TLSv1_2 allows only that version. SSLv23, or no value, selects the newest version that both sides support.",
         ["TLSv1_2", "SSLv23"],
     )
     rabbit_quorum_queue: bool = flag(

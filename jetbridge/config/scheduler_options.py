@@ -19,11 +19,9 @@ def _multiplier(kind: str, resource: str) -> float:
 
 _PLACEMENT = service_options(
     "placement",
-    endpoint="URL of the Placement to use, such as http://controller:8778. Without it and auth_url `jetbridge up` "
-    "runs one of its own. Separate services need it: `jetbridge placement` serves one. Only read from a file "
-    "named jetbridge*.conf, as the whole section.",
+    endpoint="URL of the Placement to use, such as http://controller:8778. If neither this nor auth_url is set, `jetbridge up` runs its own. Separate services must set it; `jetbridge placement` serves one. The whole section is read only from files named jetbridge*.conf.",
     example="http://controller:8778",
-    project_name="For auth_type password: the project of the services, where the user has the role admin or service.",
+    project_name="For auth_type password: the service project, in which the user has the role admin or service.",
 )
 
 
@@ -38,14 +36,14 @@ class SchedulerOptions:
             "PciPassthroughFilter",
             "NUMATopologyFilter",
         ),
-        "The scheduler's filters, in order. Without PciPassthroughFilter and NUMATopologyFilter devices are not "
-        "checked before the claim on the host, so that wrong hosts are tried.",
+        "The scheduler's filters, in order. Without PciPassthroughFilter and NUMATopologyFilter, devices are first"
+        " checked by the claim on the host, so builds are sent to hosts that cannot take them.",
         "names separated by commas, such as ComputeFilter,PciPassthroughFilter,NUMATopologyFilter",
     )
     pci_in_placement: bool = flag(
         "[filter_scheduler]pci_in_placement",
         False,
-        "Schedule devices by their providers in Placement. Switch on [pci]report_in_placement on every host before.",
+        "Schedule devices by their providers in Placement. First enable [pci]report_in_placement on every host.",
     )
     pci_weight_multiplier: float = number(
         "[filter_scheduler]pci_weight_multiplier",
@@ -87,7 +85,8 @@ class SchedulerOptions:
     max_attempts: int = integer(
         "[scheduler]max_attempts",
         3,
-        "On how many hosts a build may fail before the server goes to ERROR. A claim lost to a faster request does "
+        "The number of hosts on which a build may fail before the server goes to ERROR. A claim lost to a faster"
+        " request does "
         "not count.",
     )
     limit_tenants_to_placement_aggregate: bool = flag(

@@ -10,10 +10,7 @@ from oslo_config import types
 
 from jetbridge.config.setting import PEM, Setting, flag, listed, setting_of, text
 
-AUTH_TYPE = (
-    "Authentication method. password: by Keystone, whose catalog also knows the URL when endpoint_override is not set. http_basic: "
-    "by username and password. none: no authentication."
-)
+AUTH_TYPE = "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is set. http_basic: send the username and password. none: no authentication."
 
 
 class _AnyName(dict[str, str]):
@@ -48,7 +45,7 @@ class ServiceUrl(types.String):
                 value % _AnyName()
             except (TypeError, ValueError) as error:
                 raise ValueError(
-                    "a % begins a name to fill in, such as %(project_id)s: write %% for one that is meant"
+                    "% starts a placeholder such as %(project_id)s: write %% for a literal percent sign"
                 ) from error
         return value
 

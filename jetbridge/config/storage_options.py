@@ -24,7 +24,7 @@ class StorageOptions:
     image_dir: Path | None = text(  # noqa: RUF009
         "[jetbridge]image_dir",
         None,
-        "Folder of the images' data. Without it: `images` in the state folder. With services on several machines, "
+        "Folder for image files. The default is `images` in the state folder. With services on several machines, "
         "either share this folder or set [glance]endpoint_override.",
         "the path of a folder",
         type=UserPath(),

@@ -14,7 +14,7 @@ _CINDER = service_options(
     GROUP,
     endpoint="",
     example="",
-    project_name="For auth_type password: the project of the services, where the user has the roles admin and "
+    project_name="For auth_type password: the service project, in which the user has the roles admin and "
     "service: it changes the attachments of other projects' volumes.",
 )
 

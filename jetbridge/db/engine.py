@@ -215,7 +215,7 @@ class Database:
         # MariaDB commits DDL implicitly, so the lock must belong to the session, not the transaction.
         lock = "SELECT GET_LOCK(CONCAT('jetbridge schema ', LEFT(DATABASE(), 40)), 60)"
         if connection.exec_driver_sql(lock).scalar() != 1:
-            raise DatabaseUnusable(url=self.shown_url, reason="another upgrade of it is running; try again later")
+            raise DatabaseUnusable(url=self.shown_url, reason="another upgrade is running; try again later")
 
     def _retry_budget(self) -> RetryBudget:
         return RetryBudget(self.shown_url, self._retry_seconds, lambda: self._latest)

@@ -118,7 +118,7 @@ def _run_on_sqlite(url: URL, query: str) -> QueryResult:
     path = Path(url.database or "")
     if not path.is_file():
         raise DatabaseUnusable(
-            url=str(url), reason="the file does not exist; name the state folder of a Jetbridge that was started before"
+            url=str(url), reason="the file does not exist; give the state folder of a service that has run"
         )
     with contextlib.closing(_opened_for_reading(url, path)) as connection:
         try:

@@ -34,4 +34,6 @@ def require_visibility(context: RequestContext, visibility: Visibility) -> None:
     if visibility is Visibility.COMMUNITY:
         require(context, "communitize_image")
     if visibility is Visibility.PUBLIC and not allowed(context, "publicize_image"):
-        raise Forbidden(reason="visibility=public needs the role admin; community lets everybody use the image as well")
+        raise Forbidden(
+            reason="visibility=public needs the role admin; visibility=community also lets every project use the image"
+        )

@@ -86,8 +86,9 @@ def read_config(enabled: Sequence[str], sections: Mapping[str, TypeOptions], fac
             raise InvalidLibvirtMdevConfig(reason=f"[mdev_{name}]ramfb = true needs display = true as well")
         if not options.device_addresses and default is not None:
             warnings.append(
-                f"type {name} of [devices]enabled_mdev_types is not offered: it has no [mdev_{name}]device_addresses, and"
-                f" {default} is the type of all cards that are listed nowhere; list the cards that shall carry {name}"
+                f"type {name} of [devices]enabled_mdev_types is not offered: it has no [mdev_{name}]device_addresses,"
+                " and"
+                f" {default} is already the default type for unlisted cards; list the cards that should carry {name}"
             )
             continue
         if not options.device_addresses:
@@ -97,7 +98,7 @@ def read_config(enabled: Sequence[str], sections: Mapping[str, TypeOptions], fac
             if address in by_address:
                 raise InvalidLibvirtMdevConfig(
                     reason=f"address {address} is listed twice, in [mdev_{by_address[address]}]device_addresses and in"
-                    f" [mdev_{name}]device_addresses: a card carries one type, take it out of one of them"
+                    f" [mdev_{name}]device_addresses: a card carries one type, so remove it from one of them"
                 )
             by_address[address] = name
         types[name] = VgpuType(name, options.mdev_class, options.max_instances)

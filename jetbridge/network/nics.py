@@ -76,7 +76,8 @@ def check_mac(port: Port, others: Mapping[str, str | None]) -> None:
     """
     if port.mac in others:
         raise Invalid(
-            f"Port {port.id} has the MAC address {port.mac}, as port {others[port.mac]} of the same server has: give one of them"
+            f"Port {port.id} has the MAC address {port.mac}, as port {others[port.mac]} of the same server has: give"
+            " one of them"
             " another (openstack port set --mac-address)."
         )
 
@@ -113,7 +114,7 @@ def _choose(ports: Ports, context: RequestContext, requested: NicRequest) -> Res
     if port.device_id:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
-        raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: take the policy off the port")
+        raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: remove the policy from the port")
     return ResolvedNic(visible_network(ports, context, port.network_id), port, requested.tag)
 
 

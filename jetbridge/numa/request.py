@@ -223,7 +223,7 @@ def _dedicated_cpus(setting: FlavorImageSetting, policy: CpuPolicy | None, vcpus
         raise setting.refusal(f"the flavor has guest CPUs 0 to {vcpus - 1}")
     if not mask or mask == everything:
         raise setting.refusal(
-            "a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none"
+            "a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"
         )
     return mask
 
@@ -259,7 +259,7 @@ def _node_count(setting: FlavorImageSetting, vcpus: int) -> int | None:
     if value is None:
         return None
     if not _NUMBER.fullmatch(value) or int(value) < 1:
-        raise setting.refusal("use a whole number from 1 on")
+        raise setting.refusal("use a whole number of at least 1")
     if int(value) > vcpus:
         raise setting.refusal(f"the flavor has {vcpus} VCPUs and every node needs at least one")
     return int(value)

@@ -126,7 +126,7 @@ def _withheld(alias: str, kinds: Sequence[Existing], named: str) -> str:
     number = devices[dev_type]
     match, are = ("matches", "is") if number == 1 else ("match", "are")
     instead = f", not {named}" if named else ""
-    advice = "only ports of VNIC type vdpa get those"
+    advice = "only ports of VNIC type vdpa can use them"
     if dev_type is not DeviceType.VDPA:
         advice = f"set device_type to {dev_type} in the alias"
     return f"{counted(number, 'device')} {match} {alias} but {are} {dev_type}{instead}: {advice}"

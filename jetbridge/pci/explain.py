@@ -118,9 +118,9 @@ def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reaso
     fewer = "ask for fewer" if situation.request.from_port else "ask for fewer, or widen one of the aliases"
     hint = f"all requests of a server are served from different devices: {fewer}"
     if kept_apart:
-        text += ", and group_policy isolate lets no provider give two"
+        text += ", and group_policy isolate allows only one device per provider"
         if total(after) + kept_apart >= situation.request.count:
-            hint = "group_policy none in the flavor lets one provider give several"
+            hint = "set group_policy=none in the flavor to allow several devices from one provider"
     return _reason("pci.taken", situation, before, after, text, hint)
 
 
@@ -151,7 +151,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     else:
         text = f"{_devices(total(after))} of {of_class} {_is(total(after))} free in Placement, {situation.request.count} wanted for {label(situation.request)}"
     if situation.apart:
-        text += ", each of another provider as group_policy isolate asks"
+        text += ", each from a different provider because of group_policy isolate"
     wired = left_to_ports(situation.request, [candidate.pool for candidate in before])
     if wired:
         return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", PHYSNET_ADVICE)
@@ -163,7 +163,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     return _reason("placement.eligible", situation, before, after, text, hint)
 
 
-PHYSNET_ADVICE = "take physical_network out of their line in [pci]device_spec if aliases are to get them"
+PHYSNET_ADVICE = "to let aliases use them, remove physical_network from their line in [pci]device_spec"
 
 
 def left_to_ports(request: PciRequest, pools: Iterable[Pool]) -> str:
@@ -238,11 +238,7 @@ def _looser_policy(situation: FitContext, before: Candidates) -> str:
     )
     if request.from_port:
         return f"numa_affinity_policy {enough} on the port would accept them"
-    return (
-        f"policy {enough} would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the"
-        " image's"
-        " hw_pci_numa_affinity_policy, or else the alias' numa_policy"
-    )
+    return f"policy {enough} would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"
 
 
 def _nearest_miss(situation: FitContext, before: Candidates, after: Candidates) -> str | None:

@@ -97,7 +97,7 @@ def _shadow(
     if spec.address is None or earlier.address is None:
         return None
     if _covers(earlier, spec):
-        text = "matches nothing that isn't matched already by"
+        text = "matches only devices that are already matched by"
         return _shadowed(spec, earlier, text, certain=True)
     if _covers(spec, earlier):
         return None

@@ -216,7 +216,7 @@ def _lost_warning(device: PciDevice, report: Report | None) -> SyncWarning:
     elif report is not None:
         kind, why = WarningKind.UNCOVERED, "no [pci]device_spec line matches it any more: restore the line"
     else:
-        kind, why = WarningKind.GONE, "the host doesn't report it any more: put it back"
+        kind, why = WarningKind.GONE, "the host doesn't report it any more: reinstall the card"
     return SyncWarning(
         kind=kind,
         address=device.address,

@@ -264,7 +264,7 @@ class PlacementClient:
                     self.transport.pause(SETTLE_SECONDS)
                 continue
             self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
-        raise PlacementConflict(reason=f"others changed the same providers {CONFLICT_TRIES} times")
+        raise PlacementConflict(reason=f"concurrent requests changed the same providers {CONFLICT_TRIES} times")
 
     def replace_allocations(self, consumer: str, by_provider: Mapping[str, Resources], project: str, user: str) -> None:
         """Like ``put_allocations``, but overwrite the consumer's allocations whatever its generation."""
@@ -276,7 +276,9 @@ class PlacementClient:
                 generation = self.allocations(consumer).generation
             else:
                 return
-        raise PlacementConflict(reason=f"others changed the allocations of {consumer} {CONFLICT_TRIES} times")
+        raise PlacementConflict(
+            reason=f"concurrent requests changed the allocations of {consumer} {CONFLICT_TRIES} times"
+        )
 
     def set_allocations(self, wanted: Mapping[str, Mapping[str, Resources]], project: str, user: str) -> None:
         """Give several consumers exactly these allocations, atomically. Raises ``PlacementConflict``."""

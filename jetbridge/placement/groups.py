@@ -90,17 +90,20 @@ def check_group_key(key: str, value: str) -> None:
     kind, suffix, name = match[1], match[2] or "", match[3]
     if len(suffix) > MAX_SUFFIX_LENGTH:
         raise Invalid(
-            f"Extra spec {key}: the suffix of {kind} has {len(suffix)} characters: write at most {MAX_SUFFIX_LENGTH} between {kind} and the colon."
+            f"Extra spec {key}: the suffix of {kind} has {len(suffix)} characters: write at most {MAX_SUFFIX_LENGTH}"
+            f" between {kind} and the colon."
         )
     if kind in ("trait", "member_of"):
         if kind == "trait" and not is_trait(name):
             raise Invalid(
-                f"Extra spec {key}: {name!r} is not a trait: use a standard one (`openstack trait list`), or CUSTOM_ followed by"
+                f"Extra spec {key}: {name!r} is not a trait: use a standard one (`openstack trait list`), or CUSTOM_"
+                " followed by"
                 " A to Z, 0 to 9 and underscores."
             )
         if kind == "member_of" and _UUID.fullmatch(name) is None:
             raise Invalid(
-                f"Extra spec {key}: {name!r} is not an aggregate: write its UUID in lower case, as `openstack resource provider aggregate list`"
+                f"Extra spec {key}: {name!r} is not an aggregate: write its UUID in lower case, as `openstack"
+                " resource provider aggregate list`"
                 " shows it."
             )
         if value not in ("required", "forbidden"):
@@ -108,14 +111,16 @@ def check_group_key(key: str, value: str) -> None:
         return
     if not is_resource_class(name):
         raise Invalid(
-            f"Extra spec {key}: {name!r} is not a resource class: use a standard one such as VGPU (`openstack resource class list`), or CUSTOM_"
+            f"Extra spec {key}: {name!r} is not a resource class: use a standard one such as VGPU (`openstack"
+            " resource class list`), or CUSTOM_"
             " followed by A to Z, 0 to 9 and underscores."
         )
     if re.fullmatch("[0-9]{1,10}", value) is None or int(value) > MAX_AMOUNT:
         raise Invalid(f"Invalid value {value!r} for extra spec {key}: write a whole number, such as 1.")
     if name in SIZES and suffix and int(value):
         raise Invalid(
-            f"Extra spec {key}={value}: {name} is counted by the flavor's own vcpus, ram and disk, on the host itself: remove the key."
+            f"Extra spec {key}={value}: {name} is counted by the flavor's own vcpus, ram and disk, on the host"
+            " itself: remove the key."
         )
 
 
@@ -196,7 +201,7 @@ def _group(suffix: str, draft: _Draft) -> RequestGroup:
     if suffix and not draft.resources and group != RequestGroup(suffix):
         kind = draft.first_key.partition(":")[0].removesuffix(suffix)
         raise Invalid(
-            f"Extra spec {draft.first_key}: there is no resources{suffix}: key that asks for something of such a provider: add one, or"
-            f" write {kind}: without a suffix to speak of the host."
+            f"Extra spec {draft.first_key}: there is no resources{suffix}: key for this group: add one, or write"
+            f" {kind}: without a suffix to apply it to the host."
         )
     return group

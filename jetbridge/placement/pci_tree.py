@@ -65,7 +65,8 @@ def check_specs(specs: Iterable[DeviceSpec]) -> None:
         if spec.devname is not None:
             raise PlacementPciException(
                 error=f"[pci]device_spec line {spec.position} {spec.text} uses devname, which can't be reported to Placement:"
-                " write the device's address instead, or switch [pci]report_in_placement off before it was ever on"
+                " write the device's address instead, or leave [pci]report_in_placement off if the host has never"
+                " reported"
             )
 
 
@@ -100,8 +101,10 @@ def pci_tree(
         draft = drafts.setdefault(address, _Draft(provider_name(node, address)))
         if spec is None:
             warnings.append(
-                f"device {device.identity} is used by server {device.instance_uuid}, and no [pci]device_spec line matches it: restore"
-                f" the line, or delete the server; until then provider {draft.name} is kept and the device is not offered"
+                f"device {device.identity} is used by server {device.instance_uuid}, and no [pci]device_spec line"
+                " matches it: restore"
+                f" the line, or delete the server; until then provider {draft.name} is kept and the device is not"
+                " offered"
             )
             draft.held.append(device)
         else:
@@ -164,7 +167,8 @@ def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
     if device.dev_type in VIRTUAL and "one_time_use" in spec.tags:
         raise PlacementPciException(
             error=f"[pci]device_spec line {spec.position} {spec.text} has one_time_use, which only devices of type type-PCI and type-PF can"
-            f" have, and it matches {device.address} ({device.dev_type}) of provider {draft.name}: take one_time_use out of the line"
+            f" have, and it matches {device.address} ({device.dev_type}) of provider {draft.name}: take one_time_use"
+            " out of the line"
         )
     draft.resource_class, draft.traits = name, traits
     draft.devices.append(device)
@@ -200,10 +204,7 @@ def _of_several_kinds(draft: _Draft) -> str | None:
             if any((key, value) not in tags for *_, tags in kinds)
         }
     )
-    return (
-        f"provider {draft.name} stands for VFs that differ in {', '.join(differing) or 'their product'}: an alias that matches them all gets"
-        " none, one that names the difference does"
-    )
+    return f"provider {draft.name} stands for VFs that differ in {', '.join(differing) or 'their product'}: an alias must name that difference to get any of them"
 
 
 def _check_held(draft: _Draft) -> None:
@@ -232,7 +233,8 @@ def _provider(draft: _Draft, observed: ObservedProvider) -> Provider:
         others = ", ".join(sorted(usage.keys() - {draft.resource_class}))
         raise PlacementPciException(
             error=f"provider {draft.name} is to offer {draft.resource_class} for {','.join(each.address for each in draft.devices)}, but"
-            f" {_users(observed)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or delete the server first"
+            f" {_users(observed)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or"
+            " delete the server first"
         )
     total = max(len(draft.devices) + len(draft.held), usage.get(draft.resource_class, 0))
     return Provider(

@@ -148,7 +148,7 @@ def failure(
         return f"{which}The host {spec.force_host}, which the server was sent to, is not known."
     notes = ""
     if number > 1:
-        notes += f". {counted(number - 1, 'server')} before it in the request counted as built"
+        notes += f". {counted(number - 1, 'server')} earlier in the request counted as built"
         notes += ": a request is scheduled as a whole"
     if outcome.pending:
         notes += f". {counted(outcome.pending, 'server')} with pending builds counted"

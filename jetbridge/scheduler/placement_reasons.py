@@ -99,7 +99,7 @@ def no_vgpu_type(group: RequestGroup) -> Reason:
 
 def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[CardUsage], *, isolate: bool) -> Reason:
     """Return the reason for groups that each have an eligible provider, but cannot all be served together."""
-    policy = ", each of another provider as group_policy isolate asks" if isolate else ""
+    policy = ", each from a different provider because of group_policy isolate" if isolate else ""
     wanted = "; ".join(map(described, groups))
     text = f"Placement has too few providers for all of {wanted}{policy}{described_cards(cards)}"
     return Reason("placement.eligible", text, before=providers, after=0, hint=_how_to_list(groups[0]))

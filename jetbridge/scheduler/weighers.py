@@ -307,7 +307,7 @@ def advantage(chosen: Score, other: Score) -> tuple[str, str]:
     if chosen == other:
         return "tie", "is as good"
     if chosen < other:
-        return "host_subset", "is better, but several of the best take turns"
+        return "host_subset", "is better, but the scheduler picks at random among the best"
     names = chosen._fields if isinstance(chosen, PackScore) else SPREAD_WEIGHERS
     ahead = [name for name, mine, its in zip(names, chosen, other, strict=True) if mine > its]
     name = _SUMS[ahead[0]] if _SUMS.get(ahead[0]) in ahead else ahead[0]

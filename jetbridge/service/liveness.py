@@ -25,10 +25,7 @@ POLL_SECONDS = 0.5
 
 
 class ServedByAnother(JetbridgeError):
-    template = (
-        "{services} of this database: served by another process, {process}, which is alive. Stop that one first, or give this one a database"
-        " of its own: another [database]connection, or none and another --state-dir"
-    )
+    template = "{services} of this database: served by another process, {process}, which is alive. Stop that process first, or give this one a database of its own: another [database]connection, or for SQLite another --state-dir"
 
 
 def new_owner() -> str:

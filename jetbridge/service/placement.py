@@ -68,7 +68,9 @@ class EmbeddedPlacement:
         settings: Settings = Settings(),
         users_database: str | None = None,
     ) -> None:
-        self._socket = bound(listen, port, "--placement-port, or [placement]endpoint_override of the one that is there")
+        self._socket = bound(
+            listen, port, "--placement-port, or [placement]endpoint_override for an existing Placement"
+        )
         self._socket.listen(BACKLOG)
         self.url = reachable_at(listen, self._socket.getsockname()[1])
         self.own_token = secrets.token_hex(32)
@@ -104,7 +106,8 @@ class EmbeddedPlacement:
             prepare(database)
         except DatabaseUnusable as error:
             raise JetbridgeError(
-                f"The embedded Placement can't use its database. {error.message}. Restore the file; or move it away: then hosts report"
+                f"The embedded Placement can't use its database. {error.message}. Restore the file, or move it away."
+                " The hosts then report"
                 " themselves again, and servers get their allocations back"
             ) from error
         self._child = self._spawn(self._config, self._socket, self._log)
@@ -117,7 +120,8 @@ class EmbeddedPlacement:
             if self._failed.is_set():
                 self.stop()
                 raise JetbridgeError(
-                    f"The embedded Placement can't serve its database {self._config.database}: {_last_line(self._log)} (more in {self._log})"
+                    f"The embedded Placement can't serve its database {self._config.database}:"
+                    f" {_last_line(self._log)} (more in {self._log})"
                 )
         self._settled.set()
 

@@ -41,12 +41,14 @@ class SeparateProcess(Process):
         if not url:
             raise InvalidConfiguration(
                 reason=f"[DEFAULT]transport_url is not set, and jetbridge {self.role} reaches the other services over RabbitMQ: write "
-                "transport_url = rabbit://USER:PASSWORD@HOST:5672/ in a file jetbridge.conf, or run `jetbridge up` instead: all services in one process, which needs none"
+                "transport_url = rabbit://USER:PASSWORD@HOST:5672/ in a file jetbridge.conf, or run `jetbridge up`,"
+                " which needs no RabbitMQ"
             )
         if self.asks_placement and not is_configured(self.settings, PLACEMENT):
             raise InvalidConfiguration(
                 reason=f"[placement]endpoint_override is not set, and jetbridge {self.role} needs the Placement that all services share: run"
-                " `jetbridge placement` on one machine, or use the one that is there, and write endpoint_override = http://HOST:8778 in the"
+                " `jetbridge placement` on one machine, or use an existing Placement, and write endpoint_override ="
+                " http://HOST:8778 in the"
                 " section [placement] of a file jetbridge.conf"
             )
         number = self.state.take_role(self.role, self.max_processes)

@@ -105,7 +105,8 @@ class StateDir:
             fcntl.lockf(self._hosts, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, zlib.crc32(name.encode()))
         except OSError as error:
             raise JetbridgeError(
-                f"Host {name} is served by another jetbridge compute on this machine: stop that, or leave the host to it by --host"
+                f"Host {name} is served by another jetbridge compute on this machine: stop that process, or select"
+                " other hosts with --host"
             ) from error
 
     @contextmanager
@@ -188,7 +189,8 @@ def writing(path: Path) -> Iterator[None]:
         yield
     except OSError as error:
         raise JetbridgeError(
-            f"{path} can't be written: {error.strerror or error}. Move away what is there, or give another --state-dir"
+            f"{path} can't be written: {error.strerror or error}. Move the existing file away, or give another"
+            " --state-dir"
         ) from error
 
 

@@ -29,7 +29,7 @@
 - {file: "hosts: [{name: a, devices: [{address: '0000:3b:20.0', vendor_id: 10de, product_id: 1eb8}]}]", words: ["devices[0].address='0000:3b:20.0'", PCI address]}
 - {file: "hosts: [{name: a, devices: [{address: '3b:00.0', vendor_id: 10dg, product_id: 1eb8}]}]", words: ["devices[0].vendor_id='10dg'", hexadecimal]}
 - {file: "hosts: [{name: a, devices: [{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8, pf: {vfs: 9, max_vfs: 8}}]}]", words: [pf.vfs='9', max_vfs=8]}
-- {file: "hosts: [{name: a, devices: [{address: 'ff:1f.0', vendor_id: 10de, product_id: 1eb8, pf: {vfs: 8}}]}]", words: ["device 0000:ff:1f.0", behind the last bus]}
+- {file: "hosts: [{name: a, devices: [{address: 'ff:1f.0', vendor_id: 10de, product_id: 1eb8, pf: {vfs: 8}}]}]", words: ["device 0000:ff:1f.0", beyond the last bus]}
 - {file: "hosts: [{name: a, devices: [{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8, pf: {vfs: 1}}, {address: '3b:00.1', vendor_id: 10de, product_id: 1eb8}]}]", words: ["address 0000:3b:00.1 is taken twice", "VF 0 of 0000:3b:00.0"]}
 - {file: "hosts: [{name: a, devices: [{address: '3b:00.0', vendor_id: 15b3, product_id: 101d, mac: '52:54:00:00:00:01'}]}]", words: [mac, needs an interface]}
 - {file: "hosts: [{name: a, numa: {cells: 2, cpus_per_cell: 4, memory_mb_per_cell: 1024}, devices: [{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8, numa_node: 2}]}]", words: [numa_node=2, cells 0 to 1]}

@@ -18,7 +18,7 @@
   enabled: [a, b]
   types: {a: VGPU}
   default: a
-  warnings: ["type b", "[mdev_b]device_addresses", "a is the type of all cards"]
+  warnings: ["type b", "[mdev_b]device_addresses", "a is already the default type"]
   carries: {"0000:3b:00.0": a}
 
 - name: every type without addresses but the first is left out

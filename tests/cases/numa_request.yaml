@@ -124,7 +124,7 @@
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "0-1"}
-  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='0-1': a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none"]
+  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='0-1': a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"]
 
 - name: a mask beyond the CPUs
   vcpus: 2
@@ -242,13 +242,13 @@
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:numa_nodes": "0"}
-  error: [InvalidNumaRequest, "Invalid hw:numa_nodes='0': use a whole number from 1 on"]
+  error: [InvalidNumaRequest, "Invalid hw:numa_nodes='0': use a whole number of at least 1"]
 
 - name: nodes in words
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:numa_nodes": two}
-  error: [InvalidNumaRequest, "Invalid hw:numa_nodes='two': use a whole number from 1 on"]
+  error: [InvalidNumaRequest, "Invalid hw:numa_nodes='two': use a whole number of at least 1"]
 
 - name: more nodes than CPUs
   vcpus: 2
@@ -412,13 +412,13 @@
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "0,^0"}
-  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='0,^0': a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none"]
+  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='0,^0': a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"]
 
 - name: a mask that takes all away
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "^0-1"}
-  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='^0-1': a mixed guest has dedicated and shared CPUs: name some of its CPUs, not all and not none"]
+  error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='^0-1': a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"]
 
 - name: a mask that is none
   vcpus: 2

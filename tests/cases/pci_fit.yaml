@@ -338,7 +338,7 @@
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=1", "10de:1eb8 type-PCI 0000:18:00.0 node=0", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [0]
   requests: [{alias: g, count: 2, policy: required, want: [{}]}]
-  refused: {rule: pci.numa, request: g, before: 3, after: 1, text: "3 devices match, on NUMA node 0, 1, unknown, but policy required allows only the guest's NUMA node 0: 1 left", hint: "policy legacy would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's hw_pci_numa_affinity_policy, or else the alias' numa_policy"}
+  refused: {rule: pci.numa, request: g, before: 3, after: 1, text: "3 devices match, on NUMA node 0, 1, unknown, but policy required allows only the guest's NUMA node 0: 1 left", hint: "policy legacy would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"}
 - name: required, and no cell by itself has enough with those of unknown node
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [0, 1]
@@ -383,7 +383,7 @@
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [0]
   requests: [{alias: g, count: 3, want: [{}]}]
-  refused: {rule: pci.numa, before: 3, after: 2, text: "3 devices match, on NUMA node 0, 1, unknown, but policy legacy allows only the guest's NUMA node 0 and devices of unknown node: 2 left", hint: "policy preferred would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's hw_pci_numa_affinity_policy, or else the alias' numa_policy"}
+  refused: {rule: pci.numa, before: 3, after: 2, text: "3 devices match, on NUMA node 0, 1, unknown, but policy legacy allows only the guest's NUMA node 0 and devices of unknown node: 2 left", hint: "policy preferred would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"}
 - name: preferred takes all, near and unknown first
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=1", "10de:1eb8 type-PCI 0000:18:00.0 node=0", "10de:1eb8 type-PCI 0000:19:00.0"]
   cells: [0]
@@ -419,19 +419,19 @@
   cells: [0]
   sockets: {0: 0, 1: 1}
   requests: [{alias: g, policy: socket, want: [{}]}]
-  refused: {rule: pci.numa, before: 1, after: 0, text: "1 device matches, on NUMA node 1, but policy socket allows only NUMA node 0, the sockets of the guest: 0 left", hint: "policy preferred would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's hw_pci_numa_affinity_policy, or else the alias' numa_policy"}
+  refused: {rule: pci.numa, before: 1, after: 0, text: "1 device matches, on NUMA node 1, but policy socket allows only NUMA node 0, the sockets of the guest: 0 left", hint: "policy preferred would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"}
 - name: other socket, unknown device
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   cells: [0]
   sockets: {0: 0, 1: 1}
   requests: [{alias: g, policy: socket, want: [{}]}]
-  refused: {rule: pci.numa, hint: "policy legacy would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's hw_pci_numa_affinity_policy, or else the alias' numa_policy"}
+  refused: {rule: pci.numa, hint: "policy legacy would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"}
 - name: socket would do
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=1"]
   cells: [0]
   sockets: {0: 0, 1: 0}
   requests: [{alias: g, policy: legacy, want: [{}]}]
-  refused: {rule: pci.numa, hint: "policy socket would accept them: the flavor's hw:pci_numa_affinity_policy says which it is, or else the image's hw_pci_numa_affinity_policy, or else the alias' numa_policy"}
+  refused: {rule: pci.numa, hint: "policy socket would accept them: the policy comes from the flavor's hw:pci_numa_affinity_policy, or else the image's hw_pci_numa_affinity_policy, or else the alias's numa_policy"}
 - name: a socket is unknown
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=1"]
   cells: [0]
@@ -603,7 +603,7 @@
   allowed: {r-v: [p1, p2]}
   apart: true
   requests: [{alias: v, count: 3, want: [{}]}]
-  refused: {rule: placement.eligible, before: 8, after: 2, text: "8 devices match v, 2 of them are free in Placement, each of another provider as group_policy isolate asks"}
+  refused: {rule: placement.eligible, before: 8, after: 2, text: "8 devices match v, 2 of them are free in Placement, each from a different provider because of group_policy isolate"}
 - name: group_policy isolate holds for all requests of the server
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2 rp=p1", "10de:26ba type-VF 0000:18:00.0 count=2 rp=p2"]
   allowed: {r-a: [p1, p2], r-b: [p1, p2]}
@@ -627,13 +627,13 @@
   allowed: {r-a: [p1], r-b: [p1]}
   apart: true
   requests: [{alias: a, want: [{}]}, {alias: b, want: [{}]}]
-  refused: {rule: pci.taken, before: 2, after: 0, text: "2 free devices match b, but the server's request a takes 1, and group_policy isolate lets no provider give two", hint: "group_policy none in the flavor lets one provider give several"}
+  refused: {rule: pci.taken, before: 2, after: 0, text: "2 free devices match b, but the server's request a takes 1, and group_policy isolate allows only one device per provider", hint: "set group_policy=none in the flavor to allow several devices from one provider"}
 - name: group_policy isolate where the requests would be too many without it too
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2 rp=p1", "10de:26ba type-VF 0000:18:00.0 rp=p2"]
   allowed: {r-a: [p1, p2], r-b: [p1, p2]}
   apart: true
   requests: [{alias: a, count: 2, want: [{}]}, {alias: b, count: 2, want: [{}]}]
-  refused: {rule: pci.taken, before: 3, after: 0, text: "3 free devices match b, but the server's request a takes 2, and group_policy isolate lets no provider give two", hint: "all requests of a server are served from different devices: ask for fewer, or widen one of the aliases"}
+  refused: {rule: pci.taken, before: 3, after: 0, text: "3 free devices match b, but the server's request a takes 2, and group_policy isolate allows only one device per provider", hint: "all requests of a server are served from different devices: ask for fewer, or widen one of the aliases"}
 - name: group_policy isolate is no reason where each provider has one device
   pools: ["10de:26ba type-VF 0000:17:00.0 rp=p1"]
   allowed: {r-a: [p1], r-b: [p1]}
@@ -650,7 +650,7 @@
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 rp=p1", "10de:1eb8 type-PCI 0000:18:00.0 count=2 physical_network=n1 live_migratable=true"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8, live_migratable: "true"}]}]
-  refused: {rule: placement.eligible, before: 2, after: 0, text: "2 devices match GPU, 0 of them are free in Placement: 2 devices of GPU have a physical_network, so that only ports get them", hint: "take physical_network out of their line in [pci]device_spec if aliases are to get them"}
+  refused: {rule: placement.eligible, before: 2, after: 0, text: "2 devices match GPU, 0 of them are free in Placement: 2 devices of GPU have a physical_network, so that only ports get them", hint: "to let aliases use them, remove physical_network from their line in [pci]device_spec"}
 - name: the same of one device
   pools: ["10de:1eb8 type-PCI 0000:18:00.0 physical_network=n1"]
   allowed: {r-GPU: [p1]}

@@ -33,7 +33,7 @@
   expected_text: "member_of:11111111-2222-3333-4444-555555555555: write required or forbidden"
 - name: aggregates that belong to nothing
   specs: {"member_of_t:11111111-2222-3333-4444-555555555555": required}
-  expected_text: "there is no resources_t: key that asks for something of such a provider: add one, or write member_of: without a suffix"
+  expected_text: "there is no resources_t: key for this group: add one, or write member_of: without a suffix"
 - name: resources, a trait and an aggregate of one group
   specs: {"resources:VGPU": "1", "member_of:11111111-2222-3333-4444-555555555555": forbidden, "trait:CUSTOM_A": required}
   groups: [["", {VGPU: 1}, [CUSTOM_A], [], [], [11111111-2222-3333-4444-555555555555]]]

@@ -31,7 +31,7 @@
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0", pool_tags: {trusted: "true"}}
   specs: ['{}']
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 2}}
-  warns: ["n_0000:3B:00.0", "trusted=true", "gets none"]
+  warns: ["n_0000:3B:00.0", "trusted=true", "must name that difference"]
 - name: two PFs of one card
   devices:
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}
@@ -114,14 +114,14 @@
     - {address: "0000:3b:00.3", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{"address": "0000:3b:00.3", "resource_class": "b"}', '{"resource_class": "a"}']
   error: PlacementPciMixedResourceClassException
-  expected_text: ["CUSTOM_B of 0000:3b:00.3", "CUSTOM_A of 0000:3b:00.1,0000:3b:00.2"]
+  expected_text: ["CUSTOM_B to 0000:3b:00.3", "CUSTOM_A to 0000:3b:00.1,0000:3b:00.2"]
 - name: siblings with different product ids and no class
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26b9"}
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26ba"}
   specs: ['{}']
   error: PlacementPciMixedResourceClassException
-  expected_text: ["CUSTOM_PCI_10DE_26BA of 0000:3b:00.2", "CUSTOM_PCI_10DE_26B9 of 0000:3b:00.1"]
+  expected_text: ["CUSTOM_PCI_10DE_26BA to 0000:3b:00.2", "CUSTOM_PCI_10DE_26B9 to 0000:3b:00.1"]
 - name: siblings with different product ids under one class
   devices:
     - {address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0", ids: "10de:26b9"}

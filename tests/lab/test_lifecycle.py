@@ -81,7 +81,8 @@ def test_libvirtd_restarts_under_a_guest(cloud: Cloud, boot: Boot, scenario: Sce
     guest = boot("near-nic")
     process = cloud.machine.run(f"cat /run/libvirt/qemu/{guest.domain}.pid")
     cloud.machine.run(
-        "kill $(pidof libvirtd); while pidof libvirtd; do sleep 0.2; done; libvirtd -d; until virsh -q uri; do sleep 0.5; done",
+        "kill $(pidof libvirtd); while pidof libvirtd; do sleep 0.2; done; libvirtd -d; until virsh -q uri; do sleep"
+        " 0.5; done",
     )
     assert cloud.machine.run(f"cat /run/libvirt/qemu/{guest.domain}.pid") == process
     cloud.state_is(guest.id, "ACTIVE")
@@ -163,14 +164,14 @@ def test_device_pulled_out_while_in_use(cloud: Cloud, boot: Boot, scenario: Scen
     assert device["instance_uuid"] == guest.id
     assert cloud.log_has(
         f"device {assigned} [{nic.ids}] is allocated by server {guest.id}",
-        "the host doesn't report it any more: put it back",
+        "the host doesn't report it any more: reinstall the card",
     )
     assert "guest: let go of slots" in guest.console()
     scenario.evidence.append("the guest was asked and let go: lost")
 
     cloud.machine.monitor("device_add", **NICS[nic])
     cloud.device_is(assigned, "allocated")
-    missing = ("is owned by server", guest.id, "runs without it", "reboot the server hard")
+    missing = ("is owned by server", guest.id, "runs without it", "a hard reboot attaches it again")
     wait_for("the log says that the guest runs without its device", lambda: cloud.log_has(*missing))
     cloud.sdk.compute.reboot_server(guest.id, "HARD")
     cloud.state_is(guest.id, "ACTIVE")

@@ -235,9 +235,7 @@ def test_a_pf_whose_vfs_stay_is_refused_with_the_reason_and_the_next_host_is_tri
     first = cloud.wait(cloud.boot(flavor), "ACTIVE", "ERROR")
     assert (first["status"], first["OS-EXT-SRV-ATTR:host"]) == ("ACTIVE", "h2")
     second = cloud.wait(cloud.boot(flavor), "ERROR")
-    assert (
-        "0000:82:00.0 has 2 VFs, and vfio-pci takes a physical function only without any" in second["fault"]["message"]
-    )
+    assert "0000:82:00.0 has 2 VFs, and vfio-pci refuses a physical function that has VFs" in second["fault"]["message"]
     assert "echo 0 >/sys/bus/pci/devices/0000:82:00.0/sriov_numvfs" in second["fault"]["message"]
     assert "Path '/dev/vfio/13' is not accessible" in fault_text(second)
     assert set(cloud.statuses("h1")) == {"available"}

@@ -65,7 +65,7 @@ def test_resources_allocated_after_a_delete_are_released_at_once(tmp_path: Path)
         cloud.until(
             lambda: not cloud.sql("SELECT 1 FROM builds WHERE state IN ('running', 'queued')"), "its build is over"
         )
-        cloud.until(lambda: not cloud.sql("SELECT 1 FROM accelerator_requests"), "its accelerator is nobody's")
+        cloud.until(lambda: not cloud.sql("SELECT 1 FROM accelerator_requests"), "its accelerator is free")
         cloud.until(lambda: not consumers(cloud), "its allocation is gone")
         cloud.wait(cloud.boot(flavor), "ACTIVE")
     finally:

@@ -202,7 +202,7 @@ def test_a_vgpu_allocated_from_a_provider_that_is_not_a_card_fails_the_build(clo
         server = boot(cloud, key.replace(":", "-"), {key: "1"})
         shown = cloud.wait(server, "ERROR", "ACTIVE")
         assert shown["status"] == "ERROR"
-        assert "Placement gave VGPU of provider gpu1, which is no card of host gpu1" in shown["fault"]["message"]
+        assert "Placement gave VGPU of provider gpu1, which is not a card of host gpu1" in shown["fault"]["message"]
         delete_and_wait(cloud, server)
     generation, _ = client.inventories(root)
     client.set_inventories(root, generation, inventories)

@@ -193,7 +193,7 @@ def test_a_pf_in_use_keeps_its_provider_and_allocation(bench: Bench) -> None:
     bench.host("held", [gpu(0x17)], [PF, T4])
     assert bench.totals("held")["held_0000:3B:00.0"] == {"CUSTOM_PCI_8086_1521": 1}
     assert bench.devices(server, "held") == usage
-    assert "the host doesn't report it any more: put it back" in bench.cloud.log()
+    assert "the host doesn't report it any more: reinstall the card" in bench.cloud.log()
     bench.delete(server)
     bench.settle("held")
     assert bench.totals("held") == {"held_0000:17:00.0": {T4_CLASS: 1}}

@@ -407,7 +407,7 @@ def test_refusals_of_attaching(openstack: OpenStack, cloud: Cloud) -> None:
     assert "Failed to claim PCI device" in message
     assert "physical_network" in message
     forwarded = make_port(openstack, "virtio-forwarder")
-    assert "share its memory" in openstack.refused("server", "add", "port", server["id"], forwarded["id"])
+    assert "needs shared memory" in openstack.refused("server", "add", "port", server["id"], forwarded["id"])
     taken = make_port(openstack, "direct")
     openstack.ok("server", "add", "port", server["id"], taken["id"])
     assert "in use by server" in openstack.refused("server", "add", "port", server["id"], taken["id"])

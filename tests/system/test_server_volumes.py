@@ -270,7 +270,7 @@ def test_invalid_mappings_are_refused_and_change_nothing(cloud):
     volume = Volume.create(cloud)
     cases = [
         ("is not bootable", [volume.mapping(boot_index=0)], {"image": False}),
-        ("boots nothing", [volume.mapping()], {"image": False}),
+        ("imageRef provided: it is empty", [volume.mapping()], {"image": False}),
         ("differs from imageRef", [volume.mapping(boot_index=0)], {}),
         ("named twice", [volume.mapping()] * 2, {}),
         ("cannot share", [volume.mapping()], {"max_count": 2}),

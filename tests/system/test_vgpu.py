@@ -341,11 +341,11 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
     lacking = ("allocations", provider, f"server {mine} owns 0 of its vGPUs and has 1 of it allocated")
     own = "UPDATE vgpus SET instance_uuid = :owner WHERE uuid = :uuid"
     clean.change(own, owner=None, uuid=uuid)
-    assert found() == [("domains", uuid, f"is nobody's, and domain {name} runs with it"), lacking]
+    assert found() == [("domains", uuid, f"is owned by no server, and domain {name} runs with it"), lacking]
     clean.change(own, owner=FOREIGN, uuid=uuid)
     assert found() == [
         ("vgpus", uuid, f"is held by server {FOREIGN}, which is not on this host"),
-        ("domains", uuid, f"is server {FOREIGN}'s, and domain {name} runs with it"),
+        ("domains", uuid, f"is owned by server {FOREIGN}, and domain {name} runs with it"),
         *sorted(
             [lacking, ("allocations", provider, f"server {FOREIGN} owns 1 of its vGPUs and has 0 of it allocated")]
         ),

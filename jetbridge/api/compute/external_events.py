@@ -57,7 +57,7 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
     """
     for event in body.events:
         if event.name == arq_events.NAME and not call.at_least(ACCELERATOR_SINCE):
-            raise Invalid(f"Invalid event name {event.name}: it is known from microversion 2.{ACCELERATOR_SINCE} on.")
+            raise Invalid(f"Invalid event name {event.name}: it needs microversion 2.{ACCELERATOR_SINCE} or later.")
     with call.services.database.read() as conn:
         known = servers.get_many(conn, [event.server_uuid for event in body.events])
     if not known:

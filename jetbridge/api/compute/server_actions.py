@@ -63,7 +63,7 @@ class Reboot(fields.Body):
 
 def _length(value: Any) -> Any:
     if isinstance(value, bool) or (isinstance(value, str) and not value.lstrip("-").isascii()):
-        raise ValueError("This is not a number of lines: write a whole number from -1 on")
+        raise ValueError("This is not a number of lines: write a whole number of at least -1")
     return value
 
 

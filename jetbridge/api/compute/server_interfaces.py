@@ -99,7 +99,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
             "Invalid input for field/attribute interfaceAttachment: it has port_id and net_id. Give one of them."
         )
     if wanted.fixed_ips and not wanted.net_id:
-        raise Invalid("Invalid input for field/attribute fixed_ips: they belong to a net_id. Give the network, too.")
+        raise Invalid("Invalid input for field/attribute fixed_ips: it needs net_id. Give the network, too.")
     limits.NICS.check((*find(call, server_id).networks, wanted))
     nic = {
         "port_id": wanted.port_id,
@@ -153,7 +153,9 @@ def _nic(server: Server, port_id: str) -> NetworkRequest:
     for nic in server.networks:
         if nic.port_id == port_id:
             return nic
-    raise NotFound(f"Port {port_id} is not a port of server {server.uuid}: its ports are those of os-interface.")
+    raise NotFound(
+        f"Port {port_id} is not a port of server {server.uuid}: `openstack port list --server` shows its ports."
+    )
 
 
 def _device_request(call: Call, server_id: str, port_id: str | None) -> PciRequest | None:

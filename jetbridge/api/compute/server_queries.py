@@ -193,7 +193,7 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
         if VmState.DELETED in matching and not filters.unrestricted:
             raise Forbidden("Only administrators may list deleted instances")
         if tasks is not None and tasks != set(with_tasks):
-            raise Invalid(f"The statuses {', '.join(statuses)} can't be asked together: ask one at a time.")
+            raise Invalid(f"The statuses {', '.join(statuses)} cannot be combined: filter by one at a time.")
         vm_states = {*(vm_states or ()), *matching}
         tasks = set(with_tasks)
     vm_state, task_state = filters.text("vm_state"), filters.text("task_state")
@@ -229,7 +229,7 @@ def server_page(filters: Filters) -> Page:
     """Parse the paging parameters. One extra row is requested, to detect a next page. Raises ``Invalid``."""
     limit = filters.text("limit")
     if limit is not None and not re.fullmatch(r"\d{1,9}", limit, re.ASCII):
-        raise Invalid(f"Invalid value {limit!r} for the query parameter 'limit': use a whole number from 0 on.")
+        raise Invalid(f"Invalid value {limit!r} for the query parameter 'limit': use a whole number of at least 0.")
     return Page(
         limit=min(MAX_LIMIT if limit is None else int(limit), MAX_LIMIT) + 1,
         marker=filters.text("marker"),

@@ -222,7 +222,9 @@ def check_new_server(new: NewServer, version: Version) -> None:
         if high > 1:
             raise Invalid(f"Invalid hostname={new.hostname!r} for {high} servers: a hostname is for one server.")
         if version.minor < 94 and not _one_label(new.hostname):
-            raise Invalid(f"Invalid hostname={new.hostname!r}: a name with dots exists from 2.94; use one label.")
+            raise Invalid(
+                f"Invalid hostname={new.hostname!r}: a name with dots needs microversion 2.94; use one label."
+            )
     if new.availability_zone is not None and ":" in new.availability_zone and (new.host or new.hypervisor_hostname):
         raise Invalid(
             f"availability_zone={new.availability_zone!r} names a host, and so does host or hypervisor_hostname: use"
@@ -256,7 +258,7 @@ def image_id(new: NewServer) -> str | None:
     if len(roots) > 1:
         raise _invalid(f"{len(roots)} mappings are boot disks. Give one of them boot_index=0, and the others -1")
     if not roots and not new.imageRef:
-        raise Invalid("Invalid imageRef provided: '' boots nothing. Give the id of an image, or a boot volume.")
+        raise Invalid("Invalid imageRef provided: it is empty. Give the id of an image, or a boot volume.")
     if roots and new.imageRef and roots[0].uuid != new.imageRef:
         raise _invalid(f"uuid={roots[0].uuid!r} differs from imageRef={new.imageRef!r}: name one boot disk")
     return new.imageRef if not roots else roots[0].uuid if roots[0].destination == "local" else None

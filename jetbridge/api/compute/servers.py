@@ -132,9 +132,9 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
     fields_set = change.model_fields_set
     check_request("server", fields_set, call.version)
     if "name" in fields_set and change.name is None:
-        raise Invalid("Invalid input for field/attribute name. Value: None. A name is a text.")
+        raise Invalid("Invalid input for field/attribute name. Value: None. The name must be a string.")
     if change.hostname is not None and "." in change.hostname and not call.at_least(94):
-        raise Invalid(f"Invalid hostname={change.hostname!r}: a name with dots exists from 2.94; use one label.")
+        raise Invalid(f"Invalid hostname={change.hostname!r}: a name with dots needs microversion 2.94; use one label.")
     changes = change.access_changes()
     if change.name is not None:
         changes["display_name"] = change.name

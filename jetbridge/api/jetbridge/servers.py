@@ -65,7 +65,8 @@ def router(services: ApiServices) -> APIRouter:
         server = find_server(services, context, key)
         if server.host is None:
             raise Conflict(
-                f"Server {server.uuid} is on no host, so no hypervisor holds it: `jetbridge explain {server.uuid}` tells why"
+                f"Server {server.uuid} is on no host, so it has no domain XML: `jetbridge explain {server.uuid}`"
+                " tells why"
             )
         payload = {"server_uuid": server.uuid}
         reply = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)

@@ -34,7 +34,9 @@ def _mac(text: str) -> str:
     if not re.fullmatch(r"[0-9a-fA-F]{2}(:[0-9a-fA-F]{2}){5}", text):
         raise ValueError("This is not a MAC address: write six pairs of hexadecimal digits, such as fa:16:3e:00:00:01")
     if int(text[:2], 16) & 1 or text == "00:00:00:00:00:00":
-        raise ValueError("This is not the MAC address of one NIC: its first octet must be even, and not all may be 0")
+        raise ValueError(
+            "This is not a unicast MAC address: its first octet must be even, and it must not be all zeros"
+        )
     return text.lower()
 
 
@@ -43,7 +45,7 @@ def _profile(value: dict[str, Any]) -> dict[str, Any]:
         raise ValueError(f"A binding profile has at most {MAX_PROFILE_LENGTH} characters")
     for name in UNBOUND_KEYS:
         if name in value:
-            raise ValueError(f"The key {name!r} is written when a server takes the port: leave it out")
+            raise ValueError(f"The key {name!r} is set by the host that binds the port: leave it out")
     return value
 
 
@@ -146,7 +148,8 @@ def _port_security(context: RequestContext, fields: PortFields, port: Port, netw
         return {}
     if not applies:
         raise Invalid(
-            "Invalid input for field/attribute port_security_enabled. Value: True. Only normal ports on libvirt networks have it: leave it out."
+            "Invalid input for field/attribute port_security_enabled. Value: True. Only normal ports on libvirt"
+            " networks have it: leave it out."
         )
     if not wanted:
         policy.require(context, "update_port:port_security_enabled")

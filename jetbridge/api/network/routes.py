@@ -85,7 +85,9 @@ def _add_external_notice(routes: APIRouter, url: str | None) -> None:
     @routes.get("")
     @routes.get("/{rest:path}")
     def elsewhere(rest: str = "") -> Any:
-        raise NotFound(f"Networks and ports are those of the Network service that [neutron] names ({url}): ask it.")
+        raise NotFound(
+            f"Networks and ports are managed by the Network service in [neutron] ({url}): send the request there."
+        )
 
 
 def _add_documents(routes: APIRouter) -> None:
@@ -205,12 +207,9 @@ def _network(body: NetworkBody, project: str) -> Network:
     )
 
 
-UNSUPPORTED_REASON = (
-    "the embedded Network service has networks and ports alone; for more name a Neutron in [neutron]endpoint_override"
-)
+UNSUPPORTED_REASON = "the embedded Network service has only networks and ports; for other resources, set [neutron]endpoint_override to a Neutron"
 _INSTEAD = {
-    "subnets": "the embedded Network service hands out no addresses, boot with --network NETWORK as it is; for subnets name a Neutron in"
-    " [neutron]endpoint_override"
+    "subnets": "the embedded Network service needs no subnets: boot with --network NETWORK; to manage subnets, set [neutron]endpoint_override to a Neutron"
 }
 
 

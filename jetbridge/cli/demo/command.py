@@ -235,8 +235,8 @@ def _lines_for(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -
             if (suggestion := function["suggestion"]) is not None:
                 return {key: _parsed(suggestion[key]) for key in ("device_spec", "alias")}
     raise CliError(
-        f"{fleet.path}: its hosts ({_some(run.results.hosts)}) have no device that can be passed through: give one"
-        " hardware (`jetbridge fleet templates` lists what there is)"
+        f"{fleet.path}: its hosts ({_some(run.results.hosts)}) have no device that can be passed through: add"
+        " `hardware:` to a host (`jetbridge fleet templates` lists the choices)"
     )
 
 

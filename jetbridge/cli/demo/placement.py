@@ -68,7 +68,7 @@ def by_placement(
     after = placement.provider_allocations(mine)
     print_row("after", _shown(after))
     if server not in during or server in after or before[mine] != after:
-        raise CliError(f"the allocation of server {server} in Placement is not as it should be")
+        raise CliError(f"the allocation of server {server} in Placement does not match its device")
     return Provider(children[mine].name, mine, inventory, before[mine], during, after)
 
 

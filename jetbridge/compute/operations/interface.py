@@ -130,7 +130,7 @@ def claim_port(host: AgentHost, job: Job) -> None:
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(
             server=server.uuid,
-            reason="a running guest can't begin to share its memory with the forwarder; create the server with the port",
+            reason="the forwarder needs shared memory, which cannot be added to a running guest; create the server with the port",
         )
     if chosen.port is not None and chosen.vnic_type in ACCELERATOR_VNICS:
         raise ForbiddenPortsWithAccelerator(

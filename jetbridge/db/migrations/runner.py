@@ -60,7 +60,7 @@ def upgrade(database: MigrationTarget) -> bool:
         return database.change_schema(run)
     except sa.exc.DBAPIError as error:
         raise DatabaseUnusable(
-            url=database.shown_url, reason=f"its tables can't be changed: {first_line(error)}"
+            url=database.shown_url, reason=f"the upgrade could not change its tables: {first_line(error)}"
         ) from error
 
 
@@ -70,7 +70,7 @@ def check(database: MigrationTarget) -> None:
     head = scripts.get_current_head()
     revision = _stored_revision(database, scripts)
     if revision != head:
-        state = "has no tables yet" if revision is None else f"is at revision {revision}, this program needs {head}"
+        state = "has no tables yet" if revision is None else f"is at revision {revision}, and this release needs {head}"
         raise DatabaseUnusable(url=database.shown_url, reason=f"it {state}; run: jetbridge db upgrade")
 
 
@@ -112,13 +112,13 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
     if VERSION_TABLE not in tables:
         raise DatabaseUnusable(
             url=database.shown_url,
-            reason=f"it holds tables of another program ({_some(tables)}) and is left alone; give Jetbridge a database of its own",
+            reason=f"it holds tables of another program ({_some(tables)}) and was not changed; give Jetbridge an empty database of its own",
         )
     revisions = MigrationContext.configure(connection).get_current_heads()
     if len(revisions) > 1:
         raise DatabaseUnusable(
             url=database.shown_url,
-            reason=f"it is at several revisions at once ({some(revisions)} in {VERSION_TABLE}) and is left alone; restore a copy of it",
+            reason=f"the table {VERSION_TABLE} lists several revisions ({some(revisions)}), so the database was not changed; restore it from a backup",
         )
     revision = revisions[0] if revisions else None
     ours = metadata.tables.keys() & tables
@@ -132,19 +132,20 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
         if any(_has_rows(connection, name) for name in ours):
             raise DatabaseUnusable(
                 url=database.shown_url,
-                reason=f"it holds data of Jetbridge, but {VERSION_TABLE} has no revision, so its schema version is unknown; restore that"
-                " table from a copy of the database",
+                reason=f"it holds Jetbridge data, but {VERSION_TABLE} has no revision, so its schema version is unknown; restore that"
+                " table from a backup",
             )
         raise _Interrupted(
             url=database.shown_url,
-            reason="its first upgrade was interrupted and nothing can be in it yet; drop and create the database, then upgrade again",
+            reason="its first upgrade was interrupted, and it holds no data; drop and create the database, then run `jetbridge db upgrade`",
         )
     if not known or not ours:
         raise DatabaseUnusable(
             url=database.shown_url,
             reason=(
-                f"its revision {revision} is not known to this version of Jetbridge: it is of a newer version, or of another "
-                f"program ({_some(tables)}); it is left alone"
+                f"its revision {revision} is not known to this version of Jetbridge: a newer release wrote it, or"
+                " another"
+                f" program ({_some(tables)}). It was not changed; install the newer release, or use another database"
             ),
         )
     return revision

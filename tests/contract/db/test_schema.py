@@ -137,7 +137,7 @@ def test_a_database_at_two_revisions_is_left_alone(database: Database) -> None:
     execute(database, "INSERT INTO alembic_version VALUES ('0009')")
     try:
         for act in (database.upgrade, database.check_schema):
-            with pytest.raises(DatabaseUnusable, match=rf"several revisions at once \(0009, {HEAD} in alembic_version"):
+            with pytest.raises(DatabaseUnusable, match=rf"several revisions \(0009, {HEAD} in alembic_version"):
                 act()
     finally:
         execute(database, "DELETE FROM alembic_version WHERE version_num = '0009'")
@@ -153,7 +153,7 @@ def test_a_database_with_data_but_no_revision_is_not_taken_for_an_interrupted_up
     database.write(lambda conn: flavors.create(conn, flavor("a")))
     execute(database, "DELETE FROM alembic_version")
     for act in (database.upgrade, database.check_schema):
-        with pytest.raises(DatabaseUnusable, match="holds data of Jetbridge, but alembic_version has no revision"):
+        with pytest.raises(DatabaseUnusable, match="holds Jetbridge data, but alembic_version has no revision"):
             act()
 
 
@@ -166,7 +166,7 @@ def test_an_upgrade_without_privileges_reports_the_denial(empty: Database, serve
         server.admin(
             f"REVOKE ALL ON {name}.* FROM jetbridge@localhost", f"GRANT SELECT ON {name}.* TO jetbridge@localhost"
         )
-    with pytest.raises(DatabaseUnusable, match=r"its tables can't be changed: .*denied") as caught:
+    with pytest.raises(DatabaseUnusable, match=r"could not change its tables: .*denied") as caught:
         empty.upgrade()
     assert "secret" not in str(caught.value)
     assert contents(empty) == {}

@@ -185,8 +185,9 @@ def test_a_refusal_explains_devices_left_out_of_placement_for_their_physical_net
     results = {allocator.allocate(host_state(host.root, (wired,))) for host in hosts}
     assert {(result.text, result.hint) for result in results if isinstance(result, Reason)} == {
         (
-            f"Placement {known} CUSTOM_PCI_10DE_{product_id.upper()}: 1 device of GPU has a physical_network, so that only ports get it",
-            "take physical_network out of their line in [pci]device_spec if aliases are to get them",
+            f"Placement {known} CUSTOM_PCI_10DE_{product_id.upper()}: 1 device of GPU has a physical_network, so that"
+            " only ports get it",
+            "to let aliases use them, remove physical_network from their line in [pci]device_spec",
         )
     }
 
@@ -367,7 +368,7 @@ def test_the_cards_that_are_too_small_or_full_are_named(placement: RunningPlacem
     of_one = request_spec(resources1__VGPU="3")
     assert refused(placement, host, of_one) == f"Placement has no free 3 VGPU{message}"
     apart = request_spec(resources1__VGPU="2", resources2__VGPU="2", group_policy="isolate")
-    assert refused(placement, host, apart).endswith(f"as group_policy isolate asks{message}")
+    assert refused(placement, host, apart).endswith(f"because of group_policy isolate{message}")
     placement.client.put_allocations(
         new_id(), {each.uuid: {"VGPU": n} for each, n in zip(host.devices, (1, 2), strict=True)}, "p", "u"
     )

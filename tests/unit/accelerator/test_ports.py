@@ -34,7 +34,7 @@ def test_port_group_has_the_port_id_in_its_requester_id() -> None:
     ],
 )
 def test_port_profile_without_exactly_one_device_is_refused(groups: tuple[dict[str, str], ...], requested: int) -> None:
-    with pytest.raises(DeviceProfileError, match=f"asks for {requested} devices, and port p1 is one"):
+    with pytest.raises(DeviceProfileError, match=f"asks for {requested} devices, but port p1 takes exactly one"):
         port_groups(DeviceProfile("u", "nic", groups), "p1")
 
 

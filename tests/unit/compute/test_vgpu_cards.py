@@ -88,7 +88,7 @@ def test_a_type_offered_only_by_passthrough_cards_is_logged_at_start(
 def test_an_address_without_a_card_is_logged_at_start(bench: MakeBench, caplog: pytest.LogCaptureFixture) -> None:
     listed = ("0000:3b:00.0", "0000:99:00.0")
     bench(devices=[WHOLE], settings=settings("nvidia-222", nvidia_222=TypeOptions(listed)))
-    assert "[mdev_nvidia-222]device_addresses lists 0000:99:00.0, where it has nothing" in caplog.text
+    assert "[mdev_nvidia-222]device_addresses lists 0000:99:00.0, which is not a vGPU card" in caplog.text
     assert "lists 0000:3b:00.0" not in caplog.text
 
 

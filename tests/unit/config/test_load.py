@@ -129,7 +129,7 @@ def test_an_unescaped_percent_sign_in_endpoint_override_is_refused(tmp_path: Pat
     path = tmp_path / "jetbridge.conf"
     path.write_text(f"[placement]\nendpoint_override = {value}\n")
     with pytest.raises(
-        InvalidConfiguration, match=r"\[placement\]endpoint_override = .*: write %% for one that is meant"
+        InvalidConfiguration, match=r"\[placement\]endpoint_override = .*: write %% for a literal percent sign"
     ):
         load_settings([path])
     path.write_text(f"[placement]\nauth_url = {value}\n")

@@ -44,7 +44,7 @@ def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() ->
 
     assert summary(*pfs) == "8 devices match H100 but are type-PF: set device_type to type-PF in the alias"
     assert summary(pfs[1], vdpa) == "1 device matches H100 but is type-PF: set device_type to type-PF in the alias"
-    assert summary(vdpa) == "1 device matches H100 but is vdpa: only ports of VNIC type vdpa get those"
+    assert summary(vdpa) == "1 device matches H100 but is vdpa: only ports of VNIC type vdpa can use them"
     assert (
         summary(*pfs, vdpa, vfs)
         == "4 devices of H100 in all, none of them free (jetbridge devices lists their servers)"
@@ -77,7 +77,7 @@ def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() ->
         (
             "type-VF",
             {"vdpa": 2},
-            "2 devices match H100 but are vdpa, not type-VF: only ports of VNIC type vdpa get those",
+            "2 devices match H100 but are vdpa, not type-VF: only ports of VNIC type vdpa can use them",
         ),
         (
             "type-VF",

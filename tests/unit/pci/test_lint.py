@@ -115,7 +115,7 @@ def test_a_general_line_may_get_nothing_on_a_host_that_has_only_the_exceptions(s
 def test_a_line_that_can_never_match() -> None:
     (shadow,) = shadowed_specs(specs(BROAD, '{"vendor_id": "10de", "product_id": "1eb8"}'), [])
     assert (shadow.certain, shadow.addresses) == (True, ())
-    assert "matches nothing that isn't matched already by line 1" in shadow.text
+    assert "matches only devices that are already matched by line 1" in shadow.text
     assert [found.spec.position for found in shadowed_specs(specs(BROAD, BROAD))] == [2]
 
 

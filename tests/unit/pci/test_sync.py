@@ -135,7 +135,8 @@ def test_a_device_in_use_that_left_the_host_is_held() -> None:
         (WarningKind.GONE, "server-1", True)
     ]
     assert result.warnings[0].text == (
-        "device 0000:17:00.0 [10de:1eb8] is claimed by server server-1, and the host doesn't report it any more: put it back, "
+        "device 0000:17:00.0 [10de:1eb8] is claimed by server server-1, and the host doesn't report it any more:"
+        " reinstall the card, "
         "or move the server; the device is removed when the server releases it"
     )
 

@@ -83,7 +83,7 @@ def test_a_refusal_names_each_card_with_its_free_capacity(cards: tuple[CardUsage
     assert none_free(one, cards).text == f"Placement has no free VGPU{suffix}"
     text = "Placement has too few providers for all of VGPU; VGPU"
     assert too_few([one, one], 1, cards, isolate=False).text == text + suffix
-    apart = f"{text}, each of another provider as group_policy isolate asks{suffix}"
+    apart = f"{text}, each from a different provider because of group_policy isolate{suffix}"
     assert too_few([one, one], 1, cards, isolate=True).text == apart
 
 

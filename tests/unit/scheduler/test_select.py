@@ -109,7 +109,7 @@ def test_earlier_servers_of_a_failed_request_record_why_they_are_not_built(cloud
     asked = [spec(request()) for _ in range(2)]
     outcome = choose([state("one", 1, pools=gpus(1))], asked)
     outcome, message = Explainer(cloud.database, lambda: Fleet(())).explain(outcome, asked)
-    assert message.endswith(". 1 server before it in the request counted as built: a request is scheduled as a whole")
+    assert message.endswith(". 1 server earlier in the request counted as built: a request is scheduled as a whole")
     (first,) = outcome.verdicts[asked[0].instance_uuid]
     assert first.reason is not None
     assert first.reason.text.endswith("; not built, since server 2 of the request found none")
@@ -123,7 +123,7 @@ def test_the_per_host_maximum_is_omitted_when_earlier_servers_are_counted() -> N
     asked = [spec(request(3)) for _ in range(3)]
     outcome = choose([state("one", 1, pools=gpus(4)), state("two", 2, pools=gpus(4))], asked)
     message = failure(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
-    assert "8 devices of GPU in all, 8 of them free. 2 servers before it" in message
+    assert "8 devices of GPU in all, 8 of them free. 2 servers earlier in the request" in message
 
 
 @pytest.mark.parametrize(
@@ -246,7 +246,8 @@ def test_the_chosen_host_result_names_its_devices() -> None:
     assert chosen.reason is not None
     assert chosen.reason.rule == "chosen"
     assert chosen.reason.text == (
-        "chosen: GPU gets 0000:01:00.0, 0000:02:00.0 (2 of 2 on PCIe switch 0000:80:00.0); the next best host is as good"
+        "chosen: GPU gets 0000:01:00.0, 0000:02:00.0 (2 of 2 on PCIe switch 0000:80:00.0); the next best host is as"
+        " good"
     )
     assert (others.passed, others.reason, others.host_count, others.hosts) == (True, None, 2, ("h1", "h2"))
 
@@ -338,7 +339,7 @@ def test_host_subset_size_picks_randomly_among_the_best() -> None:
         assert why is not None
         reasons_by_host.setdefault(hosts(outcome)[0], set()).add(why.text)
     less = "chosen; the next best host ranks lower by free memory, CPUs and disk"
-    turns = "chosen; the next best host is better, but several of the best take turns"
+    turns = "chosen; the next best host is better, but the scheduler picks at random among the best"
     assert reasons_by_host == {"h0": {less}, "h1": {turns}, "h2": {turns}}
     order = ranking(states, spec(), host_subset_size=99)
     assert sorted(order) == ["h0", "h1", "h2", "h3", "h4"]

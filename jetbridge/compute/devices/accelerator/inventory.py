@@ -73,8 +73,8 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
         )
     for handle in change.lost:
         logger.warning(
-            "Host %s: %s (%s) is gone from the host or from [accelerator]device_spec while accelerator request %s has it: it is kept"
-            " until that is deleted",
+            "Host %s: %s (%s) is gone from the host or from [accelerator]device_spec while accelerator request %s"
+            " has it: it is kept until the request is deleted",
             host.name,
             handle.address,
             handle.attach_type,

@@ -116,8 +116,8 @@ def _log_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, d
         if device.request_id in forwarded:
             continue
         logger.error(
-            "Device %s of host %s is owned by server %s, whose domain %s runs without it: it stays the server's; reboot the server"
-            " hard to give it back",
+            "Device %s of host %s is owned by server %s, whose domain %s runs without it: the server keeps it; a"
+            " hard reboot attaches it again",
             device.identity,
             host.name,
             device.instance_uuid,

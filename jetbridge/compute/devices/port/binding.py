@@ -92,7 +92,8 @@ def bind_port(
     """Bind one port. The host is recorded first, so that a crash cannot leak the binding."""
     if function is None and nic.vnic_type in DEVICE_VNICS | ACCELERATOR_VNICS:
         raise PciDeviceNotFound(
-            f"Server {server.uuid} has no device for port {nic.port_id} (request {nic.request_id or 'to an accelerator service'})."
+            f"Server {server.uuid} has no device for port {nic.port_id} (request"
+            f" {nic.request_id or 'to an accelerator service'})."
         )
     if nic.host == host.name and nic.port_id is None:  # a crash may have kept the new port's ID from being recorded
         nic = replace(nic, port_id=_find_unrecorded_port(host, server.uuid, nic))
@@ -203,8 +204,8 @@ def log_changed_ports(host: AgentHost) -> None:
             found = current.get(nic.port_id or "", nic.vnic_type)
             if found != nic.vnic_type:
                 logger.warning(
-                    "Port %s of server %s on host %s was of VNIC type %s when the server got it, and is %s now: the server keeps what"
-                    " it has. Restore the VNIC type, or detach the port",
+                    "Port %s of server %s on host %s was of VNIC type %s when the server got it, and is %s now: the"
+                    " server keeps its present device. Restore the VNIC type, or detach the port",
                     nic.port_id,
                     server_uuid,
                     host.name,
@@ -300,6 +301,6 @@ def _vdpa(host: AgentHost, nic: NetworkRequest, address: str) -> str:
         raise HypervisorError(
             operation=f"connecting port {nic.port_id}",
             host=host.name,
-            reason=f"{address} has no vDPA character device: load vhost_vdpa, and bind its vDPA device to that",
+            reason=f"{address} has no vDPA character device: load vhost_vdpa, and bind the vDPA device to that driver",
         )
     return path

@@ -113,8 +113,8 @@ def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence
     for address, name in config.by_address.items():
         if address not in present:
             logger.warning(
-                "Host %s: [mdev_%s]device_addresses lists %s, where it has nothing that carries vGPUs: correct the address, or take it"
-                " out. See `jetbridge vgpu types`",
+                "Host %s: [mdev_%s]device_addresses lists %s, which is not a vGPU card: correct or remove the"
+                " address. See `jetbridge vgpu types`",
                 host.name,
                 name,
                 address,

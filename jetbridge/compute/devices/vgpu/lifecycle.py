@@ -59,7 +59,7 @@ def allocated_vgpus(
         if allocated := sorted(classes & held.get(uuid, {}).keys()):
             name = next((record.name for record in known if record.uuid == uuid), uuid)
             raise ComputeResourcesUnavailable(
-                reason=f"Placement gave {', '.join(allocated)} of provider {name}, which is no card of host {host.name} that carries vGPUs: take"
+                reason=f"Placement gave {', '.join(allocated)} of provider {name}, which is not a card of host {host.name} that carries vGPUs: take"
                 " that inventory away (`openstack resource provider inventory delete`)"
             )
     prefix = provider_name(node, "")
@@ -201,7 +201,8 @@ def _explain(discovered: HostVgpus, vgpu: Vgpu) -> str | None:
     if parent is not None and any(each.offer(vgpu.type) for each in of_card):
         return None
     return (
-        f"{vgpu.address or vgpu.parent} no longer offers vGPU type {vgpu.type}. Restore its vGPU driver, or enable a type"
+        f"{vgpu.address or vgpu.parent} no longer offers vGPU type {vgpu.type}. Restore its vGPU driver, or enable a"
+        " type"
         " that `jetbridge vgpu types` lists, and shelve and unshelve the server."
     )
 
