@@ -51,7 +51,8 @@ def doctor(
     nothing, and exits with 1 if it finds an error. It reads
     /etc/jetbridge/jetbridge.conf or /etc/nova/nova.conf by default, and checks
     every GPU if no device is configured. It measures the state folder:
-    --state-dir, or else /var/lib/jetbridge if that exists.
+    --state-dir, or else the installed service's. On a joined host it also
+    checks the link, and lists credentials that are no longer needed.
 
     [bold]Examples[/bold]
 
@@ -64,9 +65,14 @@ def doctor(
         from jetbridge.virt.folders import GuestFolders
 
         folder = _state_folder(state_dir)
-        machine, probe = _this_machine(config_file, folder)
+        files = _files(config_file)
+        machine, probe = _this_machine(files, folder)
+        if machine.settings.hosts_controller_only:
+            raise CliError("this machine runs no guests ([hosts]controller_only). Check a host with --host NAME")
+        link = _check_joined(machine, files, folder)
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
         result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
+        result["checks"] = {**result["checks"], **link}
     else:
         from jetbridge.cli.client import connect, segment
 
@@ -87,7 +93,7 @@ def doctor(
 def record_this_machine(files: Sequence[Path] | None) -> Mapping[str, str]:
     from jetbridge.diagnose.record import record
 
-    machine, probe = _this_machine(files, _state_folder(None))
+    machine, probe = _this_machine(_files(files), _state_folder(None))
     if error := next((each for each in machine.findings if each.severity is ERROR), None):
         raise CliError(str(error))
     if not probe.hardware.documents:
@@ -117,19 +123,37 @@ def save_record(folder: Path, texts: Mapping[str, str], *, as_json: bool) -> Non
 
 def _state_folder(named: Path | None) -> Path:
     """Prefer the installed service's folder to the caller's own, as the configuration file does."""
-    from jetbridge.install.shipped import DEFAULT_STATE
+    from jetbridge.install.machine import state_of_host
 
-    return DEFAULT_STATE if named is None and DEFAULT_STATE.is_dir() else state_dir_or_default(named)
+    installed = state_of_host(Path("/"))
+    return installed if named is None and os.path.isdir(installed) else state_dir_or_default(named)
 
 
-def _this_machine(files: Sequence[Path] | None, state_dir: Path) -> tuple[Machine, Probe]:
+def _files(named: Sequence[Path] | None) -> Sequence[Path]:
+    if not named and (named := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
+        note(f"using {named[0]}")
+    return named
+
+
+def _check_joined(machine: Machine, files: Sequence[Path], state: Path) -> dict[str, str]:
+    """On a joined host, add the findings about its link and old credentials, and return the link's check."""
+    from jetbridge.diagnose.joined import link_findings, old_credentials
+    from jetbridge.service.host_process import link_state, own_credential
+
+    with suppress(OSError):  # the folder may be another user's
+        if own_credential(state):
+            link = link_state(state, machine.name)
+            machine.findings += [*link_findings(machine.name, link), *old_credentials(files, state)]
+            return {"Link": link}
+    return {}
+
+
+def _this_machine(files: Sequence[Path], state_dir: Path) -> tuple[Machine, Probe]:
     from jetbridge.diagnose.lint import read_machine
     from jetbridge.diagnose.probe import probe_this_machine
     from jetbridge.service.host_name_file import stored_host_name
 
-    if not files and (files := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
-        note(f"using {files[0]}")
-    machine = read_machine(files or [])
+    machine = read_machine(files)
     name = machine.settings.host or socket.gethostname()
     with suppress(OSError):  # the folder may be another user's
         name = machine.settings.host or stored_host_name(state_dir) or name

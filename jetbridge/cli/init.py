@@ -68,6 +68,9 @@ def init(
     cert: Annotated[Path | None, _pem_option("--cert", "Your own certificate with its chain. It is copied.")] = None,
     key: Annotated[Path | None, _pem_option("--key", "The key of --cert, without a passphrase.")] = None,
     ca: Annotated[Path | None, _pem_option("--ca", "The authority of --cert, if it is not a public one.")] = None,
+    controller_only: Annotated[
+        bool, typer.Option("--controller-only", help="Run no guests here, so that no libvirt is needed. Hosts join.")
+    ] = False,
 ) -> None:
     """Set up this machine: configuration, admin user, clouds.yaml, systemd units and flavors.
 
@@ -83,6 +86,8 @@ def init(
 
       sudo jetbridge init --state-dir /srv/jetbridge
 
+      sudo jetbridge init --controller-only
+
       jetbridge init --root /tmp/preview --yes
     """
     from jetbridge.install import machine, plan
@@ -95,11 +100,19 @@ def init(
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
-    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus()
+    runs_guests = _runs_guests(root, controller_only)
+    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus() if runs_guests else ()
     try:
         if state_dir:
             machine.check_state(state_in_units, root)
-        planned = plan.plan_files(root, gpus, kvm=machine.has_kvm(), port=port or DEFAULT_PORT, state=state_in_units)
+        planned = plan.plan_files(
+            root,
+            gpus,
+            kvm=machine.has_kvm(),
+            port=port or DEFAULT_PORT,
+            state=state_in_units,
+            controller_only=not runs_guests,
+        )
         request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
         remote = request and plan_remote_access(root, request, _missing(planned, root))
         files, changes = show_files(planned, remote.files if remote else (), root)
@@ -112,18 +125,18 @@ def init(
         flavors = _show_flavors(propose_flavors(configured, machine.host_size(state)), state) if sets_up else ()
         needs_account = root == SYSTEM and machine.find_account() is None
         if needs_account:
-            typer.echo(f"create the system user {plan.ACCOUNT}, in the group libvirt")
-        if root == SYSTEM:
-            check_programs(dry_run)
+            typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
+        if root == SYSTEM and runs_guests:
+            check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
         if not (files or changes or needs_account):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
-            check_machine(dry_run)
+            check_machine(dry_run, runs_guests)
         if dry_run:
             return
         confirm(yes, "nothing was written")
-        account = (machine.find_account() or machine.create_account(state)) if root == SYSTEM else None
+        account = (machine.find_account() or machine.create_account(state, runs_guests)) if root == SYSTEM else None
         if flavors:
             machine.create_state(state, flavors, account)
         for file in files:
@@ -142,6 +155,8 @@ def init(
     if not restarts:
         typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(by_hand)))
     typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
+    if not runs_guests:
+        typer.echo("  jetbridge hosts token NAME")
     if remote:
         typer.echo("  jetbridge user add NAME --invite")
         from jetbridge.api.middleware.guards import is_loopback
@@ -154,6 +169,24 @@ def init(
             )
         if remote.is_guess:
             note("if clients reach this machine by another name or address, repeat the command with --name")
+
+
+def _runs_guests(root: Path, controller_only: bool) -> bool:
+    """An existing configuration decides, because init keeps it. Refuses a joined host."""
+    from jetbridge.install import machine, plan
+
+    if machine.joined_state(root):
+        raise CliError(
+            "nothing was written: this machine has joined a controller. `jetbridge join` with a new token brings its"
+            " units back. To make it an installation of its own, drain it and run `jetbridge uninstall --purge` first"
+        )
+    configured = machine.is_controller_only(root)
+    if controller_only and not configured and os.path.lexists(root / plan.CONFIG):
+        raise CliError(
+            f"nothing was written: init keeps {root / plan.CONFIG}. Move this machine's servers away, and set"
+            " [hosts]controller_only = true there"
+        )
+    return not (controller_only or configured)
 
 
 def scan_gpus() -> Sequence[Gpu]:
@@ -236,21 +269,24 @@ def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
     return flavors
 
 
-def check_programs(dry_run: bool) -> None:
+def check_programs(dry_run: bool, alternative: str = "") -> None:
     from jetbridge.virt.libvirt.files import LocalHostFiles
     from jetbridge.virt.programs import describe_missing, install_command, missing_programs
 
     if missing := missing_programs(LocalHostFiles()):
         message = f"{describe_missing(missing)}. On Debian, run:\n  {install_command(missing)}"
         if any(each.essential for each in missing) and not dry_run:
-            raise CliError(f"nothing was written: {message}")
+            raise CliError(f"nothing was written: {message}\n{alternative}".rstrip())
         warn(message)
 
 
-def check_machine(dry_run: bool) -> None:
+def check_machine(dry_run: bool, runs_guests: bool = True) -> None:
     from jetbridge.install.machine import obstacles
 
-    problems = [*obstacles(), *(["writing to /etc needs root. Use sudo, or --root FOLDER"] if os.geteuid() else [])]
+    problems = [
+        *obstacles(runs_guests),
+        *(["writing to /etc needs root. Use sudo, or --root FOLDER"] if os.geteuid() else []),
+    ]
     if problems and not dry_run:
         raise CliError(f"nothing was written: {'. Also, '.join(problems)}")
     for problem in problems:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 import time
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -12,11 +13,12 @@ import typer
 
 from jetbridge.cli.failures import UNREACHABLE, CliError
 from jetbridge.cli.init import SYSTEM, check_machine, check_programs, scan_gpus, show_files
-from jetbridge.cli.output import note
+from jetbridge.cli.output import note, warn
 from jetbridge.cli.prompts import confirm
 
 if TYPE_CHECKING:
     from jetbridge.hostlink.credentials import Credential, JoinToken
+    from jetbridge.install.gpus import Gpu
 
 LINK_SECONDS = 180.0
 
@@ -53,20 +55,17 @@ def join(
     from jetbridge.service.statedir import make_state_dir
 
     issued, root = JoinToken.decode(sys.stdin.readline() if token == "-" else token), root.resolve()
-    in_units = (
-        state_dir.resolve() if state_dir else machine.installed_state(root, plan.HOST_UNIT) or SYSTEM / plan.STATE
-    )
+    in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
     state, is_system = root / in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
     try:
         files: list[plan.PlannedFile] = []
-        aliases = []
+        gpus: Sequence[Gpu] = ()
         if not credential_only:
             _check_identity(issued.host, root, state)
             if state_dir:
                 machine.check_state(in_units, root, plan.HOST_UNIT)
             gpus = scan_gpus()
             files, _ = show_files(plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=in_units), (), root)
-            aliases = list(dict.fromkeys(gpu.lines.alias for gpu in gpus if gpu.objection is None))
         credential = new_credential(issued)
         typer.echo(f"join   as host {issued.host}, and store its credential in {state}")
         if is_system:
@@ -78,23 +77,27 @@ def join(
         if not credential_only:
             confirm(yes, "nothing was written")
         account = (machine.find_account() or machine.create_account(state)) if is_system else None
-        if is_system and machine.is_unused(state):
+        if not credential_only and machine.is_unused(state):
             machine.create_state(state, None, account)
-        make_state_dir(state)
+        if not state.is_dir():  # otherwise it would add files of root's to the agent's folder
+            make_state_dir(state)
         _exchange(issued, credential, state)
+        if not credential_only:
+            _take_name(state, issued.host)
         for file in files:
             machine.write_file(file, account)
     except OSError as error:
         raise CliError(f"joining failed: {error}. Correct this, or use sudo, and repeat the command") from None
+    if not credential_only:
+        _warn_of_old_credentials(root, state)
     if is_system and machine.has_systemd():
         _start(state, issued.host)
     else:
         typer.echo(
             f"\nJoined. Start or restart the agent with `jetbridge compute --state-dir {state}` and its configuration."
         )
-    if aliases and files:
-        note("flavors name GPUs by alias. If the controller's jetbridge.conf lacks these lines, add them under [pci],")
-        note("restart it, and run `jetbridge flavor generate`:\n" + "\n".join(f"  {line}" for line in aliases))
+    if any(gpu.objection is None for gpu in gpus):
+        typer.echo("If a GPU model is new to the controller, `jetbridge flavor generate` there creates its flavor.")
 
 
 def _check_identity(name: str, root: Path, state: Path) -> None:
@@ -104,10 +107,32 @@ def _check_identity(name: str, root: Path, state: Path) -> None:
     if os.path.lexists(root / UNITS / "jetbridge.service"):
         raise CliError(
             "this machine is an installation of its own (jetbridge.service). To make it a host of another, export its"
-            " servers and run `jetbridge uninstall --purge` first"
+            " servers and run `jetbridge uninstall --purge`. If that controller has restored this machine's backup,"
+            " `jetbridge uninstall` is enough, and the guests keep running"
         )
     if (known := stored_host_name(state)) not in (None, name) and any((state / "instances").glob("*/owner")):
         raise CliError(f"this machine has guests as host {known}, but the token is for {name}. Ask for one for {known}")
+
+
+def _take_name(state: Path, name: str) -> None:
+    """Record which host this machine is, and delete its credential for an earlier name."""
+    from jetbridge.service.host_name_file import store_host_name, stored_host_name
+    from jetbridge.service.host_process import credential_path
+
+    before = stored_host_name(state)
+    store_host_name(state, name)
+    if before not in (None, name):
+        credential_path(state, str(before)).unlink(missing_ok=True)
+
+
+def _warn_of_old_credentials(root: Path, state: Path) -> None:
+    from jetbridge.diagnose.joined import old_credentials
+    from jetbridge.install.machine import agent_config_files
+
+    for finding in (found := list(old_credentials(agent_config_files(root), state))):
+        warn(str(finding))
+    if found:
+        note("`jetbridge doctor` lists these until they are gone. Change the passwords once every host has joined")
 
 
 def _exchange(token: JoinToken, credential: Credential, state: Path) -> None:
@@ -133,9 +158,9 @@ def _exchange(token: JoinToken, credential: Credential, state: Path) -> None:
 def _start(state: Path, host: str) -> None:
     from jetbridge.install import machine
     from jetbridge.install.plan import HOST_UNIT
-    from jetbridge.service.host_process import link_state_path
+    from jetbridge.service.host_process import NOT_RUNNING, link_state, link_state_path
 
-    path, link = link_state_path(state, host), "the agent has not started"
+    path, link = link_state_path(state, host), NOT_RUNNING
     machine.systemctl("daemon-reload")
     machine.systemctl("enable", HOST_UNIT)
     machine.systemctl("stop", HOST_UNIT)
@@ -144,10 +169,10 @@ def _start(state: Path, host: str) -> None:
     deadline = time.monotonic() + LINK_SECONDS
     while not link.startswith("connected") and time.monotonic() < deadline:
         time.sleep(0.5)
-        if (latest := path.read_text() if path.exists() else link) not in (link, ""):
+        if (latest := link_state(state, host)) not in (link, NOT_RUNNING):
             note(link := latest)
     if not link.startswith("connected"):
         raise CliError(
-            f"the host has joined, but {link}. It keeps trying; see `journalctl -u {HOST_UNIT}`", UNREACHABLE
+            f"the host has joined, but is not connected ({link}). See `journalctl -u {HOST_UNIT}`", UNREACHABLE
         )
     typer.echo(f"\nHost {host} has joined. `jetbridge hosts` on the controller lists it.")

@@ -116,9 +116,10 @@ def compute(
       jetbridge compute --config-file jetbridge.conf --fleet fleet.yaml --host 'gpu0*'
     """
     stop = StopSignal()
-    from jetbridge.service.host_process import stored_credentials
+    from jetbridge.service.host_process import own_credential, stored_credentials
 
-    if stored_credentials(state := state_dir_or_default(state_dir)):
+    state = state_dir_or_default(state_dir)
+    if stored_credentials(state) if fleet else own_credential(state):
         _serve_joined(config_file, fleet, host or (), state, stop)
         return
     from jetbridge.service.compute import ComputeProcess

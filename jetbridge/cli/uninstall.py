@@ -1,4 +1,4 @@
-"""jetbridge uninstall: undoes ``jetbridge init``."""
+"""jetbridge uninstall: undoes ``jetbridge init`` or ``jetbridge join``."""
 
 from __future__ import annotations
 
@@ -35,6 +35,7 @@ def uninstall(
     """Stop the service and remove its systemd units. Guests keep running, and all data stays.
 
     `virsh` can then start the guests, and `jetbridge init` brings the service back.
+    On a joined host, `jetbridge join` with a new token does.
     --purge asks first, and deletes only what is provably Jetbridge's.
 
     [bold]Examples[/bold]
@@ -75,7 +76,7 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     for name in owned.shelved:
         typer.echo(f"keep   shelved server {cell(name)}: it has no libvirt domain, and only Jetbridge can start it")
     purposes = {
-        installation.state: "the database and the guests' disks",
+        installation.state: f"the {'credential' if installation.is_joined else 'database'} and the guests' disks",
         installation.images: "images, which the guests' disks are based on",
         installation.volumes: "volumes",
         installation.config: "configuration, users and certificates",
@@ -94,7 +95,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         if rules.are_needed:
             rules.allow(installation.base_images())
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
-        typer.echo("`jetbridge init` brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
+        again = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
+        typer.echo(f"{again} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
     return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
 
 
@@ -122,6 +124,11 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         warn(
             f"the servers on joined hosts keep running, and Jetbridge can never manage them again: {cell(some(owned.elsewhere, 5))}."
             " To remove them, delete them through the API before the purge"
+        )
+    if installation.is_joined:
+        warn(
+            "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
+            " Then remove it there with `openstack compute service delete`"
         )
     if not (installation.units or plan.guests or plan.paths or rules or with_account):
         typer.echo("Nothing to do.")

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.setting import integer, listed, text
+from jetbridge.config.setting import flag, integer, listed, text
 
 
 @dataclass(frozen=True)
@@ -25,4 +25,9 @@ class HostOptions:
         "The addresses at which hosts reach the controllers, for join tokens. Without it: those of each controller.",
         "HOST:PORT separated by commas, such as ctl1.example.org:8773,ctl2.example.org:8773",
         item_type=types.String(regex=r"^[\w.:\[\]-]{1,253}:\d{1,5}\Z"),
+    )
+    hosts_controller_only: bool = flag(
+        "[hosts]controller_only",
+        False,
+        "Whether `jetbridge up` runs no guests on its own machine, which then needs no libvirt. Joined hosts run them.",
     )

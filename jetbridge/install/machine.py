@@ -17,13 +17,15 @@ from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+from jetbridge.config.load import read_settings
 from jetbridge.db import flavors as flavor_rows
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.install.gpus import HostSize
-from jetbridge.install.plan import ACCOUNT, KEPT_UNITS, UNITS, PlannedFile
-from jetbridge.install.shipped import program
+from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, UNITS, PlannedFile
+from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
+from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import StateDir, make_state_dir
 from jetbridge.virt.folders import closed_folder
 
@@ -61,15 +63,15 @@ def has_kvm() -> bool:
     return Path("/dev/kvm").exists()
 
 
-def obstacles() -> Iterator[str]:
+def obstacles(runs_guests: bool = True) -> Iterator[str]:
     """Describe what would stop the units from running."""
-    if importlib.util.find_spec("libvirt") is None:
+    if runs_guests and importlib.util.find_spec("libvirt") is None:
         yield "libvirt's Python binding is missing. Install Jetbridge with the extra [libvirt]"
     for path in (program(), Path(sys.executable).resolve()):
         if closed_folder(path) or any(path.is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
             yield f"the service cannot read {path}: its unit hides /home, /root and /tmp, and it is not root. Install Jetbridge into /opt/jetbridge with the system's Python"
             return
-    if program().stat().st_uid != 0:
+    if runs_guests and program().stat().st_uid != 0:
         yield f"the helper would run {program()} as root, but another user owns it. Install Jetbridge as root"
 
 
@@ -83,6 +85,34 @@ def installed_state(root: Path, unit_name: str = "jetbridge.service") -> Path | 
     return None
 
 
+def state_of_host(root: Path) -> Path:
+    """Return the state folder as the units name it: that of an agent, or else of an uninstalled ``jetbridge up``."""
+    return installed_state(root, HOST_UNIT) or installed_state(root) or DEFAULT_STATE
+
+
+def joined_state(root: Path) -> Path | None:
+    """Return the state folder below ``root`` if this machine has joined a controller."""
+    state = root / state_of_host(root).relative_to("/")
+    with suppress(PermissionError):
+        return state if own_credential(state) else None
+    return None
+
+
+def agent_config_files(root: Path) -> list[Path]:
+    """Return the files that the agent's unit reads."""
+    with suppress(OSError, ValueError):
+        if named := re.findall(r"--config-file[ =]/(\S+)", (root / UNITS / HOST_UNIT).read_text(encoding="utf-8")):
+            return [root / each for each in named]
+    return [root / CONFIG]
+
+
+def is_controller_only(root: Path) -> bool:
+    """Whether the existing configuration says that this machine runs no guests."""
+    with suppress(OSError, JetbridgeError):
+        return (root / CONFIG).exists() and read_settings([root / CONFIG]).settings.hosts_controller_only
+    return False
+
+
 def check_state(state: Path, root: Path, unit: str = "jetbridge.service") -> None:
     """Refuse a ``--state-dir`` that the units or QEMU could not use, or that holds other files."""
     folder = root / state.relative_to("/")
@@ -91,8 +121,8 @@ def check_state(state: Path, root: Path, unit: str = "jetbridge.service") -> Non
     elif system := next((each for each in _NOT_FOR_STATE if state.is_relative_to(each)), None):
         problem = f"is in {system}, where the service cannot keep guests. Use a folder such as /srv/jetbridge"
     elif (installed := installed_state(root, unit)) not in (None, state):
-        problem = f"differs from {installed} in {root / UNITS}/{unit}, and init moves nothing. Leave it out"
-    elif not (is_unused(folder) or (folder / "jetbridge.sqlite3").exists()):
+        problem = f"differs from {installed} in {root / UNITS}/{unit}, and the folder cannot move. Leave it out"
+    elif not (is_unused(folder) or (folder / ("instances" if unit == HOST_UNIT else "jetbridge.sqlite3")).exists()):
         problem = f"holds other files. Use a new folder, such as {state / 'jetbridge'}"
     elif root == Path("/") and (closed := closed_folder(state)):
         problem = f"is inside {closed}, which the service and QEMU cannot enter. Use another folder"
@@ -107,8 +137,9 @@ def find_account() -> pwd.struct_passwd | None:
     return None
 
 
-def create_account(home: Path) -> pwd.struct_passwd:
-    options = ("--system", "--user-group", "--groups=libvirt", f"--home-dir={home}", f"--shell={NO_LOGIN}")
+def create_account(home: Path, runs_guests: bool = True) -> pwd.struct_passwd:
+    groups = ["--groups=libvirt"] if runs_guests else []
+    options = ("--system", "--user-group", *groups, f"--home-dir={home}", f"--shell={NO_LOGIN}")
     done = subprocess.run(["/usr/sbin/useradd", *options, ACCOUNT], capture_output=True, text=True, check=False)
     if done.returncode:
         raise JetbridgeError(f"Could not create the system user {ACCOUNT}: {done.stderr.strip()}")

@@ -35,10 +35,17 @@ auth_strategy = http_basic
 http_basic_auth_user_file = {users}
 
 """
-_CONFIGURATION = """\
+_HEADING = """\
 # After a change, run `jetbridge lint {config}` and `systemctl restart {unit}`.
 # Guests keep running during a restart.
 
+"""
+_CONTROLLER = """\
+{api}[hosts]
+# This machine runs no guests. Add a host with `jetbridge hosts token NAME`.
+controller_only = true
+"""
+_HOST = """\
 [DEFAULT]
 # After a reboot of this machine, start the servers that were running.
 resume_guests_state_on_host_boot = true
@@ -62,9 +69,9 @@ class PlannedFile:
 
 
 def plan_files(
-    root: Path, gpus: Sequence[Gpu], *, kvm: bool, port: int, state: Path = DEFAULT_STATE
+    root: Path, gpus: Sequence[Gpu], *, kvm: bool, port: int, state: Path = DEFAULT_STATE, controller_only: bool = False
 ) -> list[PlannedFile]:
-    configuration = _CONFIGURATION.format(
+    configuration = (_HEADING + (_CONTROLLER if controller_only else _HOST)).format(
         config=root / CONFIG,
         api=_API.format(users=root / USERS),
         unit="jetbridge",
@@ -83,7 +90,9 @@ def plan_files(
     if (kept := root / KEPT_UNITS / "jetbridge.service").exists() and (options := _OPTIONS.search(kept.read_text())):
         service = _OPTIONS.sub(lambda _: options[0], service)  # the clients still use this address
     helper = "jetbridge-helper.service"
-    return [
+    if controller_only:  # the machine may have no group libvirt
+        service = re.sub(rf"(?m)^(SupplementaryGroups|Environment)=.*\n| {helper}", "", service)
+    files = [
         PlannedFile(root / CONFIG, configuration, 0o640, "the configuration"),
         PlannedFile(
             root / CLOUDS,
@@ -95,12 +104,15 @@ def plan_files(
         PlannedFile(root / UNITS / "jetbridge.service", service, 0o644, f"runs `jetbridge up` as the user {ACCOUNT}"),
         PlannedFile(root / UNITS / helper, shipped_text(helper, state), 0o644, "runs the privileged helper"),
     ]
+    return files[:-1] if controller_only else files
 
 
 def plan_host_files(root: Path, gpus: Sequence[Gpu], *, kvm: bool, state: Path) -> list[PlannedFile]:
     """Return the files of a joined host. Its aliases belong to the controller."""
-    lines = (f"# On the controller: {line}" if line.startswith("alias") else line for line in _device_lines(gpus))
-    text = _CONFIGURATION.format(
+    lines = (
+        f"# Optional, on the controller: {line}" if line.startswith("alias") else line for line in _device_lines(gpus)
+    )
+    text = (_HEADING + _HOST).format(
         config=root / CONFIG,
         api="",
         unit="jetbridge-compute",

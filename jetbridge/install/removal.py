@@ -20,7 +20,7 @@ from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
 from jetbridge.install.guests import Guest, find_guests
 from jetbridge.install.image_rules import ImageRules
-from jetbridge.install.plan import ACCOUNT, CONFIG, KEPT_UNITS, STATE, UNITS
+from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
 from jetbridge.qcow2 import backing_file
 from jetbridge.service.statedir import DATABASE_NOTE
@@ -34,9 +34,10 @@ _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _STATE_FILE = re.compile(
     r"(jetbridge|placement)\.(sqlite3(-wal|-shm|-journal)?|log(\.\d+)?)"
     r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|ballast|host-name\.[0-9a-f]{8}"
+    r"|compute(-\d+)?\.(lock|log(\.\d+)?)|credential-.+\.(json|[0-9a-f]{16})|link-.+\.txt|database\.url"
 )
 _CONFIG_FILE = re.compile(
-    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper)?\.service)"
+    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute)?\.service)"
     r"(\.\d{8}-\d{6}(-\d+)?\.bak)?"
 )
 
@@ -54,8 +55,10 @@ class Installation:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.config = root / CONFIG.parent
-        installed = machine.installed_state(root)
-        self.state = root / (installed.relative_to("/") if installed else STATE)
+        installed, joined = machine.installed_state(root), machine.joined_state(root)
+        self.state = joined or root / (installed.relative_to("/") if installed else STATE)
+        self.is_joined = joined is not None
+        self._unit_names = (HOST_UNIT, *UNIT_NAMES) if joined else UNIT_NAMES
         self.settings = read_settings([root / CONFIG]).settings if (root / CONFIG).exists() else Settings()
         self.folders = GuestFolders(PosixPath(self.state / "instances"), "localhost")
         self.images = self.settings.image_dir or self.state / "images"
@@ -64,13 +67,13 @@ class Installation:
 
     @cached_property
     def units(self) -> list[Path]:
-        """The units that ``init`` wrote. A unit of the same name that runs another program is not ours."""
-        ours = re.compile(r"^ExecStart=.*jetbridge\"? (up|helper)\b", re.MULTILINE)
-        paths = (self.root / UNITS / name for name in UNIT_NAMES)
+        """The units that ``init`` or ``join`` wrote. A unit of the same name that runs another program is not ours."""
+        ours = re.compile(r"^ExecStart=.*jetbridge\"? (up|compute|helper)\b", re.MULTILINE)
+        paths = (self.root / UNITS / name for name in self._unit_names)
         return [path for path in paths if path.is_file() and ours.search(path.read_text(errors="replace"))]
 
     def separate_units(self) -> list[Path]:
-        paths = (self.root / UNITS / name for name in shipped_files() if name not in UNIT_NAMES)
+        paths = (self.root / UNITS / name for name in shipped_files() if name not in self._unit_names)
         return [path for path in paths if path.exists()]
 
     def owned(self) -> Owned:
@@ -82,6 +85,8 @@ class Installation:
     def guests(self) -> tuple[list[Guest], dict[Path, str]]:
         """See ``find_guests``. Raises ``HypervisorError`` if libvirt is needed and does not answer."""
         if not any(_entries(folder) for folder in (self.folders.root, self.images, self.volumes)):
+            return [], {}
+        if self.settings.hosts_controller_only and not _entries(self.folders.root):
             return [], {}
         with closing(self.connect()) as connection:
             return find_guests(connection)
@@ -106,15 +111,16 @@ class Installation:
 
     def plan_purge(self) -> Purge:
         """Raises ``Conflict`` if other machines or services may use the data."""
-        if self.settings.database_connection or (self.state / DATABASE_NOTE).exists() or self.separate_units():
+        has_note = (self.state / DATABASE_NOTE).exists() and not self.is_joined  # it is from before the host joined
+        if self.settings.database_connection or has_note or self.separate_units():
             raise Conflict(
                 "Nothing was removed: this installation has its own [database]connection or separate services, so other"
                 " hosts may use its data. Delete its servers through the API, and uninstall without --purge."
             )
         guests, foreign = self.guests()
-        kept: dict[Path, str] = {}
+        kept = self._maybe_shared(guests) if self.is_joined else {}
         paths = []
-        for path in self._our_paths():
+        for path in (each for each in self._our_paths() if each not in kept):
             real = path.resolve()
             if user := next((name for file, name in foreign.items() if file.is_relative_to(real)), None):
                 kept[path] = f"the libvirt domain {user} uses it"
@@ -126,6 +132,14 @@ class Installation:
         others = (entry for folder in self._folders() for entry in _entries(folder) if entry not in known)
         kept |= {entry: "nothing shows that it is Jetbridge's" for entry in others if entry.name != "lost+found"}
         return Purge(guests, paths, kept)
+
+    def _maybe_shared(self, guests: Iterable[Guest]) -> dict[Path, str]:
+        """A joined host has no records. A folder without a guest here may be another host's, on shared storage."""
+        own = {guest.uuid for guest in guests}
+        others = [self.folders.path(name) for name, owner in self.folders.owners().items() if owner not in own]
+        kept = dict.fromkeys(others, "no guest of this host uses it, so it may be another host's")
+        shared = _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID]) if others else []
+        return kept | dict.fromkeys(shared, "the kept guest folders may need it")
 
     def _folders(self) -> list[Path]:
         """Return the folders that hold our files, the inner ones first."""
@@ -139,7 +153,9 @@ class Installation:
         yield from _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID])
         images = [self.images / image for image in owned.images]
         yield from _existing([*images, *map(notes.path_of, images), self.images / BUILTIN_MARKER])
-        yield from _existing(self.volumes / f"{volume}.{kind}" for volume in owned.volumes for kind in ("raw", "json"))
+        noted = (each.stem for each in self.volumes.glob("*.json") if re.fullmatch(_UUID, each.stem))
+        volumes = sorted(noted) if self.is_joined else owned.volumes
+        yield from _existing(self.volumes / f"{volume}.{kind}" for volume in volumes for kind in ("raw", "json"))
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])
         yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")

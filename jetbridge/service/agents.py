@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import os
-import shutil
 import socket
 import threading
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -40,7 +39,7 @@ from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.service.host_identity import host_name, hosts_of_guests
-from jetbridge.service.host_name_file import store_host_name
+from jetbridge.service.local_host import open_local_host
 from jetbridge.service.ticker import Timers
 from jetbridge.sessions import is_configured
 from jetbridge.steps.locks import ServerLocks
@@ -332,7 +331,6 @@ def naming_host(host: str) -> Iterator[None]:
 def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) -> ComputeAgent:
     """Build this machine's agent. Raises ``HypervisorUnavailable``, with install advice, if libvirt is unreachable."""
     from jetbridge.virt.libvirt.connection import LibvirtConnection  # needs libvirt-python, unlike a simulated fleet
-    from jetbridge.virt.libvirt.files import LocalHostFiles
 
     machine = settings.host or socket.gethostname()
 
@@ -343,36 +341,13 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
     name = host_name(
         resources.database, state_dir, machine, configured=bool(settings.host), inferred=hosts_of_local_guests()
     )
-    store_host_name(state_dir, name)
     if name != machine:
         logger.warning("This machine is now called %s. It stays host %s, with its servers", machine, name)
         # Other hosts can resolve only the new name.
         settings = replace(settings, migration_inbound_addr=settings.migration_inbound_addr.replace("%s", machine))
-    helper = Helper.from_environment()
-    connection = LibvirtConnection(
-        settings.connection_uri,
-        name,
-        state_dir,
-        volume_dir=settings.volume_dir,
-        image_dir=settings.image_dir,
-        helper=helper,
-    )
-    if "/system" in settings.connection_uri and (closed := connection.folders.closed_parent()):
-        logger.warning(
-            "Guests will not start unless QEMU runs as root: its user cannot enter %s. Use --state-dir /var/lib/jetbridge,"
-            " or run `chmod o+x %s`",
-            closed,
-            closed,
-        )
-    disk_gb = shutil.disk_usage(state_dir).total // 1024**3
+    host = open_local_host(name, settings, state_dir)
     return resources.agent(
-        name,
-        connection,
-        LocalHostFiles("/", name, helper),
-        settings,
-        disk_gb,
-        helper=helper,
-        switch=Switch.if_privileged(settings.ovsdb_connection, helper),
+        name, host.connection, host.files, settings, host.disk_gb, helper=host.helper, switch=host.switch
     )
 
 

@@ -122,6 +122,10 @@ class AllInOne(Process):
         self._serve_queue(scheduler.queue)
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
 
+    @property
+    def _runs_guests(self) -> bool:
+        return not self.settings.hosts_controller_only
+
     def _keep_host_name(self) -> None:
         """Take the name under which this service ran before. After a restore, only the database knows it."""
         with self.database.read() as conn:
@@ -139,6 +143,8 @@ class AllInOne(Process):
         if not left:
             return
         source = f"the fleet file {self._fleet.path}" if self._fleet else "this machine"
+        if not (self._fleet or self._runs_guests):
+            source = "only joined hosts, because of [hosts]controller_only"
         logger.warning(
             "Serving %s. Hosts in the database but missing from the fleet: %s. They count as down and keep their providers in Placement. Remove one"
             " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or keep installations"

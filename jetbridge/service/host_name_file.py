@@ -19,6 +19,7 @@ def store_host_name(folder: Path, name: str) -> None:
     with writing(path):
         folder.mkdir(parents=True, exist_ok=True)
         path.with_name(f".{path.name}").write_text(f"{name}\n", encoding="utf-8")
+        path.with_name(f".{path.name}").chmod(0o644)  # `jetbridge join` writes it as root
         path.with_name(f".{path.name}").replace(path)
     if before is not None:
         logger.info("This machine was host %s, which is not in the database. It is now host %s", before, name)

@@ -6,7 +6,6 @@ import asyncio
 import fnmatch
 import logging
 import os
-import shutil
 import threading
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -17,6 +16,7 @@ from typing import TYPE_CHECKING
 
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.hostlink.credentials import Credential
+from jetbridge.service.host_name_file import stored_host_name
 from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.statedir import StateDir, owner_only, writing
 
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 MAX_CALLS = 256
 """How many calls run at a time. The control plane sends fewer to one host."""
 STOP_SECONDS = 30.0
+NOT_RUNNING = "the agent is not running"
 
 
 def credential_path(state: Path, host: str) -> Path:
@@ -41,6 +42,19 @@ def link_state_path(state: Path, host: str) -> Path:
 def stored_credentials(state: Path) -> list[Path]:
     """Return the credential files, the newest last."""
     return sorted(state.glob(credential_path(state, "*").name), key=lambda path: path.stat().st_mtime)
+
+
+def own_credential(state: Path) -> Path | None:
+    """Return this machine's credential file, if it has joined. A shared state folder also has those of other hosts."""
+    name = stored_host_name(state)
+    own = [path for path in stored_credentials(state) if name is None or path == credential_path(state, name)]
+    return own[-1] if own else None
+
+
+def link_state(state: Path, host: str) -> str:
+    with suppress(FileNotFoundError):
+        return link_state_path(state, host).read_text() or NOT_RUNNING
+    return NOT_RUNNING
 
 
 def read_credential(path: Path) -> Credential:
@@ -81,8 +95,12 @@ class HostProcess:
         log, level = self._state.log_of("compute", number), logging.DEBUG if self._settings.debug else logging.INFO
         with writing(log):
             self._undo.callback(stop_logging, log_to_file(log, level, self._settings))
-        credentials = [read_credential(path) for path in stored_credentials(self._state.path)]
-        agents = dict(self._simulated(self._fleet, credentials) if self._fleet else self._local(credentials[-1]))
+        paths = stored_credentials(self._state.path) if self._fleet else [own_credential(self._state.path)]
+        credentials = [read_credential(path) for path in paths if path]
+        agents = dict(self._simulated(self._fleet, credentials) if self._fleet else self._local(credentials[0]))
+        for name, agent in agents.items():
+            self._record(name, agent.state)
+            self._undo.callback(self._record, name, NOT_RUNNING)
         if not agents:
             raise InvalidConfiguration(reason=f"no such host of {self._fleet} has joined. Use `jetbridge join`")
         loop, stopping = asyncio.new_event_loop(), asyncio.Event()
@@ -97,13 +115,9 @@ class HostProcess:
 
     def _local(self, credential: Credential) -> Iterator[tuple[str, HostAgent]]:
         from jetbridge.hostlink.host import host_agent
-        from jetbridge.service.host_name_file import store_host_name
-        from jetbridge.virt.helper import Helper
-        from jetbridge.virt.libvirt.connection import LibvirtConnection
-        from jetbridge.virt.libvirt.files import LocalHostFiles
-        from jetbridge.virt.switch import Switch
+        from jetbridge.service.local_host import open_local_host
 
-        name, settings, state, helper = credential.host, self._settings, self._state.path, Helper.from_environment()
+        name, settings = credential.host, self._settings
         if self._patterns:
             raise InvalidConfiguration(reason="--host picks hosts of a fleet file: give --fleet FILE, or leave it out")
         if settings.host not in (None, name):
@@ -111,24 +125,16 @@ class HostProcess:
                 reason=f"[DEFAULT]host={settings.host}, but it joined as {name}. Remove the line"
             )
         self._state.hold_host(name)
-        store_host_name(state, name)
-        connection = LibvirtConnection(
-            settings.connection_uri,
-            name,
-            state,
-            volume_dir=settings.volume_dir,
-            image_dir=settings.image_dir,
-            helper=helper,
-        )
+        host = open_local_host(name, settings, self._state.path)
         agent = host_agent(
             credential,
             settings,
-            connection,
-            LocalHostFiles("/", name, helper),
-            shutil.disk_usage(state).total // 1024**3,
+            host.connection,
+            host.files,
+            host.disk_gb,
             self._threads,
-            helper=helper,
-            switch=Switch.if_privileged(settings.ovsdb_connection, helper),
+            helper=host.helper,
+            switch=host.switch,
             on_change=partial(self._record, name),
         )
         yield name, agent

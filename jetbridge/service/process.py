@@ -282,6 +282,11 @@ class Process:
             pause=self._ending.wait,
         )
 
+    @property
+    def _runs_guests(self) -> bool:
+        """Whether this machine is a host, if the process has agents and no fleet."""
+        return True
+
     def _open_agents(
         self, hold: Callable[[Collection[str]], None], part: Callable[[Fleet], Fleet]
     ) -> FleetAgents | None:
@@ -289,7 +294,8 @@ class Process:
         resources = self._agent_resources(hold)
         self.agents = Agents(resources)
         if self._fleet is None:
-            self.agents.start([local_agent(resources, self.settings, self.state.path)])
+            if self._runs_guests:
+                self.agents.start([local_agent(resources, self.settings, self.state.path)])
             return None
         fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, part=part)
         fleet.start()

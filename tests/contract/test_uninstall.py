@@ -6,6 +6,7 @@ import sqlite3
 import subprocess
 import uuid
 from contextlib import closing
+from pathlib import Path
 
 import pytest
 
@@ -15,7 +16,8 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
-from jetbridge.install.plan import CONFIG, UNITS
+from jetbridge.install.plan import CONFIG, HOST_UNIT, UNITS
+from jetbridge.install.shipped import shipped_text
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.service import ballast
 from jetbridge.service.statedir import StateDir
@@ -99,6 +101,22 @@ def test_a_purge_after_an_uninstall_leaves_nothing(machine):
     machine.run("uninstall", "--purge", "--yes")
     assert (machine.files(), machine.domains(), machine.state.exists()) == (set(), {}, False)
     assert "Nothing to do" in machine.run("uninstall", "--purge")
+
+
+def test_a_joined_host_keeps_the_folders_that_may_be_another_hosts(machine):
+    (machine.root / UNITS / "jetbridge.service").unlink()
+    (machine.root / UNITS / HOST_UNIT).write_text(shipped_text(HOST_UNIT, Path("/srv/gpu")))
+    machine.libvirt.folders.create("instance-00000002", str(uuid.uuid4()))
+    (machine.state / "instances/_base").mkdir()
+    (machine.state / "volumes").mkdir()
+    volume = uuid.uuid4()
+    for name in ("credential-gpu2.json", "compute.log", f"volumes/{volume}.raw", f"volumes/{volume}.json"):
+        (machine.state / name).touch()
+    assert "has joined a controller" in machine.run("init", "--yes", code=1)
+    machine.run("uninstall", "--purge", "--yes")
+    assert machine.domains() == {}
+    assert machine.files() == {machine.state / "instances/instance-00000002/owner"}
+    assert (machine.state / "instances/_base").is_dir()
 
 
 def test_a_purge_keeps_what_is_not_provably_ours_and_what_other_guests_need(machine):
