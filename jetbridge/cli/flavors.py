@@ -24,7 +24,8 @@ def generate(
 ) -> None:
     """Create a flavor for each GPU alias that no flavor asks for, sized as `jetbridge init` does.
 
-    Run it after you have enabled a GPU in jetbridge.conf and restarted the service. No existing flavor changes.
+    Run it after a host has joined, or after you have enabled a GPU in jetbridge.conf and restarted the service.
+    A model without an alias line gets its built-in alias. No existing flavor changes.
 
     [bold]Examples[/bold]
 
@@ -38,5 +39,5 @@ def generate(
     print_table(
         ("would create" if dry_run else "created", "vcpus", "ram (MiB)", "disk (GiB)", "properties"),
         [(each["name"], each["vcpus"], each["ram"], each["disk"], each["extra_specs"]) for each in flavors],
-        empty="no GPU lacks a flavor. A new GPU needs device_spec and alias lines from `jetbridge scan`, and a restart",
+        empty="no GPU lacks a flavor. A new GPU needs a device_spec line from `jetbridge scan`, and a restart",
     )

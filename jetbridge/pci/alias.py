@@ -13,6 +13,8 @@ from jetbridge.pci.request import Alias, AliasTable, NumaPolicy, Properties
 
 EXAMPLE = '{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}'
 DEVICE_TYPES = ("type-PCI", "type-PF", "type-VF")
+SUFFIXES: Mapping[str, str] = dict(zip(DEVICE_TYPES, ("", "-pf", "-vf"), strict=True))
+"""How a proposed or built-in alias's name ends for each device type."""
 
 
 def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> AliasTable:
@@ -30,6 +32,21 @@ def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> A
         table[alias.name] = alias if known is None else _merged(known, alias)
     _check_table(table, written, pci_in_placement)
     return table
+
+
+def find_alias(name: str, aliases: AliasTable) -> Alias | None:
+    """Return the configured alias of this name, or else the built-in one: VENDOR-PRODUCT, with -pf or -vf for SR-IOV."""
+    if name in aliases or not (ids := re.fullmatch("([0-9a-f]{4})-([0-9a-f]{4})(-pf|-vf)?", name)):
+        return aliases.get(name)
+    device_type = next(each for each, suffix in SUFFIXES.items() if suffix == (ids[3] or ""))
+    return built_in_alias(ids[1], ids[2], device_type)
+
+
+def built_in_alias(vendor_id: str, product_id: str, device_type: str) -> Alias:
+    """``device_type`` is one of ``DEVICE_TYPES``."""
+    properties = {"vendor_id": vendor_id, "product_id": product_id, "dev_type": str(device_type)}
+    name = f"{vendor_id}-{product_id}{SUFFIXES[device_type]}"
+    return Alias(name=name, numa_policy=NumaPolicy.LEGACY, properties=(properties,))
 
 
 def _parse_one(value: str) -> Alias:

@@ -11,6 +11,7 @@ from jetbridge.errors import (
     PciInvalidRequest,
     PciRequestAliasNotDefined,
 )
+from jetbridge.pci.alias import find_alias
 from jetbridge.pci.parsing import nearest
 from jetbridge.pci.request import Alias, AliasTable, NumaPolicy, PciRequest
 
@@ -95,8 +96,8 @@ def _parse_piece(piece: str, value: str) -> tuple[str, int]:
 
 
 def _defined(name: str, aliases: AliasTable) -> Alias:
-    if name in aliases:
-        return aliases[name]
+    if alias := find_alias(name, aliases):
+        return alias
     if not aliases:
         hint = "No alias is configured: add one to [pci]alias."
     elif near := nearest(name, list(aliases)):

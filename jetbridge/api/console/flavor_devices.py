@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from jetbridge.accelerator.profile import PROFILE, request_groups
+from jetbridge.api.jetbridge.built_in_aliases import gpu_models, with_built_in
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.services import ApiServices
 from jetbridge.db.holdings import VGPU
@@ -27,8 +28,10 @@ class Choice:
 def choices(services: ApiServices) -> Iterator[Choice]:
     with services.database.read() as conn:
         names = DeviceNames.read(conn)
-    for alias in sorted(services.aliases):
-        request = PciRequest(alias, 1, services.aliases[alias].properties, alias)
+        gpus = gpu_models(conn)
+    aliases = with_built_in(services, (pool for pool in names.pools if (pool.vendor_id, pool.product_id) in gpus))
+    for alias in sorted(aliases):
+        request = PciRequest(alias, 1, aliases[alias].properties, alias)
         model = names.of_alias(request, pci_groups([request]) if services.settings.pci_in_placement else ())
         yield Choice(f"{model} (alias {alias})", "pci_passthrough:alias", f"{alias}:")
     for resource_class in sorted({each.resource_class for each in names.models if each.kind == VGPU}):

@@ -1,4 +1,4 @@
-"""/jetbridge/v1/flavor-proposals: a flavor for each alias of a GPU that no flavor asks for."""
+"""/jetbridge/v1/flavor-proposals: a flavor for each alias of a GPU, configured or built in, that no flavor asks for."""
 
 from __future__ import annotations
 
@@ -9,16 +9,14 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.built_in_aliases import gpu_models, readable_name, selects, with_built_in
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import compute_nodes, flavors, pci_devices, pools
+from jetbridge.db import compute_nodes, flavors, pools
 from jetbridge.db.connection import Connection
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.gpu_flavor import ALIAS_KEY, HostSize, gpu_flavor
-from jetbridge.pci.assessment import is_for_compute
-from jetbridge.pci.request import PciRequest
-from jetbridge.placement.groups import pci_groups
-from jetbridge.quota import demand, objects
+from jetbridge.quota import objects
 
 RULE = "os_compute_api:os-flavor-manage:create"
 
@@ -53,32 +51,25 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
     requested = (part for flavor in existing for part in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
     served = {part.partition(":")[0].strip() for part in requested}
     names = {flavor.name for flavor in existing}
-    if not (
-        aliases := [
-            each for name, each in services.aliases.items() if name not in served and f"gpu.{name}" not in names
-        ]
-    ):
-        return
-    models = {
-        (vendor, product)
-        for vendor, product, pci_class in pci_devices.models(conn)
-        if is_for_compute({"vendor_id": vendor, "product_id": product, "class": pci_class})
-    }
+    models = gpu_models(conn)
     gpus = {
         node: [pool for pool in each.installed if (pool.vendor_id, pool.product_id) in models]
         for node, each in pools.with_installed(conn).items()
     }
     nodes = compute_nodes.listing(conn, gpus)
-    for alias in aliases:
-        request = PciRequest(alias.name, 1, alias.properties, alias.name)
-        groups = pci_groups([request]) if services.settings.pci_in_placement else ()
+    aliases = with_built_in(services, (pool for each in gpus.values() for pool in each))
+    for alias in (each for each in aliases.values() if each.name not in served):
         hosts = {
             (HostSize(node.vcpus, node.memory_mb // 1024, node.local_gb), sum(pool.count for pool in gpus[node.id]))
             for node in nodes
-            if demand.candidates(request, gpus[node.id], groups)
+            if selects(services, alias, gpus[node.id])
         }
-        if hosts:
-            yield gpu_flavor(alias.name, *hosts)
+        name = f"gpu.{alias.name}"
+        if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in names:
+            name = readable
+        if hosts and name not in names:
+            names.add(name)
+            yield replace(gpu_flavor(alias.name, *hosts), name=name)
 
 
 def _view(found: list[Flavor]) -> dict[str, Any]:

@@ -22,6 +22,7 @@ from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.db.kinds import inventories
 from jetbridge.errors import Invalid
+from jetbridge.pci.alias import find_alias
 from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
@@ -134,8 +135,8 @@ def _resource(services: ApiServices, name: str) -> str:
         raise Invalid(f"Cinder keeps the quota for {name}. Run `openstack quota set --{name}`.")
     if name in _NAMED:
         return name
-    if name in services.aliases:
-        return demand.class_of_alias(services.aliases[name], pci_in_placement=services.settings.pci_in_placement)
+    if alias := find_alias(name, services.aliases):
+        return demand.class_of_alias(alias, pci_in_placement=services.settings.pci_in_placement)
     if is_resource_class(name):
         return name
     known = (*sorted(services.aliases), *_NAMED)
