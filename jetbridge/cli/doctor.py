@@ -130,9 +130,10 @@ def _state_folder(named: Path | None) -> Path:
 
 
 def _files(named: Sequence[Path] | None) -> Sequence[Path]:
-    if not named and (named := [path for path in DEFAULT_FILES if os.path.exists(path)][:1]):
-        note(f"using {named[0]}")
-    return named
+    files = named or [path for path in DEFAULT_FILES if os.path.exists(path)][:1]
+    if files and not named:
+        note(f"using {files[0]}")
+    return files
 
 
 def _check_joined(machine: Machine, files: Sequence[Path], state: Path) -> dict[str, str]:

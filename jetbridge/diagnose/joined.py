@@ -27,7 +27,7 @@ def link_findings(host: str, link: str) -> Iterator[Finding]:
 def old_credentials(files: Sequence[Path], state: Path) -> Iterator[Finding]:
     """Find what an agent with database access, or a controller, left in the configuration ``files`` and nearby."""
     entries = [each for parsed in map(read_entries, files) if not isinstance(parsed, Finding) for each in parsed]
-    keys = []
+    keys: list[Path] = []
     for entry in entries:
         if _SECRET_OPTION.fullmatch(entry.name) and entry.value.strip():
             cause = f"a joined host does not need {entry.label}"

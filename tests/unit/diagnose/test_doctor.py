@@ -118,7 +118,7 @@ def test_guests_paused_on_a_full_disk_are_named_without_a_service(tmp_path):
 
 
 def test_doctor_measures_the_installed_state_folder_and_uses_its_host_name(tmp_path, monkeypatch, capsys):
-    monkeypatch.setattr("jetbridge.install.shipped.DEFAULT_STATE", state := tmp_path / "state")
+    monkeypatch.setattr("jetbridge.install.machine.DEFAULT_STATE", state := tmp_path / "state")
     store_host_name(state, "before-the-rename")
     (config := tmp_path / "jetbridge.conf").write_text("[libvirt]\nconnection_uri = test:///default\n")
     before = list(state.iterdir())
