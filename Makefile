@@ -38,11 +38,11 @@ test-placement: setup-servers
 test-kill: setup-servers
 	$(BIN)/pytest --all -n 2 tests/kill
 
-COME_AND_GO := test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one
+VGPU_CHURN := test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one
 # 200 servers at once on 100 devices, on every database, in one process and in many; races and restarts on database servers.
 test-load: setup-servers
 	$(BIN)/pytest --all tests/long/test_load.py
-	$(BIN)/pytest --long tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_pages.py tests/system/test_machine_pages.py "tests/system/test_vgpu.py::$(COME_AND_GO)"
+	$(BIN)/pytest --long tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_pages.py tests/system/test_machine_pages.py "tests/system/test_vgpu.py::$(VGPU_CHURN)"
 
 .PHONY: test-failover
 # Three RabbitMQ nodes that stop in turn, PostgreSQL behind PgBouncer, and a read-only MariaDB.

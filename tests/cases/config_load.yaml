@@ -1,11 +1,12 @@
-# Files as operators write them; `settings`: what differs from the defaults; `warnings`: one pattern each, in order; `error`: what is refused, as a
-# pattern. FOLDER stands for the folder of the files.
+# Configuration files as operators write them. `settings`: the values that differ from the defaults.
+# `warnings`: a pattern for each warning, in order. `error`: a pattern for the refusal.
+# FOLDER stands for the folder of the files.
 
 - name: no file at all
   files: {}
   settings: {}
 
-- name: everything there is in a file of ours
+- name: every section is read from jetbridge.conf
   files:
     jetbridge.conf: |
       [DEFAULT]
@@ -107,7 +108,7 @@
   warnings:
     - 'nova\.conf: its sections \[oslo_messaging_rabbit\] are not read.*Exceptions: rabbit_quorum_queue'
 
-- name: an existing nova.conf gives its devices and nothing of another system's
+- name: only the device options are read from nova.conf
   files:
     nova.conf: |
       [DEFAULT]
@@ -148,7 +149,7 @@
   warnings:
     - 'its sections \[share_set\] are not read.*it supports \[share_set\]path'
 
-- name: names of former releases are read and named
+- name: deprecated names are read with a warning
   files:
     jetbridge.conf: |
       [DEFAULT]
@@ -212,7 +213,7 @@
       enabled_filters =
   settings: {enabled_filters: []}
 
-- name: a slip gets the nearest name
+- name: a typo gets the nearest name
   files:
     jetbridge.conf: |
       [pci]
@@ -232,7 +233,7 @@
     - 'section \[libvrit\] is not known and has no effect; did you mean \[libvirt\]\?'
     - 'section \[elsewhere\] is not known and has no effect; remove it$'
 
-- name: a slip in nova.conf is told apart from options that are none of ours
+- name: a typo in nova.conf is reported but Nova's other options are not
   files:
     nova.conf: |
       [pci]
@@ -246,7 +247,7 @@
     - '\[pci\]alais is not known and has no effect; did you mean \[pci\]alias\?'
     - '\[libvirt\]images_type: options that Jetbridge does not have'
 
-- name: parts that come later
+- name: an option that Jetbridge lacks is reported
   files:
     nova.conf: |
       [scheduler]
@@ -294,7 +295,7 @@
     - 'did you mean \[neutron_physnet_physnet2\]numa_nodes'
     - 'section \[neutron_physnet_physnet2\] has no effect: physnet2 is not in \[neutron\]physnets'
 
-- name: a NUMA node of a network that is no number
+- name: a network's NUMA node that is not a number
   files:
     jetbridge.conf: |
       [neutron_physnet_physnet0]
@@ -325,7 +326,7 @@
     - '\[devices\]enabled_vgpu_types is an old name; write \[devices\]enabled_mdev_types'
     - '\[vgpu_nvidia-35\] is an old name; write \[mdev_nvidia-35\]'
 
-- name: of several files the later says what a vGPU type is
+- name: a later file overrides a vGPU type's options
   files:
     nova.conf: |
       [mdev_nvidia-35]
@@ -339,7 +340,7 @@
   settings:
     mdev_types: {nvidia-35: {mdev_class: CUSTOM_SMALL, max_instances: 3, display: true, ramfb: true}}
 
-- name: a class that no flavor could ask for
+- name: an invalid resource class
   files:
     nova.conf: |
       [mdev_nvidia-35]
@@ -353,14 +354,14 @@
       mdev_class = CUSTOM_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
   error: 'nova.conf:2: \[mdev_nvidia-35\]mdev_class = .CUSTOM_AAA.*VGPU, or CUSTOM_'
 
-- name: no instances at all
+- name: max_instances of zero
   files:
     nova.conf: |
       [mdev_nvidia-35]
       max_instances = 0
   error: '\[mdev_nvidia-35\]max_instances = .0.*at least 1'
 
-- name: a slip in the section of a vGPU type
+- name: a typo in the section of a vGPU type
   files:
     jetbridge.conf: |
       [mdev_nvidia-35]
@@ -369,14 +370,14 @@
   warnings:
     - '\[mdev_nvidia-35\]device_address is not known and has no effect; did you mean \[mdev_nvidia-35\]device_addresses\?'
 
-- name: a database of its own
+- name: a configured database
   files:
     jetbridge-site.conf: |
       [database]
       connection = postgresql://jetbridge:pw@db/jetbridge
   settings: {database_connection: "postgresql://jetbridge:pw@db/jetbridge"}
 
-- name: no database named is the one of the state folder
+- name: the default database is in the state folder
   files:
     jetbridge.conf: |
       [database]
@@ -415,19 +416,19 @@
       cleaner = /usr/local/bin/wipe "all of it
   error: '\[pci\]cleaner = .*: No closing quotation; write a command such as'
 
-- name: a number that is none
+- name: an invalid number
   files: {jetbridge.conf: "[filter_scheduler]\npci_weight_multiplier = lots\n"}
   error: '\[filter_scheduler\]pci_weight_multiplier = .lots.: .*; write a number of at least 0'
 
-- name: infinity is no weight
+- name: an infinite weight
   files: {jetbridge.conf: "[DEFAULT]\ncpu_allocation_ratio = nan\n"}
   error: '\[DEFAULT\]cpu_allocation_ratio = .nan.'
 
-- name: a word that is no truth
+- name: an invalid boolean
   files: {jetbridge.conf: "[pci]\nreport_in_placement = maybe\n"}
   error: '\[pci\]report_in_placement = .maybe.: .*; write true or false'
 
-- name: a choice that is none
+- name: an invalid choice
   files: {jetbridge.conf: "[libvirt]\nvirt_type = xen\n"}
   error: '\[libvirt\]virt_type = .xen.: .*; write kvm or qemu'
 
@@ -435,7 +436,7 @@
   files: {jetbridge.conf: "[libvirt]\nnum_pcie_ports = 29\n"}
   error: '\[libvirt\]num_pcie_ports = .29.: .*; write a whole number from 0 to 28'
 
-- name: a CPU list that is none
+- name: an invalid CPU list
   files: {jetbridge.conf: "[compute]\ncpu_dedicated_set = 4-2\n"}
   error: '\[compute\]cpu_dedicated_set = .4-2.: .*backwards.*; write a CPU list such as 4-15,\^8'
 

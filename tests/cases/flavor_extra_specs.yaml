@@ -1,4 +1,4 @@
-# What the API does with an extra spec: `refused` names words of the 400, `accepted: true` takes it.
+# How the API validates an extra spec. `refused` lists words of the 400 response, and `accepted: true` means none.
 # `version` is the microversion (pci_passthrough:alias and the devices' NUMA policy are checked at every one).
 - {key: "pci_passthrough:alias", value: "gpu", version: "2.1", refused: ["'gpu'", "NAME:COUNT"]}
 - {key: "pci_passthrough:alias", value: "gpu:x", version: "2.1", refused: ["'gpu:x'", "NAME:COUNT"]}

@@ -1,4 +1,4 @@
-# A fleet file that is refused: what it says, and words that the error must have (besides the file's path).
+# Invalid fleet files. `file` is the content, and `words` must be in the error, besides the file's path.
 - {file: "", words: [hosts is empty]}
 - {file: "hosts: []", words: [hosts is empty, "hosts: [{name: gpu1}]"]}
 - {file: "- a", words: [must be a mapping]}

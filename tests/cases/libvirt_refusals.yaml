@@ -1,7 +1,7 @@
-# What libvirt 9.0 and QEMU 7.2 say when a guest can't start or be defined, word for word; "..." stands for what differs from run to run.
-# The simulated hypervisor is held to it here (tests/unit/virt/simulated/test_refusals.py), the real one in the lab
+# The exact errors of libvirt 9.0 and QEMU 7.2 when a guest cannot be defined or started. "..." matches varying text.
+# They are checked against the simulator (tests/unit/virt/simulated/test_refusals.py) and against the lab's real libvirt
 # (tests/lab/test_refusals.py). Addresses are those of lab/hardware.py and of the fleet template `lab`.
-# `held`: functions that another guest (named other) runs with. `wanted`: those of the guest that is refused. `managed` is yes unless said.
+# `held`: functions that another guest (named other) runs with. `wanted`: those of the guest that is refused. `managed` defaults to yes.
 - name: in use
   held: ["0000:00:06.0"]
   wanted: ["0000:00:06.0"]

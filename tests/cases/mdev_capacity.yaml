@@ -1,20 +1,20 @@
-# What a host can carry. `parents`: "NAME[@CARD] [vfio] TYPE=AVAILABLE[/LIMIT] ..."; `ours`: "UUID PARENT[@CARD] TYPE [SERVER] [STATE] [class=CLASS] [vfio] [absent]"
-# (it exists on the host unless absent); `foreign`: "PARENT TYPE [inactive]", made by somebody else. `enabled`, `sections`, `vfs` as in mdev_config.yaml.
+# The vGPU capacity of a host. `parents`: "NAME[@CARD] [vfio] TYPE=AVAILABLE[/LIMIT] ..."; `ours`: "UUID PARENT[@CARD] TYPE [SERVER] [STATE] [class=CLASS] [vfio] [absent]"
+# (it exists on the host unless absent); `foreign`: "PARENT TYPE [inactive]", created outside Jetbridge. `enabled`, `sections`, `vfs` as in mdev_config.yaml.
 # `totals`: by card and class, as the providers show; `free`: by card and type.
 
-- name: 104, a card with 16 of a type
+- name: a card with 16 of a type
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=16"]
   totals: {pci_0000_3b_00_0: {VGPU: 16}}
 
-- name: 104, after one guest there is one mdev and room for 15
+- name: after one guest there is one mdev and room for 15
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=15"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 16}}
   free: {pci_0000_3b_00_0: {t: 15}}
 
-- name: 105, the mdev of a deleted guest is free
+- name: the mdev of a deleted guest is free
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=15"]
   ours: ["u1 pci_0000_3b_00_0 t ready"]
@@ -38,7 +38,7 @@
   parents: ["pci_0000_3b_00_0 t=4", "pci_0000_5e_00_0 t=4"]
   totals: {pci_0000_3b_00_0: {VGPU: 4}}
 
-- name: 110, a cap below the first card's capacity caps it
+- name: a cap below the first card's capacity caps it
   enabled: [t]
   sections: {t: {max_instances: 10}}
   parents: ["pci_0000_3b_00_0 t=16", "pci_0000_5e_00_0 t=16"]
@@ -50,28 +50,28 @@
   parents: ["pci_0000_3b_00_0 t=16", "pci_0000_5e_00_0 t=16"]
   totals: {pci_0000_3b_00_0: {VGPU: 16}, pci_0000_5e_00_0: {VGPU: 4}}
 
-- name: what exists counts in the cap
+- name: existing vGPUs count towards max_instances
   enabled: [t]
   sections: {t: {max_instances: 2}}
   parents: ["pci_0000_3b_00_0 t=0"]
   ours: ["u1 pci_0000_3b_00_0 t ready", "u2 pci_0000_3b_00_0 t ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 2}}
 
-- name: a cap never drops what exists
+- name: max_instances never drops an existing vGPU
   enabled: [t]
   sections: {t: {max_instances: 1}}
   parents: ["pci_0000_3b_00_0 t=0"]
   ours: ["u1 pci_0000_3b_00_0 t ready", "u2 pci_0000_3b_00_0 t s1 ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 2}}
 
-- name: what exists on a later card counts before the first is filled
+- name: vGPUs on a later card count before the first card is filled
   enabled: [t]
   sections: {t: {max_instances: 10}}
   parents: ["pci_0000_3b_00_0 t=16", "pci_0000_5e_00_0 t=13"]
   ours: ["u1 pci_0000_5e_00_0 t s1 ready", "u2 pci_0000_5e_00_0 t s2 ready", "u3 pci_0000_5e_00_0 t ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 7}, pci_0000_5e_00_0: {VGPU: 3}}
 
-- name: caps of two types are apart
+- name: each type has its own max_instances
   enabled: [a, b]
   sections: {a: {max_instances: 1, device_addresses: ["0000:3b:00.0"]}, b: {max_instances: 2, device_addresses: ["0000:5e:00.0"]}}
   parents: ["pci_0000_3b_00_0 a=4 b=4", "pci_0000_5e_00_0 a=4 b=4"]
@@ -84,26 +84,26 @@
   ours: ["u1 pci_0000_5e_00_0 b s1 ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 2}, pci_0000_5e_00_0: {VGPU: 4}}
 
-- name: mdevs of others count in the cap
+- name: foreign mdevs count towards max_instances
   enabled: [t]
   sections: {t: {max_instances: 4}}
   parents: ["pci_0000_3b_00_0 t=15"]
   foreign: ["pci_0000_3b_00_0 t"]
   totals: {pci_0000_3b_00_0: {VGPU: 3}}
 
-- name: 109, each card reports its type alone
+- name: each card reports its type alone
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:5e:00.0"]}}
   parents: ["pci_0000_3b_00_0 a=4 b=8", "pci_0000_5e_00_0 a=4 b=8"]
   totals: {pci_0000_3b_00_0: {VGPU: 4}, pci_0000_5e_00_0: {VGPU: 8}}
 
-- name: 109, an mdev of a type that is not allowed there is neither counted nor used
+- name: an mdev of a type that is not allowed there is neither counted nor used
   enabled: [a]
   parents: ["pci_0000_3b_00_0 a=3 b=0"]
   ours: ["u1 pci_0000_3b_00_0 b ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 3}}
 
-- name: 111, the class of each type
+- name: the class of each type
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:5e:00.0"], mdev_class: CUSTOM_BIG}}
   parents: ["pci_0000_3b_00_0 a=4 b=8", "pci_0000_5e_00_0 a=4 b=8"]
@@ -114,12 +114,12 @@
   parents: ["pci_0000_3b_00_0 b=8"]
   totals: {}
 
-- name: a type is its whole name
+- name: a type does not match by prefix
   enabled: [nvidia-55]
   parents: ["pci_0000_3b_00_0 nvidia-558=8", "pci_0000_5e_00_0 nvidia-55=2 nvidia-558=8"]
   totals: {pci_0000_5e_00_0: {VGPU: 2}}
 
-- name: 16 VFs of which each has room for one are no capacity when the card carries 4
+- name: a card with 16 VFs is limited to its type's maximum of 4
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
@@ -132,7 +132,7 @@
   totals: {pci_0000_65_00_0: {VGPU: 4}}
   free: {pci_0000_65_00_0: {t: 0}}
 
-- name: without a description it shows when the card is full
+- name: without a described maximum the total drops when the card is full
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=0"}
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready"]
@@ -149,13 +149,13 @@
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
 
-- name: foreign mdevs take of what the card carries
+- name: foreign mdevs reduce the card's capacity
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   foreign: ["pci_0000_65_00_7 t"]
   totals: {pci_0000_65_00_0: {VGPU: 3}}
 
-- name: 15.5, a card with 4 VFs
+- name: a card with 4 VFs
   enabled: [nvidia-712]
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "nvidia-712=1"}
   totals: {pci_0000_65_00_0: {VGPU: 4}}
@@ -166,21 +166,21 @@
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "a=1 b=1"}
   totals: {pci_0000_65_00_0: {VGPU: 1, CUSTOM_B: 2}}
 
-- name: a foreign mdev is not ours to give
+- name: a foreign mdev is never offered
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=14"]
   ours: ["u1 pci_0000_3b_00_0 t ready"]
   foreign: ["pci_0000_3b_00_0 t"]
   totals: {pci_0000_3b_00_0: {VGPU: 15}}
 
-- name: a type that was taken out is held by its server and offered to nobody
+- name: a disabled type stays with its server and is not offered
   enabled: [b]
   parents: ["pci_0000_3b_00_0 t=3 b=0"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready", "u2 pci_0000_3b_00_0 t ready"]
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
   free: {pci_0000_3b_00_0: {b: 0}}
 
-- name: and comes back
+- name: a type that is enabled again is offered
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=3"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready", "u2 pci_0000_3b_00_0 t ready"]
@@ -197,80 +197,80 @@
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 nvidia-558 s1 ready vfio"]
   totals: {pci_0000_65_00_0: {VGPU: 1}}
 
-- name: a VF that somebody else gave a type
+- name: a VF with a foreign vendor type
   enabled: [nvidia-558]
   parents: ["pci_0000_65_00_1@pci_0000_65_00_0 vfio nvidia-558=0/4", "pci_0000_65_00_2@pci_0000_65_00_0 vfio nvidia-558=1/4"]
   foreign: ["pci_0000_65_00_1 nvidia-558"]
   totals: {pci_0000_65_00_0: {VGPU: 1}}
 
-- name: what is written down and not made yet has its place
+- name: a recorded vGPU takes capacity before it is created
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=4"]
   ours: ["u1 pci_0000_3b_00_0 t s1 reserved absent"]
   totals: {pci_0000_3b_00_0: {VGPU: 4}}
   free: {pci_0000_3b_00_0: {t: 3}}
 
-- name: an mdev that is defined and not there takes no place of the card
+- name: an inactive mdev takes no capacity
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=4"]
   ours: ["u1 pci_0000_3b_00_0 t ready inactive"]
   totals: {pci_0000_3b_00_0: {VGPU: 4}}
   free: {pci_0000_3b_00_0: {t: 4}}
 
-- name: mdevs of others that are not there count nowhere
+- name: inactive foreign mdevs are not counted
   enabled: [t]
   sections: {t: {max_instances: 4}}
   parents: ["pci_0000_3b_00_0 t=4/4"]
   foreign: ["pci_0000_3b_00_0 t inactive"]
   totals: {pci_0000_3b_00_0: {VGPU: 4}}
 
-- name: what is being removed is neither free nor room
+- name: a vGPU that is being removed is not free and takes capacity
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=1/2"]
   ours: ["u1 pci_0000_3b_00_0 t removing"]
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
   free: {pci_0000_3b_00_0: {t: 1}}
 
-- name: what somebody else's guest runs with is neither free nor room
+- name: a vGPU in a foreign guest is not free and takes capacity
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=1/2"]
   ours: ["u1 pci_0000_3b_00_0 t held"]
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
   free: {pci_0000_3b_00_0: {t: 1}}
 
-- name: an mdev of ours on a VF that is gone is nobody's
+- name: a free mdev on a missing VF is not counted
   enabled: [t]
   parents: ["pci_0000_65_00_1@pci_0000_65_00_0 t=1"]
   ours: ["u1 pci_0000_65_00_2@pci_0000_65_00_0 t ready absent"]
   totals: {pci_0000_65_00_0: {VGPU: 1}}
   free: {pci_0000_65_00_0: {t: 1}}
 
-- name: a class that changed is kept by those who have it
+- name: assigned vGPUs keep their class after it changes
   enabled: [t]
   sections: {t: {mdev_class: CUSTOM_T}}
   parents: ["pci_0000_3b_00_0 t=3"]
   ours: ["u1 pci_0000_3b_00_0 t s1 ready class=VGPU"]
   totals: {pci_0000_3b_00_0: {CUSTOM_T: 3, VGPU: 1}}
 
-- name: a card that is gone is held by its servers
+- name: a missing card keeps the inventory of its servers
   enabled: [t]
   parents: []
   ours: ["u1 pci_0000_3b_00_0 t s1 ready absent", "u2 pci_0000_3b_00_0 t ready absent"]
   totals: {pci_0000_3b_00_0: {VGPU: 1}}
 
-- name: a function that device_spec gives away carries no vGPU
+- name: a function in device_spec carries no vGPU
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=4", "pci_0000_5e_00_0 t=4"]
   given_elsewhere: ["0000:3b:00.0"]
   totals: {pci_0000_5e_00_0: {VGPU: 4}}
 
-- name: a VF that device_spec gives away carries none, its sisters do
+- name: a VF in device_spec carries no vGPU, but its siblings do
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "t=1"}
   given_elsewhere: ["0000:65:00.2"]
   totals: {pci_0000_65_00_0: {VGPU: 3}}
 
-- name: a card that device_spec gives away takes its VFs with it
+- name: the VFs of a card in device_spec carry no vGPUs
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "t=1"}
   given_elsewhere: ["0000:65:00.0"]

@@ -7,14 +7,14 @@
   want: pci_0000_3b_00_0 VGPU 1
   gets: ["new-1 pci_0000_3b_00_0 t"]
 
-- name: 105, a free mdev of ours is used before a new one is made
+- name: a free mdev is reused before a new one is created
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=14"]
   ours: ["u1 pci_0000_3b_00_0 t ready", "u2 pci_0000_3b_00_0 t s1 ready"]
   want: pci_0000_3b_00_0 VGPU 2
   gets: ["u1 pci_0000_3b_00_0 t", "new-1 pci_0000_3b_00_0 t"]
 
-- name: one that is there comes before one that may have to be made
+- name: an existing mdev is preferred to one that is only recorded
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=15"]
   ours: ["u1 pci_0000_3b_00_0 t reserved absent", "u2 pci_0000_3b_00_0 t ready"]
@@ -28,7 +28,7 @@
   want: pci_0000_3b_00_0 VGPU 1
   gets: ["u1 pci_0000_3b_00_0 t"]
 
-- name: what another server has is not free, whether it was made or not
+- name: another server's vGPU is not free, even before it is created
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=1"]
   ours: ["u1 pci_0000_3b_00_0 t s1 reserved absent"]
@@ -47,7 +47,7 @@
   want: pci_0000_65_00_0 VGPU 3
   gets: ["new-1 pci_0000_65_00_1 t", "new-2 pci_0000_65_00_2 t", "new-3 pci_0000_65_00_3 t"]
 
-- name: the fifth is told why
+- name: the refusal of a fifth vGPU gives the card's capacity
   enabled: [t]
   vf_card: {name: pci_0000_65_00_0, vfs: 16, offer: "t=1/4"}
   ours: ["u1 pci_0000_65_00_1@pci_0000_65_00_0 t s1 ready", "u2 pci_0000_65_00_2@pci_0000_65_00_0 t s2 ready",
@@ -62,28 +62,28 @@
   want: pci_0000_3b_00_0 VGPU 2
   expected_text: ["has 1 of 1 vGPUs", "2 wanted."]
 
-- name: a refusal names what others made
+- name: a refusal names the foreign vGPUs
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=0"]
   foreign: ["pci_0000_3b_00_0 t"]
   want: pci_0000_3b_00_0 VGPU 1
   expected_text: ["has 0 of 0 vGPUs", "1 created outside Jetbridge"]
 
-- name: an mdev of somebody else is never given
+- name: a foreign mdev is never assigned
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=3"]
   foreign: ["pci_0000_3b_00_0 t"]
   want: pci_0000_3b_00_0 VGPU 1
   gets: ["new-1 pci_0000_3b_00_0 t"]
 
-- name: the cap of the host
+- name: max_instances limits the host
   enabled: [t]
   sections: {t: {max_instances: 1}}
   parents: ["pci_0000_3b_00_0 t=4"]
   want: pci_0000_3b_00_0 VGPU 2
   expected_text: ["has 1 of 1 vGPUs"]
 
-- name: of a card with two types the class tells which
+- name: the class selects one of a card's two types
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:65:00.1"]}, b: {device_addresses: ["0000:65:00.2"], mdev_class: CUSTOM_B}}
   vf_card: {name: pci_0000_65_00_0, vfs: 4, offer: "a=1 b=1"}
@@ -102,14 +102,14 @@
   want: pci_0000_3b_00_0 CUSTOM_B 1
   expected_text: ["offers no CUSTOM_B", "it offers VGPU;"]
 
-- name: what other cards have is no help
+- name: free vGPUs of other cards are not used
   enabled: [a, b]
   sections: {a: {device_addresses: ["0000:3b:00.0"]}, b: {device_addresses: ["0000:5e:00.0"], mdev_class: CUSTOM_B}}
   parents: ["pci_0000_3b_00_0 a=4", "pci_0000_5e_00_0 b=4"]
   want: pci_0000_3b_00_0 CUSTOM_B 1
   expected_text: ["offers no CUSTOM_B: it offers VGPU;"]
 
-- name: what is being removed is not given
+- name: a vGPU that is being removed is not assigned
   enabled: [t]
   parents: ["pci_0000_3b_00_0 t=0"]
   ours: ["u1 pci_0000_3b_00_0 t removing"]

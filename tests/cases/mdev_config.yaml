@@ -2,13 +2,13 @@
 # `types`: class by type, in order; `default`; `addresses`: type by address; `warnings` and `expected_text`: words, in order.
 # `carries`: for each function the type it carries (null: none).
 
-- name: nothing enabled is the feature off
+- name: without enabled types there are no vGPUs
   enabled: []
   types: {}
   default: null
   carries: {"0000:3b:00.0": null}
 
-- name: one type without a section is that of all cards
+- name: a type without a section applies to all cards
   enabled: [nvidia-712]
   types: {nvidia-712: VGPU}
   default: nvidia-712
@@ -96,7 +96,7 @@
   default: null
   carries: {"0000:65:00.4": a, "0000:65:00.5": b}
 
-- name: the default type keeps off cards of which a VF is listed
+- name: the default type does not apply to a card with a listed VF
   enabled: [a, b]
   sections: {b: {device_addresses: ["0000:65:00.5"]}}
   vfs: {"0000:65:00.4": "0000:65:00.0", "0000:65:00.5": "0000:65:00.0"}

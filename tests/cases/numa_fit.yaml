@@ -13,7 +13,7 @@
   guest: {dedicated: 1}
   want: {count: 1}
   expected: [1]
-- name: 102 pack, guests without devices still avoid cells with devices
+- name: pack, guests without devices still avoid cells with devices
   cells: [{dedicated: 2}, {dedicated: 4}, {dedicated: 2}]
   devices: [1, 1]
   guest: {dedicated: 1}
@@ -80,16 +80,16 @@
   guest: {cells: 2, shared: 1}
   expected: [2, 1]
 
-# --- 100: a guest that fits on node 1 only, by policy and the device's node ---
-- {name: 100 preferred unknown, cells: &one [{dedicated: 1, pinned: 1}, {dedicated: 1}], devices: [null], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
-- {name: 100 preferred node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
-- {name: 100 preferred node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
-- {name: 100 legacy unknown, cells: *one, devices: [null], guest: {dedicated: 1}, want: {policy: legacy}, expected: [1]}
-- {name: 100 legacy node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: legacy}, expected: pci.numa}
-- {name: 100 legacy node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: legacy}, expected: [1]}
-- {name: 100 required unknown, cells: *one, devices: [null], guest: {dedicated: 1}, want: {policy: required}, expected: pci.numa}
-- {name: 100 required node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: required}, expected: pci.numa}
-- {name: 100 required node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: required}, expected: [1]}
+# --- a guest that fits on node 1 only, by policy and the device's node ---
+- {name: policy preferred unknown, cells: &one [{dedicated: 1, pinned: 1}, {dedicated: 1}], devices: [null], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
+- {name: policy preferred node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
+- {name: policy preferred node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: preferred}, expected: [1]}
+- {name: policy legacy unknown, cells: *one, devices: [null], guest: {dedicated: 1}, want: {policy: legacy}, expected: [1]}
+- {name: policy legacy node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: legacy}, expected: pci.numa}
+- {name: policy legacy node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: legacy}, expected: [1]}
+- {name: policy required unknown, cells: *one, devices: [null], guest: {dedicated: 1}, want: {policy: required}, expected: pci.numa}
+- {name: policy required node 0, cells: *one, devices: [0], guest: {dedicated: 1}, want: {policy: required}, expected: pci.numa}
+- {name: policy required node 1, cells: *one, devices: [1], guest: {dedicated: 1}, want: {policy: required}, expected: [1]}
 - {name: no policy is legacy, cells: *one, devices: [0], guest: {dedicated: 1}, want: {}, expected: pci.numa}
 - name: the search goes on until the device is near
   cells: [{shared: 4}, {shared: 4}, {shared: 4}]
@@ -116,22 +116,22 @@
   want: {count: 2, policy: preferred}
   expected: [0]
 
-# --- 101: socket ---
-- name: 101 sibling node of the same socket
+# --- policy socket ---
+- name: policy socket, sibling node of the same socket
   cells: [{shared: 1, socket: 0, cpu_usage: 1}, {shared: 1, socket: 0}]
   devices: [0]
   guest: {shared: 1}
   want: {policy: socket}
   limits: [1.0, 1.0]
   expected: [1]
-- name: 101 another socket
+- name: policy socket, another socket
   cells: [{shared: 1, socket: 0, cpu_usage: 1}, {shared: 1, socket: 1}]
   devices: [0]
   guest: {shared: 1}
   want: {policy: socket}
   limits: [1.0, 1.0]
   expected: pci.numa
-- name: 101 three cells on two sockets, device on node 0 of socket 0
+- name: policy socket, three cells on two sockets, device on node 0 of socket 0
   cells: [{dedicated: 1, pinned: 1, socket: 0}, {dedicated: 1, socket: 0}, {dedicated: 1, socket: 1}, {dedicated: 1, socket: 1}]
   devices: [0]
   guest: {cells: 3, dedicated: 1}
@@ -147,7 +147,7 @@
   cells: [{dedicated: 4}, {dedicated: 1}]
   guest: {cells: 2, dedicated: 2}
   expected: numa.cells
-- name: no device anywhere is no matter of cells
+- name: a host without devices is refused by the PCI fit
   cells: [{shared: 4}]
   guest: {shared: 1}
   want: {count: 1}

@@ -1,4 +1,4 @@
-# What flavor and image ask for, and the guest cells (or the error) that come of it.
+# A flavor and an image, and the resulting guest NUMA nodes (cells) or error.
 # cells: [shared CPUs, dedicated CPUs, MiB] per cell. error: class, and message.
 
 - name: nothing asked, no topology
@@ -12,7 +12,7 @@
   flavor: {"hw:cpu_policy": shared}
   topology: null
 
-- name: other keys are not ours
+- name: other keys are ignored
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:numa_nodesx": "x", "hw_rng:allowed": "True", "hw:cpu_sockets": "2"}
@@ -226,13 +226,13 @@
   image: {hw_mem_page_size: large}
   error: [ImageNumaForbidden, "Image property hw_mem_page_size='large' may not override the flavor's hw:mem_page_size='small': an image may choose a page size only when the flavor has hw:mem_page_size=large or any"]
 
-- name: a size that is none
+- name: an invalid page size
   vcpus: 1
   memory_mb: 512
   flavor: {"hw:mem_page_size": "2 pages"}
   error: [InvalidNumaRequest, "Invalid hw:mem_page_size='2 pages': use small, large, any, or a size such as 2048 (KiB), 2MB or 1GB"]
 
-- name: a size of nothing
+- name: a page size of zero
   vcpus: 1
   memory_mb: 512
   flavor: {"hw:mem_page_size": "0"}
@@ -304,7 +304,7 @@
   flavor: {"hw:numa_nodes": "1", "hw:numa_cpus.0": ""}
   error: [InvalidNumaRequest, "Invalid hw:numa_cpus.0='': '' is not a CPU, a range such as 0-3, or an exclusion such as ^2"]
 
-- name: a CPU list that is none
+- name: an invalid CPU list
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:numa_nodes": "1", "hw:numa_cpus.0": "0;1"}
@@ -414,19 +414,19 @@
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "0,^0"}
   error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='0,^0': a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"]
 
-- name: a mask that takes all away
+- name: a mask that excludes every CPU
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "^0-1"}
   error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='^0-1': a mixed guest has dedicated and shared CPUs: the mask must name at least one CPU, and not all"]
 
-- name: a mask that is none
+- name: an invalid mask
   vcpus: 2
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "one"}
   error: [InvalidNumaRequest, "Invalid hw:cpu_dedicated_mask='one': 'one' is not a CPU, a range such as 0-3, or an exclusion such as ^2"]
 
-- name: a mask is the flavor's affair
+- name: only a flavor can set the mask
   vcpus: 2
   memory_mb: 512
   image: {hw_cpu_dedicated_mask: "0", hw_cpu_policy: dedicated}
@@ -556,7 +556,7 @@
   memory_mb: 512
   topology: null
 
-- name: more CPUs than any guest has, each of which would be written down
+- name: an excessive CPU count is refused before it is expanded
   vcpus: 2147483647
   memory_mb: 512
   flavor: {"hw:cpu_policy": dedicated}

@@ -1,6 +1,6 @@
 # [pci]alias values that are refused (`placement`: with [filter_scheduler]pci_in_placement). In `expected_text`, $ is the end.
 - {name: not JSON, values: ["{name"], expected_text: ["'{name'", not JSON]}
-- {name: half a character, values: ['{"name": "\ud800", "vendor_id": "10de", "product_id": "1eb8"}'], expected_text: [not JSON, surrogates not allowed]}
+- {name: lone surrogate, values: ['{"name": "\ud800", "vendor_id": "10de", "product_id": "1eb8"}'], expected_text: [not JSON, surrogates not allowed]}
 - {name: list, values: ['[{"name": "n"}]'], expected_text: [expected an object]}
 - {name: number, values: ["5"], expected_text: [expected an object, "'5'"]}
 - {name: no name, values: ['{"vendor_id": "10de", "product_id": "1eb8"}'], expected_text: [name is missing]}

@@ -1,6 +1,6 @@
 # [pci]device_spec values that are refused. `expected_text` are words of the error.
 - {name: not JSON, value: "{vendor", error: PciConfigInvalidSpec, expected_text: ["'{vendor'", not JSON, 'write {"vendor_id": "10de"']}
-- {name: half a character, value: '{"vendor_id": "10de", "physical_network": "\ud800"}', error: PciConfigInvalidSpec, expected_text: [not JSON, surrogates not allowed]}
+- {name: lone surrogate, value: '{"vendor_id": "10de", "physical_network": "\ud800"}', error: PciConfigInvalidSpec, expected_text: [not JSON, surrogates not allowed]}
 - {name: number, value: "5", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'5'"]}
 - {name: text, value: '"x"', error: PciConfigInvalidSpec, expected_text: [object or a list of objects]}
 - {name: "null", value: "null", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'null'"]}

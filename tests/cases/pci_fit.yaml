@@ -1,5 +1,5 @@
-# Pools (in pool order unless said), requests, and what each request takes: "ADDRESS xN", or the refusal.
-# `cells`: the host cells a guest lies on; `sockets`: host cell -> socket. `refused.earlier`: rules of the further reasons.
+# Pools (in pool order unless a case says otherwise), requests, and what each request takes: "ADDRESS xN", or the refusal.
+# `cells`: the host NUMA nodes of the guest; `sockets`: host cell -> socket. `refused.earlier`: rules of the further reasons.
 - name: one device
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: GPU, want: [{vendor_id: 10de, product_id: 1eb8}]}]
@@ -16,7 +16,7 @@
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: GPU, want: [{resource_class: X, product_id: "9999"}]}]
   refused: {rule: pci.properties}
-- name: nothing wanted matches everything
+- name: an empty spec matches everything
   pools: ["10de:1eb8 type-PCI 0000:17:00.0"]
   requests: [{alias: any, want: [{}]}]
   takes: {r-any: ["0000:17:00.0 type-PCI x1"]}
@@ -103,12 +103,12 @@
   requests: [{port: p1, want: [{physical_network: n1, dev_type: type-PF}]}]
   refused: {rule: pci.properties, request: p1, text: "no free device matches p1 (type-PF physical_network=n1)", hint: "1 free device differs only in dev_type: type-PCI instead of type-PF; ports of VNIC type direct get them"}
 - name: a card lacks the network and is of another type, port
-  fault: a hint that a GPU's PF wants a physical network, and the port would have got it no more then
+  fault: the hint advised a physical network for a GPU's PF, which the port still could not use
   pools: ["10de:26b9 type-PF 0000:3b:00.0 count=3", "15b3:101e vdpa 0000:5e:00.0"]
   requests: [{port: p1, want: [{physical_network: n1}]}]
   refused: {rule: pci.properties, text: "no free device matches p1 (physical_network=n1)", hint: null}
 - name: a card lacks the network alone, port
-  fault: the same hint for a port of VNIC type direct-physical made NICs of GPUs
+  fault: for a direct-physical port, the hint advised using a GPU as a NIC
   pools: ["10de:26b9 type-PF 0000:3b:00.0 count=3"]
   requests: [{port: p1, want: [{physical_network: n1, dev_type: type-PF}]}]
   refused: {rule: pci.properties, hint: null}
@@ -116,7 +116,7 @@
   pools: ["15b3:101d type-PF 0000:3b:00.0 count=3"]
   requests: [{port: p1, want: [{physical_network: n1, dev_type: type-PF}]}]
   refused: {rule: pci.properties, hint: "3 free devices differ only in physical_network: not set instead of n1; if they are NICs, set it in their device_spec line"}
-- name: live migratable not said
+- name: live_migratable is not set
   pools: ["10de:26ba type-VF 0000:3b:00.0 count=3"]
   requests: [{alias: vf, want: [{vendor_id: 10de, product_id: 26ba, live_migratable: "true"}]}]
   refused: {rule: pci.properties, text: "no free device matches vf (10de:26ba live_migratable=true)", hint: "3 free devices differ only in live_migratable: not set instead of true; set it in their device_spec line"}
@@ -174,7 +174,7 @@
   pools: ["15b3:101e type-VF 0000:5e:00.0 count=2 remote_managed=true", "15b3:101e type-VF 0000:5f:00.0"]
   requests: [{alias: n, count: 2, want: [{vendor_id: 15b3}]}]
   refused: {rule: pci.remote_managed, before: 3, after: 1, text: "2 devices match but are remote-managed"}
-- name: a port meets PFs
+- name: a port does not take PFs
   pools: ["15b3:101d type-PF 0000:5e:00.0 physical_network=n1"]
   requests: [{port: p1, want: [{physical_network: n1}]}]
   refused: {rule: pci.device_type, hint: "ask for whole PFs with a port of VNIC type direct-physical"}
@@ -244,15 +244,15 @@
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0 count=4"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x1"]}
-- name: the PF with which fewer VFs go that a later request could have
+- name: the PF that blocks the fewest VFs of a later request
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0 count=4", "10de:26ba type-VF 0000:65:00.0 count=2"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, count: 4, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x4"]}
-- name: VFs of the card that the next request can't have whole, for the sake of the one after it
+- name: VFs come from the card whose PF a third request rules out
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0", "10de:26ba type-VF 0000:65:00.0 count=3"]
   requests: [{alias: vf, want: [{product_id: 26ba}]}, {alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: other, want: [{product_id: 26ba}]}]
   takes: {r-vf: ["0000:65:00.0 type-VF x1"], r-pf: ["0000:17:00.0 type-PF x1"], r-other: ["0000:65:00.0 type-VF x1"]}
-- name: the PF with the most VFs, when nobody wants them
+- name: the PF with the most VFs, if no request needs them
   pools: ["10de:26b9 type-PF 0000:17:00.0", "10de:26b9 type-PF 0000:65:00.0", "10de:26ba type-VF 0000:17:00.0", "10de:26bb type-VF 0000:65:00.0 count=5", "10de:26ba type-VF 0000:99:00.0"]
   requests: [{alias: pf, want: [{product_id: 26b9, dev_type: type-PF}]}, {alias: vf, want: [{product_id: 26ba}]}]
   takes: {r-pf: ["0000:65:00.0 type-PF x1"], r-vf: ["0000:17:00.0 type-VF x1"]}
@@ -309,12 +309,12 @@
   pools: ["10de:26b9 type-PF 0000:18:00.0", "10de:26b9 type-PF 0000:17:00.0 speed=fast", "10de:26ba type-VF 0000:17:00.0 speed=fast", "10de:26ba type-VF 0000:18:00.0 count=2 speed=fast"]
   requests: [{alias: pf, want: [{dev_type: type-PF}]}, {alias: fast, count: 2, want: [{speed: fast}]}]
   takes: {r-pf: ["0000:17:00.0 type-PF x1"], r-fast: ["0000:18:00.0 type-VF x2"]}
-- name: who may go far leaves the near device to who may not
+- name: a preferred request leaves the local device to a required one
   pools: ["10de:1eb8 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1"]
   requests: [{alias: a, want: [{product_id: 1eb8}], policy: preferred}, {alias: b, want: [{product_id: 1eb8}], policy: required}]
   cells: [0]
   takes: {r-a: ["0000:18:00.0 type-PCI x1"], r-b: ["0000:17:00.0 type-PCI x1"]}
-- name: who may go far leaves the near devices to two who may not
+- name: a preferred request leaves the local devices to two required ones
   pools: ["10de:1eb9 type-PCI 0000:17:00.0 node=0", "10de:1eb8 type-PCI 0000:18:00.0 node=1", "10de:1eb8 type-PCI 0000:19:00.0 node=0"]
   requests: [{alias: a, want: [{product_id: 1eb8}, {product_id: 1eb9}], policy: preferred}, {alias: b, want: [{product_id: 1eb8}], policy: required}, {alias: c, want: [{product_id: 1eb9}], policy: required}]
   cells: [0]
@@ -479,7 +479,7 @@
   providers: {r-v: [p1, p2, p2]}
   requests: [{alias: v, count: 3, want: [{}]}]
   takes: {r-v: ["0000:17:00.0 type-VF x1", "0000:18:00.0 type-VF x2"]}
-- name: near or not, each provider gives its share
+- name: each provider supplies its allocation, whatever its node
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 node=0 rp=p1", "10de:26ba type-VF 0000:18:00.0 count=4 node=1 rp=p2"]
   cells: [0]
   providers: {r-v: [p1, p2]}
@@ -500,7 +500,7 @@
   providers: {r-v: [px]}
   requests: [{alias: v, want: [{}]}]
   refused: {rule: pci.providers, request: v, before: 2, after: 0, text: "the devices of provider px, which Placement chose, are not free or don't match", hint: "the host's devices and Placement disagree: they are reported again at the host's next periodic pass"}
-- name: a listed provider whose pool doesn't match is never made up for
+- name: no other device replaces an allocated provider that does not match
   pools: ["10de:26ba type-VF 0000:17:00.0 count=4 rp=p1", "10de:9999 type-VF 0000:18:00.0 count=4 rp=p2"]
   providers: {r-v: [p1, p2]}
   requests: [{alias: v, count: 2, want: [{product_id: 26ba}]}]
@@ -557,7 +557,7 @@
   allowed: {r-v: [p2]}
   requests: [{alias: v, want: [{}]}]
   takes: {r-v: ["0000:18:00.0 type-PCI x1"]}
-- name: eligible for another request says nothing of this one
+- name: eligibility is by request
   pools: ["10de:26b9 type-PCI 0000:17:00.0 rp=p1", "10de:26b9 type-PCI 0000:18:00.0 rp=p2"]
   allowed: {r-other: [p2]}
   requests: [{alias: v, want: [{}]}]
@@ -616,7 +616,7 @@
   apart: true
   requests: [{alias: a, want: [{}]}, {alias: b, want: [{product_id: 26ba}]}]
   takes: {r-a: ["0000:17:00.0 type-VF x1"], r-b: ["0000:18:00.0 type-VF x1"]}
-- name: group_policy isolate is nothing to devices without provider
+- name: group_policy isolate ignores devices without a provider
   pools: ["10de:26ba type-VF 0000:17:00.0 count=2"]
   apart: true
   allowed: {}
@@ -640,7 +640,7 @@
   apart: true
   requests: [{alias: a, want: [{}]}, {alias: b, want: [{}]}]
   refused: {rule: pci.taken, text: "1 free device matches b, but the server's request a takes 1"}
-- name: group_policy isolate is about providers, which a port's VF has none of
+- name: group_policy isolate ignores a port's VF
   pools: ["15b3:101e type-VF 0000:5e:00.0 count=2 physical_network=n1"]
   allowed: {r-a: [p1]}
   apart: true
@@ -651,7 +651,7 @@
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8, live_migratable: "true"}]}]
   refused: {rule: placement.eligible, before: 2, after: 0, text: "2 devices match GPU, 0 of them are free in Placement: 2 devices of GPU have a physical_network, so that only ports get them", hint: "to let aliases use them, remove physical_network from their line in [pci]device_spec"}
-- name: the same of one device
+- name: the only matching device is for ports
   pools: ["10de:1eb8 type-PCI 0000:18:00.0 physical_network=n1"]
   allowed: {r-GPU: [p1]}
   requests: [{alias: GPU, want: [{product_id: 1eb8}]}]

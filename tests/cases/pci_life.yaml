@@ -1,6 +1,7 @@
-# A family by short names (pf, v1, v2, and nic: a plain function). `start` are statuses (all available otherwise; "owned by x" as status:x).
-# Each step is an action, or what it is refused with; `then` are the statuses afterwards.
-- name: walk through a card's life
+# Devices: the PF pf, its VFs v1 and v2, and the plain function nic.
+# `start` has the initial statuses, by default available. STATUS:x means that server x owns the device.
+# Each step is an action, with its error if it is refused. `then` are the statuses afterwards.
+- name: a PF and its VFs are claimed, allocated and freed
   steps:
     - {do: claim v1 A, then: {pf: unclaimable, v1: "claimed:A", v2: available}}
     - {do: allocate v1 A, then: {pf: unavailable, v1: "allocated:A", v2: available}}
@@ -31,17 +32,17 @@
     - {do: allocate pf A, then: {pf: "allocated:A", v1: unavailable}}
     - {do: free pf, then: {pf: available, v1: available}}
     - {do: allocate v1 A, then: {pf: unavailable, v1: "allocated:A", v2: available}}
-- name: somebody else's
+- name: claimed by another server
   start: {nic: "claimed:A"}
   steps:
     - {do: allocate nic B, error: PciDeviceInvalidOwner, expected_text: [nic, owned by A, B]}
     - {do: free nic B, error: PciDeviceInvalidOwner, expected_text: [owned by A]}
-- name: allocated, somebody else's
+- name: allocated to another server
   start: {nic: "allocated:A"}
   steps:
     - {do: free nic B, error: PciDeviceInvalidOwner, expected_text: [owned by A]}
     - {do: free nic, then: {nic: available}}
-- name: owner named for a device that nobody has
+- name: an owner is given for a free device
   steps:
     - {do: free nic A, error: PciDeviceInvalidStatus, expected_text: [available]}
 - name: PF with an owned VF

@@ -31,7 +31,7 @@
 - name: aggregate with another word
   specs: {"member_of:11111111-2222-3333-4444-555555555555": "yes"}
   expected_text: "member_of:11111111-2222-3333-4444-555555555555: write required or forbidden"
-- name: aggregates that belong to nothing
+- name: aggregates of a group without resources
   specs: {"member_of_t:11111111-2222-3333-4444-555555555555": required}
   expected_text: "there is no resources_t: key for this group: add one, or write member_of: without a suffix"
 - name: resources, a trait and an aggregate of one group
@@ -40,7 +40,7 @@
 - name: sizes are the flavor's own
   specs: {"resources:VCPU": "2", "resources:MEMORY_MB": "512", "resources:DISK_GB": "0"}
   groups: []
-- name: nothing of it
+- name: an amount of zero
   specs: {"resources:VGPU": "0"}
   groups: []
 - name: amount is a word
@@ -80,7 +80,7 @@
 - name: trait with another word
   specs: {"resources1:VGPU": "1", "trait1:CUSTOM_A": "yes"}
   expected_text: "Invalid value 'yes' for extra spec trait1:CUSTOM_A: write required or forbidden"
-- name: traits that belong to nothing
+- name: traits of a group without resources
   specs: {"trait7:CUSTOM_A": required}
   expected_text: "trait7:CUSTOM_A: there is no resources7: key"
 - name: a size on its own provider

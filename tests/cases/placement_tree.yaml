@@ -2,7 +2,7 @@
 # the row. `specs` are device_spec lines; `seen` what Placement has: usage {consumer: {class: amount}} and traits by provider.
 # `providers`: total of the class, traits beside COMPUTE_MANAGED_PCI_DEVICE and OWNER_NOVA (which each has), reserved.
 
-# --- 6.2: one provider per device or physical function ---
+# --- one provider per device or physical function ---
 - name: a plain function and two VFs
   devices:
     - {address: "0000:17:00.0"}
@@ -54,7 +54,7 @@
     - {address: "0000:3b:00.2", type: type-VF, parent: "0000:3b:00.0"}
   specs: ['{"address": "0000:3b:00.1", "physical_network": "physnet0"}', '{}']
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
-- name: a VF whose PF isn't told
+- name: a VF without a reported PF
   devices: [{address: "0000:3b:00.1", type: type-VF}]
   specs: ['{}']
   error: PlacementPciException
@@ -64,13 +64,13 @@
   specs: ['{}']
   providers: {}
 
-# --- 6.3, 6.4: names of classes and traits ---
+# --- names of classes and traits ---
 - name: class and traits of the line
   devices: [{address: "0000:17:00.0"}]
   specs: ['{"resource_class": "gpu", "traits": "HW_GPU_API_VULKAN,red"}']
   providers: {n_0000:17:00.0: {CUSTOM_GPU: 1}}
   traits: {n_0000:17:00.0: [HW_GPU_API_VULKAN, CUSTOM_RED]}
-- name: example 15.1, two PFs with a class
+- name: two PFs with a class
   devices:
     - {address: "0000:17:00.0", type: type-PF, ids: "10de:26b9"}
     - {address: "0000:ca:00.0", type: type-PF, ids: "10de:26b9"}
@@ -91,7 +91,7 @@
   specs: ['{"vendor_id": "10de", "resource_class": "gpu"}', '{"address": "0000:17:00.0", "traits": "fast"}']
   providers: {n_0000:17:00.0: {CUSTOM_GPU: 1}}
 
-# --- 6.5: consistency on one provider ---
+# --- consistency on one provider ---
 - name: PF and one of its VFs
   devices:
     - {address: "0000:3b:00.0", type: type-PF}
@@ -153,7 +153,7 @@
   specs: ['{"one_time_use": false}']
   providers: {n_0000:5E:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
 
-# --- 6.6: inventory ---
+# --- inventory ---
 - name: one-time-use, before its first use
   devices: [{address: "0000:17:00.0"}]
   specs: ['{"one_time_use": true}']
@@ -166,13 +166,13 @@
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
   traits: {n_0000:17:00.0: [HW_PCI_ONE_TIME_USE]}
   reserved: {n_0000:17:00.0: 1}
-- name: one-time-use, given back before it was reserved
+- name: one-time-use, released before it was reserved
   devices: [{address: "0000:17:00.0", extra_info: {one_time_use: used}}]
   specs: ['{"one_time_use": true}']
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
   traits: {n_0000:17:00.0: [HW_PCI_ONE_TIME_USE]}
   reserved: {n_0000:17:00.0: 1}
-- name: one-time-use, reserved once, so that somebody else may lower it
+- name: one-time-use, reserved once, so that an operator may lower it
   devices: [{address: "0000:17:00.0", extra_info: {one_time_use: reserved}}]
   specs: ['{"one_time_use": true}']
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
@@ -202,7 +202,7 @@
   seen: {n_0000:5E:00.0: {usage: {a: {CUSTOM_GPU: 1}}, traits: [COMPUTE_MANAGED_PCI_DEVICE, OWNER_NOVA]}}
   providers: {n_0000:5E:00.0: {CUSTOM_GPU: 1}}
   warns: ["0000:5e:00.0", "server a"]
-- name: the same, as far as the rows alone tell
+- name: a PF in use and its line removed, without reading Placement
   devices: [{address: "0000:5e:00.0", type: type-PF, owner: a, resource_class: gpu, traits: "red"}]
   specs: []
   providers: {n_0000:5E:00.0: {CUSTOM_GPU: 1}}
@@ -229,7 +229,7 @@
   specs: ['{}']
   seen: {n_0000:3B:00.0: {}}
   providers: {}
-- name: more is used in Placement than there is
+- name: Placement's usage exceeds the devices
   devices: [{address: "0000:3b:00.1", type: type-VF, parent: "0000:3b:00.0"}]
   specs: ['{}']
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 2}, b: {CUSTOM_PCI_10DE_1EB8: 1}}}}
@@ -277,7 +277,7 @@
   specs: ['{}']
   providers: {}
 
-# --- 6.7: allocations of servers that were there before ---
+# --- allocations of servers that were there before ---
 - name: several guests with several devices
   devices:
     - {address: "0000:17:00.0", owner: a}
@@ -299,13 +299,13 @@
   seen: {n_0000:3B:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   providers: {n_0000:3B:00.0: {CUSTOM_PCI_10DE_1EB8: 2}}
   heal: [[a, n_0000:3B:00.0, CUSTOM_PCI_10DE_1EB8, 2]]
-- name: all is as it should be
+- name: no allocation is missing
   devices: [{address: "0000:17:00.0", owner: a}]
   specs: ['{}']
   seen: {n_0000:17:00.0: {usage: {a: {CUSTOM_PCI_10DE_1EB8: 1}}}}
   providers: {n_0000:17:00.0: {CUSTOM_PCI_10DE_1EB8: 1}}
 
-# --- 6.9: errors of the whole host ---
+# --- errors of the whole host ---
 - name: devname
   devices: []
   specs: ['{"devname": "eth7"}']

@@ -112,7 +112,7 @@ def test_casts_to_one_host_arrive_in_order(rpc: RpcHarness) -> None:
     assert rpc.next()[1]["number"] == 0
 
 
-def test_messages_find_the_one_host_they_name(rpc: RpcHarness) -> None:
+def test_a_message_reaches_only_the_host_that_it_names(rpc: RpcHarness) -> None:
     for host in ("gpu001", "gpu002"):
         rpc.bus.serve("compute", {"who": lambda context, payload, host=host: {"host": host}}, server=host)
     assert call(rpc, "who", topic="compute", server="gpu001") == {"host": "gpu001"}
@@ -175,7 +175,7 @@ def test_an_unexpected_handler_error_is_wrapped_and_logged(rpc: RpcHarness, capl
     assert "Traceback" in caplog.text
 
 
-def test_a_failed_cast_kills_no_worker_and_does_not_come_again(
+def test_a_failed_cast_kills_no_worker_and_is_not_redelivered(
     rpc: RpcHarness, caplog: pytest.LogCaptureFixture
 ) -> None:
     def fail(context: RequestContext, payload: Payload) -> None:

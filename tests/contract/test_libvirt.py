@@ -52,15 +52,15 @@ def defined(connection: LibvirtConnection) -> Iterator[str]:
 
 
 def test_the_connection_reports_its_host_version_and_capabilities(connection: LibvirtConnection) -> None:
-    seam: HypervisorConnection = connection
-    assert seam.host == "gpu001"
-    assert seam.version().type == "TEST"
-    assert seam.version().libvirt >= 9_000_000
-    assert seam.capabilities().startswith("<capabilities>")
-    if seam.version().libvirt < 9_008_000:  # the test driver has domain capabilities since 9.8
-        assert seam.domain_capabilities() is None
+    hypervisor: HypervisorConnection = connection
+    assert hypervisor.host == "gpu001"
+    assert hypervisor.version().type == "TEST"
+    assert hypervisor.version().libvirt >= 9_000_000
+    assert hypervisor.capabilities().startswith("<capabilities>")
+    if hypervisor.version().libvirt < 9_008_000:  # the test driver has domain capabilities since 9.8
+        assert hypervisor.domain_capabilities() is None
     else:
-        assert (seam.domain_capabilities() or "").startswith("<domainCapabilities>")
+        assert (hypervisor.domain_capabilities() or "").startswith("<domainCapabilities>")
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -104,7 +104,7 @@ def _state(connection: LibvirtConnection, name: str) -> str | None:
     return next((info.state for info in connection.domains() if info.name == name), None)
 
 
-def test_life_of_a_domain(connection: LibvirtConnection, defined: str) -> None:
+def test_a_domain_passes_through_every_state(connection: LibvirtConnection, defined: str) -> None:
     assert _state(connection, defined) == "shutoff"
     assert {info.uuid for info in connection.domains() if info.name == defined} == {GUEST.uuid}
     connection.start_domain(defined)
@@ -154,7 +154,7 @@ def test_document_that_breaks_the_schema_is_refused(connection: LibvirtConnectio
     assert _state(connection, GUEST.name) is None
 
 
-def test_node_devices_are_documents(connection: LibvirtConnection) -> None:
+def test_node_devices_are_returned_as_xml(connection: LibvirtConnection) -> None:
     documents = connection.node_devices()
     assert any("<name>computer</name>" in document for document in documents)
     assert all(document.startswith("<device>") for document in documents)
@@ -186,7 +186,7 @@ def test_events_say_when_a_domain_starts_and_stops(connection: LibvirtConnection
     assert events.get(timeout=10) == HypervisorEvent("domain-stopped", defined)
 
 
-def test_several_connections_share_the_process(tmp_path: Path) -> None:
+def test_several_connections_can_be_open_in_one_process(tmp_path: Path) -> None:
     first = LibvirtConnection(URI, "a", tmp_path)
     second = LibvirtConnection(URI, "b", tmp_path)
     first.close()
@@ -243,7 +243,7 @@ def test_deleting_guest_files_refuses_a_name_that_is_a_path(connection: LibvirtC
 # --- a daemon that hangs or breaks -------------------------------------------------------------
 
 
-def test_daemon_that_never_answers_meets_the_deadline(tmp_path: Path) -> None:
+def test_a_call_to_a_hung_daemon_times_out(tmp_path: Path) -> None:
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(tmp_path / "s"))
         server.listen(1)  # accepts connections but never replies

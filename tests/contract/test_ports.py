@@ -77,7 +77,7 @@ def test_networks_are_found_by_id_and_name(bench: Bench) -> None:
         bench.ports.network("other")
 
 
-def test_a_port_is_bound_once_and_released_key_by_key(bench: Bench) -> None:
+def test_a_port_is_bound_once_and_a_release_removes_only_the_binding_keys(bench: Bench) -> None:
     port_id = bench.port(profile={"trusted": "true"})
     before = bench.ports.port(port_id)
     bound = bench.ports.bind(port_id, Binding("s1", "h1", VF))

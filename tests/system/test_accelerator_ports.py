@@ -150,7 +150,7 @@ def place(source: etree._Element) -> str:
     ("kind", "profile", "card_at"),
     [("accelerator-direct", "nic", "0000:a1:"), ("accelerator-direct-physical", "card", "0000:b1:")],
 )
-def test_a_port_gets_its_device_from_its_profile_and_gives_it_back(
+def test_a_port_gets_its_device_from_its_profile_and_releases_it(
     openstack: OpenStack, cloud: Cloud, kind: str, profile: str, card_at: str
 ) -> None:
     port = make_port(openstack, profile, kind)
@@ -240,7 +240,7 @@ def test_a_device_outside_the_ports_network_is_not_assigned(
     assert cloud.domains("net1") == {}
 
 
-def test_a_build_that_fails_after_its_ports_are_bound_gives_all_back(openstack: OpenStack, cloud: Cloud) -> None:
+def test_a_build_that_fails_after_its_ports_are_bound_releases_everything(openstack: OpenStack, cloud: Cloud) -> None:
     port = make_port(openstack, "nic")
     fails = {"fail": {"define_domain": {"times": 1, "error": "internal error: no"}}}
     cloud.reload({"hosts": [{**FLEET["hosts"][0], "simulate": fails}]})

@@ -189,7 +189,9 @@ def test_a_flavors_own_resources_are_never_an_accelerator(accelerators: Accelera
     assert "accel:device_profile=" in response.json()["badRequest"]["message"]
 
 
-def test_when_one_of_two_cannot_be_bound_the_build_fails_and_nothing_stays(accelerators: Accelerators) -> None:
+def test_a_failed_binding_of_one_of_two_accelerators_fails_the_build_and_leaks_nothing(
+    accelerators: Accelerators,
+) -> None:
     cloud = accelerators.cloud
     cloud.change("UPDATE attach_handles SET arq_uuid = 'somebody' WHERE address = '0000:02:00.0'")
     cloud.change(  # the scheduler counts a handle as free until its request has a claim
@@ -228,7 +230,7 @@ def test_a_stopped_server_keeps_its_accelerator(accelerators: Accelerators) -> N
 
 
 @pytest.mark.parametrize("name", ["missing", "", "one,one"])
-def test_a_profile_that_is_not_there_is_refused_at_once(accelerators: Accelerators, name: str) -> None:
+def test_an_unknown_profile_is_refused_at_once(accelerators: Accelerators, name: str) -> None:
     cloud = accelerators.cloud
     flavor = cloud.flavor(f"asks for {name!r}", {"accel:device_profile": name})
     body = {"name": "s", "imageRef": cloud.image(), "flavorRef": flavor, "networks": "none"}
@@ -247,14 +249,16 @@ def test_a_leftover_accelerator_request_is_deleted_by_the_next_pass(accelerators
     cloud.wait_gone(server)
     accelerators.check_nothing_left()
     cloud.change(
-        "INSERT INTO accelerator_requests (uuid, state, project_id, device_profile_name, device_profile_group_id, profile_group,"
+        "INSERT INTO accelerator_requests (uuid, state, project_id, device_profile_name, device_profile_group_id,"
+        " profile_group,"
         " hostname, device_rp_uuid, instance_uuid) VALUES (:uuid, 'Bound', 'p', 'one', 0, '{}', 'h1', :rp, :server)",
         uuid=arq["uuid"],
         rp=arq["device_rp_uuid"],
         server=server,
     )
     cloud.change(
-        "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, arq_uuid, hostname, attach_info)"
+        "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, arq_uuid, hostname,"
+        " attach_info)"
         " VALUES (:server, 1, 'one', 'p', 'device_profile_0', :uuid, 'h1', '{}')",
         uuid=arq["uuid"],
         server=server,

@@ -39,7 +39,7 @@ def test_a_spawn_that_fails_goes_to_the_next_host_and_leaves_nothing_on_the_firs
     assert "failed on host bad" in cloud.log()
 
 
-def test_a_spawn_that_fails_everywhere_says_so_and_leaves_nothing(launch: Launch) -> None:
+def test_a_spawn_that_fails_on_every_host_reports_the_error_and_leaks_nothing(launch: Launch) -> None:
     cloud = launch(fleet(*(host(f"bad{number}", [gpu(1)], **FAILS) for number in range(4))))
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ACTIVE", "ERROR")
     assert server["status"] == "ERROR"
@@ -111,7 +111,7 @@ def test_an_unstoppable_guest_keeps_its_resources_and_starts_nowhere_else(launch
 
 
 @pytest.mark.all_in_one
-def test_a_build_whose_guest_can_not_be_stopped_is_sent_to_no_other_host_and_says_why(tmp_path: Path) -> None:
+def test_a_build_whose_guest_cannot_be_stopped_is_not_rescheduled(tmp_path: Path) -> None:
     """The server is not deleted here, so any other host failure would reschedule the build."""
     stuck = {"simulate": {"fail": {"destroy_domain": {"error": "Device or resource busy"}}}}
 
@@ -144,7 +144,7 @@ def test_a_device_is_free_as_soon_as_its_guest_is_gone(launch: Launch) -> None:
 
 
 @pytest.mark.parametrize(("first", "then"), [("VF:4", "PF:1"), ("PF:1", "VF:4")])
-def test_a_card_is_free_whole_and_in_parts_as_soon_as_its_guest_leaves(launch: Launch, first: str, then: str) -> None:
+def test_a_pf_and_its_vfs_can_be_used_as_soon_as_their_guest_is_deleted(launch: Launch, first: str, then: str) -> None:
     """The client boots before the delete ends. The scheduler waits for it, also for devices blocked by a PF or VF."""
     card = {
         "address": "0000:3b:00.0",
@@ -168,7 +168,7 @@ def test_a_card_is_free_whole_and_in_parts_as_soon_as_its_guest_leaves(launch: L
     assert server["status"] == "ACTIVE", fault_text(server)
 
 
-def test_devices_are_claimed_while_the_build_runs_and_allocated_once_the_guest_does(launch: Launch) -> None:
+def test_devices_are_claimed_during_the_build_and_allocated_once_the_guest_runs(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)], simulate={"delay": {"start_domain": 0.5}})))
     server_id = cloud.boot(gpu_flavor(cloud))
     cloud.until(lambda: cloud.statuses() == ["claimed"], "the device is claimed")
@@ -179,7 +179,7 @@ def test_devices_are_claimed_while_the_build_runs_and_allocated_once_the_guest_d
     assert cloud.sql("SELECT request_id FROM pci_devices")[0][0] in request
 
 
-def test_a_failed_spawn_is_tried_again_on_an_alternate_only_once_per_host(launch: Launch) -> None:
+def test_a_failed_spawn_is_tried_once_on_each_host(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)], **FAILS_ONCE)))
     server = cloud.wait(cloud.boot(gpu_flavor(cloud)), "ACTIVE", "ERROR")
     assert server["status"] == "ERROR"

@@ -28,7 +28,7 @@ def restart(cloud: Cloud, content: dict[str, object] | None = None) -> None:
     cloud.start()
 
 
-def test_four_devices_removed_in_one_pass(launch: Launch) -> None:
+def test_several_removed_devices_disappear_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(bus) for bus in range(6)])))
     response = cloud.reload(fleet(host("h1", [gpu(0), gpu(5)])))
     assert response == {"added": [], "removed": [], "changed": ["h1"], "unserved": [], "kept": [], "waiting": []}
@@ -88,7 +88,7 @@ def test_a_failed_probe_frees_nothing_and_offers_nothing(launch: Launch, mode: s
 
 
 @pytest.mark.parametrize("mode", ["raise", "empty", "half"])
-def test_a_restart_on_a_failed_probe_forgets_nothing(launch: Launch, mode: str) -> None:
+def test_a_restart_with_a_failed_discovery_keeps_all_devices(launch: Launch, mode: str) -> None:
     devices = [gpu(bus) for bus in range(4)]
     cloud = launch(fleet(host("h1", devices)))
     server_id = boot(cloud)
@@ -214,7 +214,7 @@ def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
     assert cloud.show(server_id)["OS-EXT-SRV-ATTR:host"] == "h2"
 
 
-def test_a_host_that_leaves_with_servers_is_down_and_returns_with_them(launch: Launch) -> None:
+def test_a_host_removed_from_the_fleet_is_down_and_keeps_its_servers(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)]), host("h2", [])))
     server_id = boot(cloud)
     result = cloud.reload(fleet(host("h2", [])))
@@ -249,7 +249,7 @@ def test_reload_applies_the_options_of_a_host(launch: Launch) -> None:
     boot(cloud)
 
 
-def test_guests_without_devices_avoid_the_cell_of_the_gpus(launch: Launch) -> None:
+def test_guests_without_devices_avoid_the_numa_node_of_the_gpus(launch: Launch) -> None:
     numa = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 16384, "sockets": 2}
     cloud = launch(
         fleet({"name": "h1", "numa": numa, "devices": [gpu(1, numa_node=0), gpu(2, numa_node=0)]}),

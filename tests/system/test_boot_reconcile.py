@@ -47,7 +47,7 @@ def test_a_claimed_device_without_a_build_is_freed_in_one_pass(launch: Launch) -
     assert FOREIGN in next(line for line in cloud.log().splitlines() if "Freed" in line)
 
 
-def test_an_allocated_device_without_a_server_returns_in_one_pass(launch: Launch) -> None:
+def test_an_allocated_device_without_a_server_is_freed_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
     cloud.update_resources("h1")
@@ -103,7 +103,8 @@ def define_foreign_guest(cloud: Cloud, devices: str) -> None:
 def foreign_guest(cloud: Cloud, *addresses: str) -> str:
     """Start a foreign domain with these devices and return its name."""
     devices = "".join(
-        f"<hostdev mode='subsystem' type='pci' managed='yes'><source><address domain='0x{address[:4]}' bus='0x{address[5:7]}'"
+        f"<hostdev mode='subsystem' type='pci' managed='yes'><source><address domain='0x{address[:4]}'"
+        f" bus='0x{address[5:7]}'"
         f" slot='0x{address[8:10]}' function='0x{address[11]}'/></source></hostdev>"
         for address in addresses
     )
@@ -197,7 +198,7 @@ def test_an_owned_device_in_a_foreign_guest_keeps_its_owner_and_stays_withheld_a
     assert set(cloud.domains("h1")) == {"foreign"}
 
 
-def test_a_card_is_held_with_its_virtual_function(launch: Launch) -> None:
+def test_a_pf_is_withheld_while_a_foreign_guest_holds_its_vf(launch: Launch) -> None:
     card = {**gpu(1), "product_id": "26b9", "pf": {"vfs": 2, "vf_product_id": "26ba"}}
     cloud = launch(fleet(host("h1", [card]), pci={"device_spec": [{"vendor_id": "10de"}]}))
     address = max(place for _, place in cloud.devices())
@@ -261,7 +262,7 @@ def crashing_handler(folder: Path, step: str) -> Cloud:
     return cloud
 
 
-def test_an_undo_that_fails_is_done_by_a_later_pass(launch: Launch) -> None:
+def test_a_failed_rollback_is_finished_by_a_later_pass(launch: Launch) -> None:
     failing = {
         "fail": {
             "start_domain": {"error": "internal error: no luck"},
@@ -339,7 +340,7 @@ def test_a_delete_that_the_hypervisor_refuses_is_an_error_and_works_the_second_t
     assert cloud.statuses() == ["available"]
 
 
-def test_every_claim_allocate_and_free_is_one_line_naming_host_device_server_and_request(launch: Launch) -> None:
+def test_every_claim_allocation_and_release_is_logged_with_host_device_server_and_request(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
     cloud.delete(server_id)

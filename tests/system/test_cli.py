@@ -47,7 +47,7 @@ def json_output(capsys: pytest.CaptureFixture[str], *arguments: str) -> Any:
     return json.loads(capsys.readouterr().out)
 
 
-def test_a_server_is_followed_through_every_command(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
+def test_every_inspection_command_shows_a_booted_server(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
     server = cloud.boot(cloud.flavor("f", {"pci_passthrough:alias": "GPU:2"}), name="followed")
     cloud.wait(server, "ACTIVE")
 
@@ -258,7 +258,7 @@ def ups() -> Iterator[list[Up]]:
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
-def test_up_tells_how_to_use_it_keeps_its_state_and_stops_cleanly(
+def test_up_prints_its_address_keeps_its_state_and_stops_cleanly(
     tmp_path: Path,
     small_fleet: Path,
     ups: list[Up],
@@ -380,13 +380,13 @@ def demo(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
 def test_demo_traces_a_device_into_a_guest_and_back(tmp_path: Path) -> None:
     done = demo(tmp_path, "--json")
     assert done.returncode == 0, done.stderr
-    story = json.loads(done.stdout)
-    assert story["alias"]["name"] == "GPU"
-    assert story["device"]["product_id"] == "1eb8"
-    assert story["request"]["request_id"] == story["device"]["request_id"]
-    assert f'bus="0x{story["device"]["address"][5:7]}"' in story["hostdev"]
-    assert story["free"] == {"before": 4, "during": 3, "after": 4}
-    slice_ = story["vgpu"]
+    results = json.loads(done.stdout)
+    assert results["alias"]["name"] == "GPU"
+    assert results["device"]["product_id"] == "1eb8"
+    assert results["request"]["request_id"] == results["device"]["request_id"]
+    assert f'bus="0x{results["device"]["address"][5:7]}"' in results["hostdev"]
+    assert results["free"] == {"before": 4, "during": 3, "after": 4}
+    slice_ = results["vgpu"]
     assert (slice_["wish"], slice_["vgpu"]["kind"], slice_["vgpu"]["state"]) == (
         {"resources:VGPU": "1"},
         "mdev",
@@ -396,19 +396,19 @@ def test_demo_traces_a_device_into_a_guest_and_back(tmp_path: Path) -> None:
         f'type="mdev" managed="no" model="vfio-pci">\n  <source>\n    <address uuid="{slice_["vgpu"]["uuid"]}"/>'
         in slice_["hostdev"]
     )
-    accelerated = story["accelerators"]
+    accelerated = results["accelerators"]
     assert [entry["state"] for entry in accelerated["states"]] == ["Initial", "Bound"]
     assert f'bus="0x{accelerated["arq"]["attach_handle_info"]["bus"]}"' in accelerated["hostdev"]
-    assert {event["seam"] for event in story["events"]} == {"CAST", "CALL", "REST", "LIBRARY"}
-    request_spans = [(event["from"], event["to"]) for event in story["events"]]
+    assert {event["seam"] for event in results["events"]} == {"CAST", "CALL", "REST", "LIBRARY"}
+    request_spans = [(event["from"], event["to"]) for event in results["events"]]
     assert [pair for pair in request_spans if pair[0] in ("client", "api", "conductor")][:4] == [
         ("client", "api"),
         ("api", "conductor"),
         ("conductor", "scheduler"),
-        ("conductor", f"compute:{story['host']}"),
+        ("conductor", f"compute:{results['host']}"),
     ]
-    shown = story["placement"]
-    assert shown["provider"]["name"].startswith(f"{story['host']}_0000:")
+    shown = results["placement"]
+    assert shown["provider"]["name"].startswith(f"{results['host']}_0000:")
     assert shown["inventory"]["CUSTOM_PCI_10DE_1EB8"]["total"] == 1
     ((_, allocated),) = shown["allocations"]["during"].items()
     assert allocated == {"CUSTOM_PCI_10DE_1EB8": 1}

@@ -21,7 +21,7 @@ DEVICES = 10
 @pytest.mark.parametrize(
     "crash", [pytest.param(False, id="restart", marks=pytest.mark.at_length), pytest.param(True, id="crash")]
 )
-def test_boots_and_deletes_go_on_when_the_database_server_comes_back(
+def test_boots_and_deletes_continue_after_the_database_server_restarts(
     request: pytest.FixtureRequest, launch: Launch, database_server: DatabaseServers, crash: bool
 ) -> None:
     server = database_server(request.node.callspec.params["database"])

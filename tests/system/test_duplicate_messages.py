@@ -28,7 +28,7 @@ def actions(cloud: Cloud) -> list[tuple[Any, ...]]:
     return cloud.sql("SELECT action, message, finish_time FROM instance_actions ORDER BY id")
 
 
-def test_a_build_message_that_comes_again_builds_nothing(launch: Launch) -> None:
+def test_a_repeated_build_message_builds_nothing(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")
@@ -48,7 +48,7 @@ def test_a_build_message_redelivered_during_the_build_starts_no_second_build(lau
 
 
 @pytest.mark.parametrize("kind", ["stop", "start", "hard-reboot"])
-def test_a_task_that_comes_again_does_not_touch_a_server_in_use(launch: Launch, kind: str) -> None:
+def test_a_repeated_power_message_does_not_affect_a_running_server(launch: Launch, kind: str) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")

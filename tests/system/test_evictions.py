@@ -22,6 +22,8 @@ pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 class Busy(Booking):
+    """A cloud in which a test can keep a server busy."""
+
     def __init__(self, cloud):
         self.reached, self.may_continue = threading.Event(), threading.Event()
         self.may_continue.set()

@@ -108,7 +108,7 @@ def test_every_server_of_one_request_has_its_own_journey(launch: Launch) -> None
         assert {span["server"] for span in spans if span["seam"] == "LIBRARY"} == {server}
 
 
-def test_a_boot_that_no_host_takes_says_where_it_failed(launch: Launch) -> None:
+def test_the_trace_of_a_refused_boot_shows_where_it_failed(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [])))
     server = cloud.boot(cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server, "ERROR")

@@ -46,7 +46,7 @@ def provider_names(cloud: Cloud) -> list[str]:
     return [each["name"] for each in response.json()["resource_providers"]]
 
 
-def test_a_host_of_another_fleet_is_named_at_start_and_goes_when_its_service_is_deleted(tmp_path: Any) -> None:
+def test_a_host_of_another_fleet_is_logged_at_start_and_removed_with_its_service(tmp_path: Any) -> None:
     with running(tmp_path, FIRST, SETTINGS) as cloud:
         cloud.until(lambda: "a2_0000:02:00.0" in str(provider_names(cloud)).lower(), "a2 is reported")
         server_id = cloud.boot(cloud.flavor("two", {"pci_passthrough:alias": "GPU:2"}))
@@ -72,7 +72,7 @@ def test_a_host_of_another_fleet_is_named_at_start_and_goes_when_its_service_is_
         assert cloud.statuses("a2") == ["available", "available"]
 
 
-def test_providers_of_a_removed_host_go_with_its_service(tmp_path: Any) -> None:
+def test_deleting_a_hosts_service_deletes_its_providers(tmp_path: Any) -> None:
     """The providers are deleted at once, without a periodic pass."""
     with running(tmp_path, FIRST, replace(SETTINGS, update_resources_interval=3600)) as cloud:
         cloud.until(lambda: "a1" in provider_names(cloud), "a1 is reported")

@@ -50,7 +50,9 @@ def nics(cloud: Cloud, server: dict[str, Any]) -> list[etree._Element]:
     return etree.fromstring(domain["live_xml"]).findall("devices/interface")
 
 
-def test_a_server_on_ports_of_a_network_service(cloud: Cloud, service: tuple[Neutron, str], data: str) -> None:
+def test_a_server_boots_with_ports_of_an_external_neutron(
+    cloud: Cloud, service: tuple[Neutron, str], data: str
+) -> None:
     port = service[0].port(data, **{"binding:vnic_type": "direct"})
     server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port["id"]}, {"uuid": data}])
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
@@ -114,7 +116,7 @@ def test_an_attach_whose_binding_fails_leaves_the_device_free(
     check_at_rest(cloud)
 
 
-def test_a_vnic_type_that_is_changed_under_a_server_changes_nothing_of_it(
+def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
     cloud: Cloud, service: tuple[Neutron, str], data: str
 ) -> None:
     """The server keeps the port's original VNIC type, and the change is logged."""

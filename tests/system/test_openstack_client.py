@@ -43,7 +43,7 @@ def gpu_flavor(openstack: OpenStack) -> str:
     return "gpu.small"
 
 
-def test_flavors(openstack: OpenStack) -> None:
+def test_flavors_are_created_changed_and_deleted(openstack: OpenStack) -> None:
     size = ("--ram", "512", "--vcpus", "2", "--disk", "1")
     created = openstack.json("flavor", "create", *size, "--id", "tiny-id", "--description", "small one", "tiny")
     assert (created["id"], created["ram"], created["vcpus"], created["description"]) == ("tiny-id", 512, 2, "small one")
@@ -65,7 +65,9 @@ def test_a_wrong_alias_is_refused_when_the_flavor_is_set(openstack: OpenStack, g
     assert "NAME:COUNT" in message
 
 
-def test_a_server_from_boot_to_delete(openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str) -> None:
+def test_a_server_is_booted_operated_and_deleted(
+    openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str
+) -> None:
     boot = ("server", "create", "--flavor", gpu_flavor, "--image", image, "--nic", "none", "--wait")
     created = openstack.json(*boot, "--tag", "red", "--description", "mine", "--property", "k=v", "life")
     assert created["status"] == "ACTIVE"
@@ -104,7 +106,9 @@ def test_a_server_from_boot_to_delete(openstack: OpenStack, cloud: Cloud, image:
     assert all(owner != server_id for _, owner in cloud.devices().values())
 
 
-def test_many_at_once_and_a_named_host(openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str) -> None:
+def test_several_servers_boot_in_one_request_and_on_a_named_host(
+    openstack: OpenStack, cloud: Cloud, image: str, gpu_flavor: str
+) -> None:
     boot = ("server", "create", "--flavor", gpu_flavor, "--image", image, "--nic", "none", "--wait")
     openstack.ok(*boot, "--min", "2", "--max", "2", "many")
     listed = {server["Name"]: server["Status"] for server in openstack.json("server", "list")}
@@ -154,7 +158,7 @@ def test_boot_list_show_and_delete_work_at_each_microversion(
     cloud.wait_gone(server_id)
 
 
-def test_hosts_and_services(openstack: OpenStack) -> None:
+def test_hosts_and_services_are_listed_and_changed(openstack: OpenStack) -> None:
     listed = {each["Hypervisor Hostname"]: each["State"] for each in openstack.json("hypervisor", "list")}
     assert listed == {"gpu001": "up", "gpu002": "up"}
     shown = openstack.json("hypervisor", "show", "gpu001")
@@ -172,7 +176,7 @@ def test_hosts_and_services(openstack: OpenStack) -> None:
     assert openstack.json("aggregate", "list") == []
 
 
-def test_key_pairs(openstack: OpenStack, tmp_path: Path) -> None:
+def test_key_pairs_are_created_listed_and_deleted(openstack: OpenStack, tmp_path: Path) -> None:
     file = tmp_path / "key.pub"
     file.write_text(KEY)
     openstack.ok("keypair", "create", "--public-key", str(file), "mine")

@@ -40,7 +40,7 @@ def flavor(sdk: Connection) -> Any:
     return created
 
 
-def test_a_server_through_the_compute_proxy(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
+def test_the_compute_proxy_operates_a_server(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
     created = sdk.compute.create_server(name="sdk", image_id=cloud.image(), flavor_id=flavor.id, networks="none")
     server = sdk.compute.wait_for_server(created, wait=60)
     assert server.status == "ACTIVE"
@@ -69,7 +69,7 @@ def test_a_server_through_the_compute_proxy(sdk: Connection, cloud: Cloud, flavo
     assert cloud.statuses() == ["available", "available"]
 
 
-def test_the_cloud_layer(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
+def test_the_cloud_layer_boots_and_deletes_a_server(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
     server = sdk.create_server("layer", image=cloud.image(), flavor=flavor.id, network="default", wait=True)
     assert server.status == "ACTIVE"
     assert sdk.get_server("layer").id == server.id
@@ -95,7 +95,7 @@ def test_boot_list_and_delete_work_at_each_microversion(cloud: Cloud, flavor: An
     cloud.wait_gone(server_id)
 
 
-def test_refusals_are_the_exceptions_people_catch(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
+def test_refusals_raise_the_sdks_usual_exceptions(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
     with pytest.raises(exceptions.BadRequestException, match="NAME:COUNT"):
         sdk.compute.create_flavor_extra_specs(flavor, {"pci_passthrough:alias": "GPU"})
     with pytest.raises(exceptions.ConflictException, match="already exists"):

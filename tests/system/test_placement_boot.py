@@ -82,7 +82,7 @@ def delete_and_wait(cloud: Cloud, *server_ids: str) -> None:
         cloud.wait_gone(server_id)
 
 
-def test_the_claim_follows_placement_to_the_device_with_the_trait(cloud: Cloud, osc: Providers) -> None:
+def test_the_claim_takes_the_device_whose_provider_has_the_trait(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "one-fast", {"pci_passthrough:alias": "fast:1"})
     cloud.wait(server, "ACTIVE")
     assert cloud.owned(server) == ["0000:3b:00.0"]
@@ -127,7 +127,7 @@ def test_an_unavailable_trait_or_class_finds_no_host_and_changes_nothing(
     delete_and_wait(cloud, server)
 
 
-def test_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc: Providers) -> None:
+def test_the_claim_takes_exactly_the_allocated_devices_of_one_provider(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "three-vfs", {"pci_passthrough:alias": "vf:3"})
     cloud.wait(server, "ACTIVE")
     allocated = osc.allocation_by_name(server)
@@ -140,7 +140,7 @@ def test_several_devices_of_one_provider_are_followed_exactly(cloud: Cloud, osc:
     delete_and_wait(cloud, server)
 
 
-def test_isolated_devices_are_of_different_providers(cloud: Cloud, osc: Providers) -> None:
+def test_group_policy_isolate_uses_different_providers(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "apart", {"pci_passthrough:alias": "vf:2", "group_policy": "isolate"})
     cloud.wait(server, "ACTIVE")
     assert {address[:7] for address in cloud.owned(server)} == {"0000:5e", "0000:5f"}
@@ -185,7 +185,7 @@ def test_traits_of_the_host_are_required_and_forbidden(cloud: Cloud) -> None:
     delete_and_wait(cloud, refused, taken, refused_too)
 
 
-def test_other_classes_are_found_or_explained(cloud: Cloud) -> None:
+def test_other_resource_classes_are_allocated_or_the_refusal_names_them(cloud: Cloud) -> None:
     server = boot(cloud, "vgpu", {"resources:VGPU": "1"})
     cloud.wait(server, "ERROR")
     assert "Placement has no free VGPU" in cloud.show(server)["fault"]["message"]
@@ -228,7 +228,7 @@ def test_eight_concurrent_boots_get_the_eight_free_devices_of_one_host(tmp_path:
 
 
 @pytest.mark.slow
-def test_eight_of_sixteen_on_the_free_cell_are_found_at_once(tmp_path: Path) -> None:
+def test_eight_of_sixteen_gpus_on_the_free_numa_node_are_found_without_a_search(tmp_path: Path) -> None:
     """16 providers give 518,918,400 ordered choices of eight.
 
     A candidate list would start on the node with no free CPU.

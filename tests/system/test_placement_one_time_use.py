@@ -69,7 +69,7 @@ def test_a_one_time_use_device_stays_reserved_until_an_operator_releases_it(
     bench.delete(bench.boot("once", "GPU"))
 
 
-def test_a_cleaner_brings_one_time_devices_back(bench: Bench, tmp_path: Path) -> None:
+def test_a_cleaner_makes_one_time_use_devices_available_again(bench: Bench, tmp_path: Path) -> None:
     fails, log = tmp_path / "fails", tmp_path / "log"
     script = tmp_path / "wipe"
     script.write_text(f"#!/bin/sh\necho wiped $1 >>{log}\necho cannot wipe\ntest ! -e {fails}\n")
@@ -120,7 +120,7 @@ def test_a_used_device_that_disappears_is_still_reserved_when_it_returns(bench: 
         bench.delete(each)
 
 
-def test_a_line_gets_one_time_use_while_a_server_has_the_device(bench: Bench) -> None:
+def test_one_time_use_can_be_enabled_while_a_server_has_the_device(bench: Bench) -> None:
     bench.host("later", [gpu(0x17)], [T4])
     card = bench.providers.tree("later")["later_0000:17:00.0"]
     server = bench.boot("later", "GPU")
@@ -133,7 +133,7 @@ def test_a_line_gets_one_time_use_while_a_server_has_the_device(bench: Bench) ->
     bench.delete(bench.boot("later", "GPU", status="ERROR"))
 
 
-def test_reserved_by_hand_beforehand_stays(bench: Bench) -> None:
+def test_an_operators_earlier_reservation_is_kept(bench: Bench) -> None:
     bench.host("before", [gpu(0x17)], ONCE)
     card = bench.providers.tree("before")["before_0000:17:00.0"]
     bench.providers.set_reserved(card, T4_CLASS, 1)

@@ -61,7 +61,7 @@ def settled(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
     "placement", [EMBEDDED, *(pytest.param(kind, marks=pytest.mark.at_length) for kind in SERVERS)]
 )
 @pytest.mark.parametrize("deployment", [ALL_IN_ONE], indirect=True)
-def test_eight_at_once_get_eight_devices_and_for_the_last_one_there_is_one_winner(
+def test_concurrent_boots_get_distinct_devices_and_only_one_gets_the_last(
     launch: Launch, external: External, placement: str
 ) -> None:
     devices = [gpu(0x30 + number) for number in range(8)]

@@ -43,7 +43,7 @@ def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:
         yield bench
 
 
-def test_every_host_is_a_provider_whatever_the_model(bench: Bench) -> None:
+def test_every_host_has_a_root_provider(bench: Bench) -> None:
     """A host that does not report its devices has no child providers."""
     tree = bench.providers.tree("plain")
     assert set(tree) == {"plain"}
@@ -53,7 +53,7 @@ def test_every_host_is_a_provider_whatever_the_model(bench: Bench) -> None:
     assert "[pci]report_in_placement is off on host plain" in bench.cloud.log()
 
 
-def test_providers_classes_and_traits(bench: Bench) -> None:
+def test_devices_are_reported_with_their_classes_and_traits(bench: Bench) -> None:
     specs = [
         {**T4, "address": "0000:17:00.0"},
         {**T4, "address": "0000:18:00.0", "resource_class": "gpu", "traits": "HW_GPU_API_VULKAN,red"},
@@ -121,7 +121,9 @@ def test_traits_reservations_and_aggregates_set_by_operators_are_kept(bench: Ben
         ([{"devname": "eth0"}], ["devname", "address"]),
     ],
 )
-def test_contradictions_stop_the_agent(bench: Bench, specs: list[dict[str, Any]], expected_text: list[str]) -> None:
+def test_contradictory_device_spec_lines_stop_the_agent(
+    bench: Bench, specs: list[dict[str, Any]], expected_text: list[str]
+) -> None:
     if "wrong" not in bench.hosts:
         bench.host("wrong", [nic(2)], [VF])
     message = bench.refused("wrong", specs)
@@ -165,7 +167,7 @@ def test_removed_devices_leave_the_inventory(bench: Bench) -> None:
     assert bench.totals("shrink") == {"shrink_0000:18:00.0": {T4_CLASS: 1}}
 
 
-def test_vfs_replaced_by_their_pf_and_back(bench: Bench) -> None:
+def test_providers_follow_a_switch_from_vfs_to_their_pf_and_back(bench: Bench) -> None:
     vfs, pf = [{**VF, "traits": "part"}], [{**PF, "traits": "whole"}]
     bench.host("swap", [nic(4)], vfs)
     card = bench.providers.tree("swap")["swap_0000:3B:00.0"]
@@ -250,7 +252,9 @@ def test_an_operators_reservation_survives_healing(bench: Bench, reserved: int) 
 
 
 @pytest.mark.parametrize(("alias", "specs"), [("VF", [T4]), ("PF", [T4])])
-def test_the_line_of_a_device_in_use_is_removed(bench: Bench, alias: str, specs: list[dict[str, Any]]) -> None:
+def test_a_device_in_use_stays_after_its_device_spec_line_is_removed(
+    bench: Bench, alias: str, specs: list[dict[str, Any]]
+) -> None:
     """The device is a PF, or a PF's last VF.
 
     It is kept until its server is deleted, then removed without being offered.
@@ -270,7 +274,7 @@ def test_the_line_of_a_device_in_use_is_removed(bench: Bench, alias: str, specs:
     assert bench.cloud.statuses(name) == ["available"]
 
 
-def test_the_line_of_one_vf_of_three_is_removed(bench: Bench) -> None:
+def test_a_vf_in_use_stays_in_the_total_after_its_line_is_removed(bench: Bench) -> None:
     bench.host("f1-mid", [nic(3)], [VF])
     server = bench.boot("f1-mid", "VF")
     (address,) = bench.cloud.owned(server)
@@ -288,7 +292,7 @@ def test_the_line_of_one_vf_of_three_is_removed(bench: Bench) -> None:
     bench.delete(other)
 
 
-def test_all_lines_removed_while_one_of_three_vfs_is_in_use(bench: Bench) -> None:
+def test_only_the_vf_in_use_stays_after_all_lines_are_removed(bench: Bench) -> None:
     bench.host("empty", [nic(3)], [{**VF, "traits": "red"}])
     server = bench.boot("empty", "VF")
     bench.settle("empty")
@@ -405,7 +409,7 @@ def test_a_host_that_leaves_the_fleet_leaves_placement(bench: Bench) -> None:
     assert len(bench.providers.tree("leaver")) == 2
 
 
-def test_a_restart_with_nothing_changed_asks_once_for_each_host(tmp_path: Path) -> None:
+def test_an_unchanged_restart_sends_one_placement_query_per_host(tmp_path: Path) -> None:
     pci = {"device_spec": [T4], "report_in_placement": True}
     hosts = {name: host(name, [gpu(0x17), gpu(0x18)], config={"pci": pci}) for name in ("h1", "h2", "h3")}
     with running(tmp_path, cloud_of(hosts)) as cloud:

@@ -244,7 +244,7 @@ def test_a_guest_with_a_vf_and_one_with_its_pf_exclude_each_other(openstack: Ope
         openstack.ok("server", "delete", "--wait", refused["id"], server["id"])
 
 
-def test_a_port_and_a_flavor_device_in_one_server(openstack: OpenStack, cloud: Cloud) -> None:
+def test_a_server_gets_both_a_port_and_a_flavor_device(openstack: OpenStack, cloud: Cloud) -> None:
     port = make_port(openstack, "direct")
     server = boot(openstack, cloud, "--port", port["id"], "--network", "default", flavor="gpu")
     assert cloud.owned(server["id"]) == ["0000:3b:00.0", "0000:a1:00.5"]
@@ -275,7 +275,7 @@ def test_trusted_and_overlay_ports_get_only_devices_tagged_for_them(openstack: O
         assert "PciPassthroughFilter" in fault
 
 
-def test_live_migratable_counts_on_a_device_with_a_physical_network(openstack: OpenStack, cloud: Cloud) -> None:
+def test_live_migratable_is_matched_on_a_device_with_a_physical_network(openstack: OpenStack, cloud: Cloud) -> None:
     server = boot(openstack, cloud, "--nic", "none", flavor="moves")
     assert cloud.owned(server["id"]) == ["0000:f1:00.1"]
 
@@ -399,7 +399,7 @@ def test_ports_of_a_server_deleted_while_its_host_was_down_are_released(openstac
     assert openstack.json("port", "show", port["id"])["device_id"] == ""
 
 
-def test_refusals_of_attaching(openstack: OpenStack, cloud: Cloud) -> None:
+def test_invalid_attach_requests_are_refused(openstack: OpenStack, cloud: Cloud) -> None:
     server = boot(openstack, cloud, "--nic", "none")
     missing = make_port(openstack, "direct", "overlay")
     message = openstack.refused("server", "add", "port", server["id"], missing["id"])
@@ -422,7 +422,7 @@ def test_refusals_of_attaching(openstack: OpenStack, cloud: Cloud) -> None:
     assert cloud.client.post(path, json={"interfaceAttachment": {"port_id": "nope"}}).status_code == 404
 
 
-def test_a_second_nic_of_one_mac_address_is_refused(openstack: OpenStack, cloud: Cloud) -> None:
+def test_a_second_nic_with_the_same_mac_address_is_refused(openstack: OpenStack, cloud: Cloud) -> None:
     """Two networks may use the same MAC.
 
     A guest's NICs are identified by it, so a detach could remove the wrong one.
@@ -467,7 +467,7 @@ def test_an_attach_that_races_a_boot_for_the_last_vf(openstack: OpenStack, cloud
         cloud.until(lambda: cloud.devices()[("net1", "0000:f1:00.1")] == ("available", None), "the VF is free")
 
 
-def test_refusals_of_ports(openstack: OpenStack, cloud: Cloud) -> None:
+def test_invalid_port_requests_are_refused(openstack: OpenStack, cloud: Cloud) -> None:
     port = make_port(openstack, "direct")
     boot(openstack, cloud, "--port", port["id"])
     boot_again = ("server", "create", "--flavor", "plain", "--image", cloud.image(), "--port", port["id"])

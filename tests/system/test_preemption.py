@@ -87,7 +87,7 @@ def test_nothing_is_preempted_for_a_request_that_lacks_disk_space(queue):
     assert actions(queue, spot) == []
 
 
-def test_only_a_preemptible_server_takes_reserved_devices_and_their_owner_gets_them_back(queue):
+def test_only_a_preemptible_server_may_use_reserved_devices_until_their_owner_needs_them(queue):
     body = {"reservation": {"flavor": "regular4", "duration": "1h"}}
     reservation = queue.ok("POST", "/jetbridge/v1/reservations", body)["reservation"]["id"]
     assert "promised to a reservation" in queue.refusal("regular1")

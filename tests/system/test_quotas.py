@@ -134,7 +134,7 @@ def test_concurrent_port_attachments_share_the_limit(teams):
     assert "CUSTOM_PCI_15B3_101E" in refusal(teams.create("plain", networks=[{"port": ports[2]}]))
 
 
-def test_defaults_project_limits_and_user_limits(teams):
+def test_user_limits_override_project_limits_and_defaults(teams):
     path = f"/os-quota-sets/{VISION}"
     teams.ok("PUT", "/os-quota-class-sets/default", {"quota_class_set": {"ram": 511}})
     assert "ram: requested 512 MiB" in refusal(teams.create("plain"))
@@ -191,7 +191,7 @@ def test_image_storage_is_limited_also_without_a_content_length(teams):
         ("ana", "capacity", 0, "pair Tesla T4=2 1 512 4 hosts"),
     ],
 )
-def test_commands(teams, capsys, user, words, code, text):
+def test_the_quota_commands_show_and_set_limits(teams, capsys, user, words, code, text):
     assert run([*words.split(), "--url", teams.cloud.url, "--user", user, "--password", "secret"]) == code
     assert text in " ".join(" ".join(capsys.readouterr()).split())
 

@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 class HeldEvents(list):
-    """Holds a request at its question to the scheduler."""
+    """Holds a request while it calls the scheduler."""
 
     def __init__(self):
         self.reached, self.may_continue = threading.Event(), threading.Event()

@@ -65,7 +65,7 @@ def test_boots_succeed_while_a_hosts_options_are_reloaded(launch: Launch) -> Non
     assert [cloud.wait(server_id, "ACTIVE", "ERROR").get("fault") for server_id in ids] == [None] * len(ids)
 
 
-def test_a_host_that_is_added_under_builds_can_be_used_before_they_end(launch: Launch) -> None:
+def test_a_host_added_during_builds_is_usable_before_they_end(launch: Launch) -> None:
     slow = host("h1", [gpu(number) for number in range(6)], simulate={"delay": {"start_domain": 4}})
     cloud = launch(fleet(slow), Settings(workers=2))
     ids = six_builds(cloud)
@@ -77,7 +77,7 @@ def test_a_host_that_is_added_under_builds_can_be_used_before_they_end(launch: L
         cloud.wait(server_id, "ACTIVE")
 
 
-def test_a_host_leaves_before_a_build_claims_on_it(tmp_path: Path) -> None:
+def test_a_build_survives_the_removal_of_its_host_before_the_claim(tmp_path: Path) -> None:
     cloud = Cloud(tmp_path)
     other = host("h2", [gpu(1), gpu(2)])
     left = []
@@ -98,7 +98,7 @@ def test_a_host_leaves_before_a_build_claims_on_it(tmp_path: Path) -> None:
         cloud.stop()
 
 
-def test_a_host_that_leaves_and_returns_under_builds_loses_no_guest(launch: Launch) -> None:
+def test_a_host_that_is_removed_and_added_during_builds_loses_no_guest(launch: Launch) -> None:
     """A build is running on the host each time, and the host's next agent must know about it."""
     other = host("h2", [])
     whole = fleet(host("h1", [gpu(number) for number in range(4)], simulate={"delay": {"start_domain": 2}}), other)

@@ -31,6 +31,8 @@ def parsed(text):
 
 
 class Booking(Queue):
+    """Sends reservation requests as a user, and moves reservations in time."""
+
     def ask(self, flavor, user="ana", **fields):
         return self.send("POST", PATH, {"reservation": {"flavor": flavor, "duration": "2h", **fields}}, user)
 

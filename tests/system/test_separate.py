@@ -61,7 +61,7 @@ def test_all_services_stop_promptly_during_a_database_outage(begin: Begin, datab
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_forty_boots_at_once_with_two_of_everything_are_ten_active(begin: Begin) -> None:
+def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services(begin: Begin) -> None:
     cloud = begin(fleet(host("h1", [gpu(bus) for bus in range(5)]), host("h2", [gpu(bus) for bus in range(5)])))
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     servers = boot_at_once(cloud, flavor, 40)
@@ -155,7 +155,7 @@ def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(begin: Be
 
 
 @pytest.mark.timeout(600)
-def test_status_lists_services_bad_computes_are_refused_and_a_reload_reaches_all(begin: Begin) -> None:
+def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_every_agent(begin: Begin) -> None:
     cloud = begin(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), QUICK)
     status = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
     up = {service["binary"]: 0 for service in status["services"]}

@@ -49,7 +49,7 @@ def test_accelerators_of_a_card_that_is_assigned_whole_are_not_offered(accelerat
     assert cloud.sql("SELECT DISTINCT attempts FROM builds WHERE kind = 'build'") == [(0,)]
 
 
-def test_parts_of_a_card_are_free_as_soon_as_its_server_is_gone(accelerators: Accelerators) -> None:
+def test_a_cards_vfs_are_free_as_soon_as_the_server_with_its_pf_is_deleted(accelerators: Accelerators) -> None:
     cloud = accelerators.cloud
     whole = cloud.boot(cloud.flavor("whole", WHOLE), availability_zone="nova:a1")
     assert booted(cloud, whole) == "a1"

@@ -248,7 +248,7 @@ def test_isolated_groups_need_two_cards(clean: Cloud) -> None:
     assert together["status"] == "ACTIVE"
 
 
-def test_a_cap_fills_one_card_and_leaves_the_other_without_a_provider(clean: Cloud) -> None:
+def test_max_instances_fills_one_card_and_leaves_the_other_without_a_provider(clean: Cloud) -> None:
     shown = {name: total for name, (_, total) in usages(clean).items() if name.startswith("capped")}
     assert shown == {"capped_pci_0000_3b_00_0": 10}
     assert statuses(boot(clean, "capped", {"resources:VGPU": "10"})) == ["ACTIVE"]
@@ -373,7 +373,7 @@ def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running
 
 
 @pytest.mark.slow
-def test_servers_that_come_and_go_leak_no_mdev_and_touch_no_foreign_one(
+def test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one(
     clean: Cloud, request: pytest.FixtureRequest
 ) -> None:
     """Boot and delete 20 servers, or 100 with ``--long``."""

@@ -1,4 +1,4 @@
-"""Input that a fuzz run found to end in another exception than a clear error."""
+"""Inputs that once raised an unexpected exception in a fuzz run now give a clear error."""
 
 from __future__ import annotations
 

@@ -1,3 +1,5 @@
+"""Product names of PCI devices."""
+
 from jetbridge.products import parse_products, product_name
 
 

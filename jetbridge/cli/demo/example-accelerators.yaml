@@ -1,4 +1,5 @@
-# The host of the second story of `jetbridge demo`: its GPUs belong to the accelerator service, and flavors ask for them by device profiles.
+# The host for the Cyborg part of `jetbridge demo`.
+# Its GPUs belong to the accelerator service, and flavors request them through device profiles.
 hosts:
   - name: accelerated-1
     numa: {cells: 2, cpus_per_cell: 16, threads_per_core: 2, memory_mb_per_cell: 65536, sockets: 2}

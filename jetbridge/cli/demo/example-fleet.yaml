@@ -14,7 +14,7 @@ hosts:
   - name: a40-1
     numa: {cells: 2, cpus_per_cell: 16, threads_per_core: 2, memory_mb_per_cell: 65536, sockets: 2}
     devices:
-      # A card that is given away in parts: 16 virtual functions, of which a type of this size fits on 4.
+      # A vGPU card. It has 16 virtual functions, but memory for only 4 vGPUs of this type.
       - {address: "0000:65:00.0", vendor_id: "10de", product_id: "2235", numa_node: 0, driver: nvidia, pf: {vfs: 16, max_vfs: 16},
          mdev_types: {nvidia-566: {available: 1, max_instance: 4, name: NVIDIA A40-12Q}}}
     config:
@@ -23,5 +23,5 @@ config:
   pci:
     alias:
       - {name: GPU, vendor_id: "10de", product_id: "1eb8", device_type: type-PCI}
-      # An H100 can be cut into virtual functions, so it is a physical function (type-PF).
+      # An H100 supports SR-IOV, so it is a physical function (type-PF).
       - {name: H100, vendor_id: "10de", product_id: "2330", device_type: type-PF}

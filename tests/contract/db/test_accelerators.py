@@ -1,3 +1,5 @@
+"""Stored accelerators, attach handles, requests and device profiles."""
+
 from __future__ import annotations
 
 import uuid
@@ -94,7 +96,7 @@ def test_saving_again_leaves_owner_and_provider_alone(database: Database) -> Non
     assert again.handles[0].arq_uuid == "a"
 
 
-def test_a_lost_handle_is_forgotten_when_it_is_released(database: Database) -> None:
+def test_a_lost_handle_is_deleted_when_it_is_released(database: Database) -> None:
     card = stored(database, handles=1)
     database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
 

@@ -1,3 +1,5 @@
+"""Stored hosts: their generation, lock, usage and networks."""
+
 from __future__ import annotations
 
 from collections.abc import Callable
@@ -48,7 +50,7 @@ def reading(database: Database, fn: Callable[..., Any], *arguments: Any) -> Any:
         return fn(conn, *arguments)
 
 
-def test_a_host_comes_back_as_it_was_stored(database: Database) -> None:
+def test_a_host_is_read_as_it_was_stored(database: Database) -> None:
     full = node(
         numa=HARDWARE, cpu_info="{}", probe_error="libvirt went away", host_ip="192.0.2.1", reserved_memory_mb=512
     )
@@ -76,7 +78,7 @@ def test_next_generation_returns_the_incremented_generation(database: Database) 
     assert reading(database, compute_nodes.get, host).generation == 2
 
 
-def test_locks_of_many_threads_are_all_counted(database: Database) -> None:
+def test_every_concurrent_lock_increments_the_generation(database: Database) -> None:
     host = upserted(database, node()).id
     with ThreadPoolExecutor(16) as pool:
         seen = list(
@@ -85,7 +87,7 @@ def test_locks_of_many_threads_are_all_counted(database: Database) -> None:
     assert sorted(seen) == list(range(2, 102))
 
 
-def test_a_host_that_is_gone_can_not_be_locked(database: Database) -> None:
+def test_a_removed_host_cannot_be_locked(database: Database) -> None:
     host = upserted(database, node()).id
     database.write(lambda conn: compute_nodes.delete(conn, host))
     with pytest.raises(HostNotFound, match=r"host gpu001 could"):  # the name, not the row id
@@ -139,14 +141,14 @@ def test_guest_topologies_are_those_of_placed_servers(database: Database) -> Non
     assert reading(database, compute_nodes.guest_topologies, [host + 1]) == {}
 
 
-def test_a_failed_probe_is_recorded_and_forgotten(database: Database) -> None:
+def test_a_failed_discovery_is_recorded_and_cleared(database: Database) -> None:
     host = upserted(database, node()).id
     for error in ("half an answer", None):
         upserted(database, replace(node(), probe_error=error))
         assert reading(database, compute_nodes.get, host).probe_error == error
 
 
-def test_networks_of_hosts(database: Database) -> None:
+def test_a_hosts_networks_are_stored_and_listed(database: Database) -> None:
     one, two = (upserted(database, node(name)).id for name in ("a", "b"))
     default, bridge = HostNetwork("default", "network"), HostNetwork("br0", "bridge")
     replaced = [

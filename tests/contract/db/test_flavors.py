@@ -1,3 +1,5 @@
+"""Stored flavors, their extra specs and their access lists."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -22,7 +24,7 @@ def names(database: Database, **arguments: Any) -> list[str]:
         return [each.name for each in flavors.find(conn, **arguments)]
 
 
-def test_a_flavor_comes_back_as_it_was_created(database: Database) -> None:
+def test_a_flavor_is_read_as_it_was_created(database: Database) -> None:
     full = flavor(
         flavorid="42",
         ephemeral_gb=3,

@@ -1,3 +1,5 @@
+"""Host generations show which hosts changed since the last read."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -27,7 +27,7 @@ def a_device(status: Status = Status.AVAILABLE, condition: Condition = Condition
     return fill
 
 
-def a_held_device_that_is_gone(conn: Connection, on: ComputeNode) -> None:
+def a_held_device_that_was_removed(conn: Connection, on: ComputeNode) -> None:
     a_device(condition=Condition.HELD)(conn, on)
     pci_devices.forget_node(conn, on.id, now=NOW)
 
@@ -36,13 +36,13 @@ def a_server(conn: Connection, on: ComputeNode) -> None:
     servers.place(conn, servers.create(conn, server()).uuid, on.host, on.hypervisor_hostname, on.id, now=NOW)
 
 
-def a_server_that_is_gone(conn: Connection, on: ComputeNode) -> None:
+def a_deleted_server(conn: Connection, on: ComputeNode) -> None:
     uuid = servers.create(conn, server()).uuid
     servers.place(conn, uuid, on.host, on.hypervisor_hostname, on.id, now=NOW)
     servers.soft_delete(conn, uuid, now=NOW)
 
 
-def a_nic_of_a_server_that_is_gone(conn: Connection, on: ComputeNode) -> None:
+def a_nic_of_a_deleted_server(conn: Connection, on: ComputeNode) -> None:
     nic = NetworkRequest("data", "fa:16:3e:00:00:01", port_id="p1", host=on.host)
     servers.soft_delete(conn, servers.create(conn, server(networks=(nic,))).uuid, now=NOW)
 
@@ -68,7 +68,7 @@ def an_accelerator_request(conn: Connection, on: ComputeNode) -> None:
 IN_USE: tuple[Fill, ...] = (
     a_server,
     a_build,
-    a_nic_of_a_server_that_is_gone,
+    a_nic_of_a_deleted_server,
     a_free_vgpu,
     an_accelerator_request,
     a_device(Status.CLAIMED),
@@ -77,12 +77,12 @@ IN_USE: tuple[Fill, ...] = (
 )
 IDLE: tuple[Fill, ...] = (
     lambda conn, on: None,
-    a_server_that_is_gone,
+    a_deleted_server,
     a_build_that_ended,
     a_device(),
     a_device(Status.UNAVAILABLE),
     a_device(condition=Condition.CLEANING),
-    a_held_device_that_is_gone,
+    a_held_device_that_was_removed,
 )
 
 

@@ -1,3 +1,5 @@
+"""Stored PCI devices: saving, removal, listing and concurrent claims."""
+
 from __future__ import annotations
 
 import threading
@@ -27,7 +29,7 @@ def of_host(database: Database, host: int) -> list[PciDevice]:
         return pci_devices.of_host(conn, host)
 
 
-def test_a_device_comes_back_as_it_was_saved(database: Database, host: int) -> None:
+def test_a_device_is_read_as_it_was_saved(database: Database, host: int) -> None:
     full = device(
         host,
         "0000:3b:00.4",
@@ -90,7 +92,7 @@ def test_only_changed_columns_are_written(database: Database, host: int) -> None
     assert of_host(database, host) == [replace(each, label="by hand") for each in changed]
 
 
-def test_four_devices_removed_in_one_pass(database: Database, host: int) -> None:
+def test_several_devices_are_removed_in_one_save(database: Database, host: int) -> None:
     four = stored(database, *(device(host, f"0000:3b:00.{function}") for function in range(4)))
     gone = stored(database, *(replace(each, status=Status.REMOVED) for each in four))
     assert of_host(database, host) == []
@@ -109,7 +111,7 @@ def test_a_removed_row_stays_for_history_and_leaves_its_address_free(database: D
         assert tuple(conn.exec_driver_sql(query).one()) == (old.id, 1)
 
 
-def test_the_devices_of_a_server_come_with_all_that_share_their_cards(database: Database, host: int) -> None:
+def test_a_servers_devices_are_read_with_the_other_functions_of_their_cards(database: Database, host: int) -> None:
     other = database.write(lambda conn: compute_nodes.upsert(conn, node("other"))).id
     mine, other_server = new_id(), new_id()
     card, sibling = "0000:3b:00.0", "0000:3b:00.5"

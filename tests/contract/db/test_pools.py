@@ -1,3 +1,5 @@
+"""The pools that SQL builds from ``pci_devices``."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -1,3 +1,5 @@
+"""Stored Placement providers, report status and cleanings."""
+
 from __future__ import annotations
 
 from dataclasses import replace
@@ -34,7 +36,7 @@ def test_a_provider_is_kept_as_it_was_written(database: Database) -> None:
         assert providers.of_node(conn, 7) == []
 
 
-def test_providers_of_a_host_that_is_gone_are_found(database: Database) -> None:
+def test_providers_of_a_removed_host_are_listed_as_orphans(database: Database) -> None:
     def fill(conn: Connection) -> ProviderRecord:
         stored = compute_nodes.upsert(conn, node("gpu001"), now=NOW)
         mine = replace(CARD, compute_node_id=stored.id)
@@ -49,7 +51,7 @@ def test_providers_of_a_host_that_is_gone_are_found(database: Database) -> None:
         assert providers.orphans(conn) == [mine]
 
 
-def test_a_hosts_report_status_is_saved_and_forgotten(database: Database) -> None:
+def test_a_hosts_report_status_is_saved_and_deleted(database: Database) -> None:
     with database.read() as conn:
         assert providers.report(conn, 7) == Report()
     for stands in (Report("d1", waiting=True), Report("d2", error="Placement is away")):

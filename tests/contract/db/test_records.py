@@ -43,7 +43,7 @@ SPEC = RequestSpec(
 )
 
 
-def test_a_request_is_frozen_and_read_back(database: Database) -> None:
+def test_a_request_spec_is_read_as_it_was_stored(database: Database) -> None:
     plain = RequestSpec("s2", "p1", flavor(), None)
     database.write(lambda conn: [request_specs.create(conn, spec) for spec in (SPEC, plain)])
     with database.read() as conn:
@@ -90,7 +90,7 @@ def test_filter_results_are_stored_in_groups(database: Database) -> None:
     assert [each.group.passed for each in stored] == [False, False, True]
 
 
-def test_old_verdicts_are_forgotten(database: Database) -> None:
+def test_old_filter_results_are_purged(database: Database) -> None:
     passed = VerdictGroup(None, None, 1, ("h",))
     for number in range(3):
         at = NOW + timedelta(days=number)
@@ -100,7 +100,7 @@ def test_old_verdicts_are_forgotten(database: Database) -> None:
         assert len(verdicts.of_server(conn, "s1")) == 2
 
 
-def test_actions_and_their_events(database: Database) -> None:
+def test_actions_are_stored_with_their_events(database: Database) -> None:
     def act(conn: Any) -> None:
         actions.start(conn, "s1", "create", "req-1", user_id="u", project_id="p", now=NOW)
         actions.start_event(conn, "s1", "req-1", "compute_build_server", host="gpu001", now=NOW)
@@ -129,7 +129,7 @@ def test_actions_and_their_events(database: Database) -> None:
             actions.get(conn, "s1", "req-9")
 
 
-def test_an_action_is_as_new_as_its_newest_event(database: Database) -> None:
+def test_an_actions_update_time_is_that_of_its_newest_event(database: Database) -> None:
     began = NOW + timedelta(seconds=1)
 
     def updated(request: str) -> datetime | None:

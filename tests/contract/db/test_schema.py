@@ -1,3 +1,5 @@
+"""The migrations create the declared schema, and leave other programs' databases unchanged."""
+
 from __future__ import annotations
 
 import threading
@@ -73,7 +75,7 @@ def test_an_empty_database_fails_the_check_with_the_upgrade_command(empty: Datab
         empty.check_schema()
 
 
-def test_upgrades_at_once_make_one_schema(empty_url: str) -> None:
+def test_concurrent_upgrades_create_the_schema_once(empty_url: str) -> None:
     together = threading.Barrier(3)
 
     def upgrade(_: int) -> bool:

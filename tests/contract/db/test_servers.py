@@ -1,3 +1,5 @@
+"""Stored servers: transitions, placement, filters, pages, metadata and faults."""
+
 from __future__ import annotations
 
 import threading
@@ -39,7 +41,7 @@ def found(database: Database, page: Page | None = None, **wanted: Any) -> list[s
         return [each.display_name for each in listed]
 
 
-def test_a_server_comes_back_as_it_was_created(database: Database) -> None:
+def test_a_server_is_read_as_it_was_created(database: Database) -> None:
     full = server(
         flavor=flavor(extra_specs={"pci_passthrough:alias": "GPU:2"}, swap_mb=1),
         image_ref=new_id(),
@@ -125,7 +127,7 @@ def test_place_sets_the_host_and_unplace_clears_it(database: Database) -> None:
         ({"host": "gpu002", "node": "gpu002", "compute_node_id": 8}, False),
     ],
 )
-def test_only_a_server_that_waits_for_a_host_settles_on_one(
+def test_only_a_server_that_awaits_a_host_is_placed_for_its_build(
     database: Database, changes: dict[str, Any], waits: bool
 ) -> None:
     guest = created(database, server(**changes))
@@ -272,7 +274,7 @@ def test_metadata_is_set_key_by_key_or_as_a_whole(database: Database) -> None:
     assert load(database, uuid).metadata == {}
 
 
-def test_the_newest_fault_counts_and_a_long_one_is_kept_whole(database: Database) -> None:
+def test_the_newest_fault_is_returned_and_a_long_one_keeps_its_full_text(database: Database) -> None:
     text = "No valid host was found. " + "x" * 400
 
     def fill(conn: Any) -> None:
@@ -307,7 +309,7 @@ PATTERNS = [
 
 
 @pytest.mark.filterwarnings("ignore:Possible nested set:FutureWarning")
-def test_every_database_takes_the_same_patterns(database: Database) -> None:
+def test_every_database_accepts_the_same_name_patterns(database: Database) -> None:
     created(database, server("web-1"))
     refused: dict[str, list[str]] = {}
     for pattern in PATTERNS:

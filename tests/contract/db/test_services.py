@@ -1,3 +1,5 @@
+"""Stored services: registration, heartbeats, and the disabled and forced-down flags."""
+
 from __future__ import annotations
 
 from collections.abc import Callable
@@ -39,14 +41,14 @@ def test_heartbeats_of_a_whole_process_are_one_statement(database: Database) -> 
     assert alive == {"gpu001": True, "gpu002": True, "gpu003": True, "gpu004": False}
 
 
-def test_a_service_is_alive_up_to_the_last_second(database: Database) -> None:
+def test_a_service_is_alive_until_exactly_the_heartbeat_timeout(database: Database) -> None:
     register(database, "gpu001")
     (service,) = reading(database, services.listing)
     assert service.is_alive(NOW + timedelta(seconds=60), 60)
     assert not service.is_alive(NOW + timedelta(seconds=61), 60)
 
 
-def test_a_restart_keeps_id_and_being_disabled(database: Database) -> None:
+def test_a_restart_keeps_the_id_and_the_disabled_flag(database: Database) -> None:
     register(database, *HOSTS[:2])
     before = reading(database, services.find, "gpu001", "nova-compute")
     database.write(lambda conn: services.set_disabled(conn, before.uuid, True, "broken fan"))
@@ -83,7 +85,7 @@ def test_a_process_that_ends_is_down_at_once(database: Database) -> None:
     assert not any(each.is_alive(NOW, 60) for each in reading(database, services.listing))
 
 
-def test_a_deleted_service_is_gone_and_can_come_back(database: Database) -> None:
+def test_a_deleted_service_can_register_again(database: Database) -> None:
     register(database, "gpu001")
     (service,) = reading(database, services.listing)
     database.write(lambda conn: services.delete(conn, service.uuid))

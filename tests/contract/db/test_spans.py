@@ -18,7 +18,7 @@ def stored(database: Database, *values: Span) -> None:
     database.write(lambda conn: spans.insert(conn, values))
 
 
-def test_a_span_comes_back_as_it_was(database: Database) -> None:
+def test_a_span_is_read_as_it_was_stored(database: Database) -> None:
     whole = span(
         "b" * 16,
         "a" * 16,
@@ -48,7 +48,7 @@ def test_unstorable_text_is_truncated_or_replaced_without_losing_the_batch(datab
     assert second.span_id == "b"
 
 
-def test_requests_about_a_server_are_found_the_latest_first(database: Database) -> None:
+def test_a_servers_requests_are_listed_newest_first(database: Database) -> None:
     stored(
         database,
         span("a", server="s1"),
@@ -68,7 +68,7 @@ def test_old_spans_are_purged(database: Database) -> None:
         assert [each.span_id for each in spans.of_requests(conn, ["req-1"])] == ["b"]
 
 
-def test_threads_at_once_lose_no_span(database: Database) -> None:
+def test_concurrent_inserts_lose_no_span(database: Database) -> None:
     tracing = Tracing(lambda ended: database.write(lambda conn: spans.insert(conn, ended)), "test", "test")
     hops = HopTracer(tracer=tracing.tracer)
 

@@ -1,3 +1,5 @@
+"""Stored vGPUs and their cards."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -118,7 +118,7 @@ def requests_sent(placement: RunningPlacement, host: Host, wanted: RequestSpec) 
 SIZES = {"VCPU": 2, "MEMORY_MB": 2048, "DISK_GB": 10}
 
 
-def test_a_server_without_devices_is_one_request(placement: RunningPlacement) -> None:
+def test_a_server_without_devices_needs_one_placement_request(placement: RunningPlacement) -> None:
     host = make_host(placement.client)
     wanted = request_spec()
     assert placed(placement, host, wanted) == {"h": SIZES}
@@ -212,7 +212,7 @@ def test_an_allocation_is_retried_when_a_provider_has_less_free_than_expected(pl
     assert held.get("h_card", {}).get(GPU, 0) <= 2
 
 
-def test_isolated_devices_are_of_different_providers(placement: RunningPlacement) -> None:
+def test_group_policy_isolate_uses_different_providers(placement: RunningPlacement) -> None:
     client = placement.client
     client.ensure_class(GPU)
     root = child(client, "h", {"VCPU": 64, "MEMORY_MB": 65536, "DISK_GB": 1000})
@@ -269,7 +269,7 @@ def test_an_unsuffixed_trait_may_come_from_any_of_the_groups_providers(
     assert placed(placement, host, gold) == {"h": SIZES, "h_0": {GPU: 1}, "h_zed": {"CUSTOM_ZED": 1}}
 
 
-def test_traits_of_host_and_devices_that_operators_set(placement: RunningPlacement) -> None:
+def test_traits_that_operators_set_on_hosts_and_devices_are_respected(placement: RunningPlacement) -> None:
     host = make_host(placement.client)
     add_traits(placement.client, host.root, "CUSTOM_RACK")
     add_traits(placement.client, host.devices[1], "CUSTOM_RED")
@@ -279,7 +279,7 @@ def test_traits_of_host_and_devices_that_operators_set(placement: RunningPlaceme
     assert placed(placement, host, red) == {"h": SIZES, "h_0": {GPU: 1}}
 
 
-def test_aggregates_that_operators_set_on_hosts(placement: RunningPlacement) -> None:
+def test_aggregates_that_operators_set_on_hosts_are_respected(placement: RunningPlacement) -> None:
     host = make_host(placement.client)
     inside, outside = {f"member_of__{AGGREGATE}": "required"}, {f"member_of__{AGGREGATE}": "forbidden"}
     assert f"the host is not in aggregate {AGGREGATE}" in refused(placement, host, request_spec(**inside))
@@ -294,7 +294,7 @@ def test_aggregates_that_operators_set_on_hosts(placement: RunningPlacement) -> 
     assert len(placed(placement, host, both)) == 2
 
 
-def test_aggregates_that_operators_set_on_devices(placement: RunningPlacement) -> None:
+def test_aggregates_that_operators_set_on_devices_are_respected(placement: RunningPlacement) -> None:
     host = make_host(placement.client, devices=3)
     set_aggregates(placement, host.devices[1], AGGREGATE)
     wanted = {f"resources1__{GPU}": "1", f"member_of1__{AGGREGATE}": "required"}
@@ -321,7 +321,7 @@ def test_after_three_refused_hosts_one_query_covers_the_fleet(placement: Running
     assert len(placement.events) == 2 * MAX_HOST_QUERIES + 1 + 2 + 2
 
 
-def test_a_host_in_the_aggregate_is_found_among_all(placement: RunningPlacement) -> None:
+def test_the_only_host_in_the_aggregate_is_found(placement: RunningPlacement) -> None:
     hosts = [make_host(placement.client, f"h{number}", devices=1) for number in range(5)]
     set_aggregates(placement, hosts[4].root, AGGREGATE)
     wanted = request_spec(request(), **{f"member_of__{AGGREGATE}": "required"})

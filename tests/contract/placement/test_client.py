@@ -97,7 +97,7 @@ def test_an_inventory_or_provider_in_use_cannot_be_deleted(placement: RunningPla
     placement.client.delete_provider(child.uuid)
 
 
-def test_eligible_are_the_free_ones_with_the_right_traits(placement: RunningPlacement) -> None:
+def test_eligible_providers_are_free_and_have_the_required_traits(placement: RunningPlacement) -> None:
     root, (fast, slow) = host(placement.client)
     other, _ = host(placement.client, "gpu2")
     client = placement.client

@@ -76,7 +76,7 @@ def test_an_unusable_database_fails_the_start_with_placements_error(tmp_path: Pa
 
 
 @pytest.mark.parametrize("alone", [False, True])
-def test_no_process_serves_without_the_placement_that_it_embeds(tmp_path: Path, alone: bool) -> None:
+def test_a_process_does_not_start_if_its_embedded_placement_fails(tmp_path: Path, alone: bool) -> None:
     create_newer_database(tmp_path)
     file = tmp_path / "fleet.yaml"
     file.write_text("hosts: [{name: h1, vcpus: 8, memory_mb: 8192}]")

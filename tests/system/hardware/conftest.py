@@ -51,7 +51,7 @@ def rig(cloud, mode):
 
 
 class Rig:
-    """The only host of the cloud."""
+    """Controls the cloud's only host: changes its hardware, and boots and inspects its servers."""
 
     def __init__(self, cloud, mode):
         self.cloud, self.mode = cloud, mode

@@ -1,3 +1,5 @@
+"""Parsing ``[accelerator]device_spec``."""
+
 from __future__ import annotations
 
 import json

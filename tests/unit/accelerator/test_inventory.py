@@ -1,3 +1,5 @@
+"""Deriving accelerators and attach handles from a host's devices, and the changes between inventories."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -1,3 +1,5 @@
+"""Request groups and binding profiles of accelerator ports."""
+
 from __future__ import annotations
 
 import pytest

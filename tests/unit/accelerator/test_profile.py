@@ -1,3 +1,5 @@
+"""Validating device profiles and converting them to request groups."""
+
 from __future__ import annotations
 
 from typing import Any

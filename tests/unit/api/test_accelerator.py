@@ -59,7 +59,7 @@ def binding(**more: str) -> list[dict[str, str]]:
     return patches(**{**wanted, **more})
 
 
-def test_versions(api: Api) -> None:
+def test_versions_are_negotiated(api: Api) -> None:
     document = api.get(API).json()
     assert (document["id"], document["min_version"], document["max_version"]) == ("v2", "2.0", "2.3")
     assert api.get("/accelerator").json()["versions"] == [document]
@@ -70,7 +70,7 @@ def test_versions(api: Api) -> None:
         assert version in error_message(response, 406)
 
 
-def test_profiles(api: Api) -> None:
+def test_profiles_are_created_listed_and_deleted(api: Api) -> None:
     created = profile(api)
     assert (created["name"], created["groups"], created["description"]) == ("infer", GROUPS, None)
     for key in ("infer", created["uuid"]):
@@ -103,7 +103,7 @@ def test_a_wrong_profile_is_refused_by_field(api: Api, body: Any, named: str) ->
     assert api.get(f"{API}/device_profiles").json() == {"device_profiles": []}
 
 
-def test_requests(api: Api) -> None:
+def test_requests_are_created_bound_and_deleted(api: Api) -> None:
     profile(api)
     uuid_ = arq(api)
     shown = api.get(f"{API}/accelerator_requests/{uuid_}").json()

@@ -1,3 +1,5 @@
+"""Passwords, tokens and the options of authentication."""
+
 from __future__ import annotations
 
 import json
@@ -51,7 +53,7 @@ def api(tmp_path: Path, accounts: PasswordFile) -> Iterator[Api]:
 ANN = basic("ann", "päss:word")
 
 
-def test_without_authentication_everybody_is_admin_with_fixed_ids(tmp_path: Path) -> None:
+def test_without_authentication_every_caller_is_an_admin_with_fixed_ids(tmp_path: Path) -> None:
     with open_api(tmp_path, [whoami]) as api:
         for headers in ({}, {"X-Auth-Token": "anything"}, basic("who", "ever"), {"Authorization": "Bearer x"}):
             me = api.get("/jetbridge/v1/me", headers=headers).json()
@@ -157,7 +159,7 @@ def test_a_surrogate_nul_or_huge_password_gets_400_or_401(api: Api, user: str, p
 
 @given(st.text(st.characters(codec="latin-1")) | st.text(st.characters(codec="latin-1")).map("Basic {}".format))
 @example("Basic YW5uOnB3\xff")
-def test_any_authorization_header_is_credentials_or_refused(header: str) -> None:
+def test_any_authorization_header_is_parsed_or_refused(header: str) -> None:
     try:
         user, password = basic_credentials(header)
     except Unauthorized:

@@ -1,3 +1,5 @@
+"""The Compute API's ``os-server-external-events``."""
+
 from __future__ import annotations
 
 import uuid

@@ -1,3 +1,5 @@
+"""The Compute API's flavors, extra specs and flavor access."""
+
 from __future__ import annotations
 
 import uuid
@@ -154,7 +156,7 @@ def test_wrong_values_are_refused_by_name(shared: Cloud, field: str, value: obje
     assert field in message(response)
 
 
-def test_numbers_may_be_written_as_text_and_an_id_is_made(cloud: Cloud) -> None:
+def test_numbers_may_be_strings_and_a_missing_id_is_generated(cloud: Cloud) -> None:
     body = {"name": "f", "ram": "512", "vcpus": "2", "disk": "0", "id": None}
     created = cloud.request("POST", "/flavors", {"flavor": body}).json()["flavor"]
     assert (created["ram"], created["vcpus"], len(created["id"])) == (512, 2, 36)

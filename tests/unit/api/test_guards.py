@@ -1,3 +1,5 @@
+"""The checks of the listen address and of the Host and Origin headers."""
+
 from __future__ import annotations
 
 from pathlib import Path
@@ -105,7 +107,7 @@ def test_other_addresses_are_refused_without_passwords(listen: str) -> None:
     ("header", "host"),
     [("a:1", "a"), ("a", "a"), ("[::1]:1", "::1"), ("[::1]", "::1"), ("::1", "::1"), ("a:b:c", "a:b:c")],
 )
-def test_host_of_a_header(header: str, host: str) -> None:
+def test_the_port_and_brackets_are_stripped_from_a_host_header(header: str, host: str) -> None:
     assert host_of(header) == host
 
 

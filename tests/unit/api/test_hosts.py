@@ -1,3 +1,5 @@
+"""The Compute API's hypervisors, services, zones and usage."""
+
 from __future__ import annotations
 
 from datetime import datetime
@@ -34,7 +36,7 @@ def test_usage_is_what_the_servers_hold(cloud: Cloud) -> None:
     assert (total["count"], total["vcpus_used"], total["memory_mb_used"]) == (2, 6, 3072)
 
 
-def test_views_by_version(cloud: Cloud) -> None:
+def test_hypervisor_fields_follow_the_microversion(cloud: Cloud) -> None:
     numbered, with_uuid, newest = (hypervisor(cloud, version) for version in ("2.1", "2.53", "2.88"))
     assert isinstance(numbered["id"], int)
     assert isinstance(numbered["service"]["id"], int)
@@ -48,7 +50,7 @@ def test_views_by_version(cloud: Cloud) -> None:
 
 
 @pytest.mark.parametrize("version", ["2.1", "2.53", "2.96"])
-def test_show_by_the_id_of_the_list(cloud: Cloud, version: str) -> None:
+def test_a_hypervisor_is_shown_by_its_listed_id(cloud: Cloud, version: str) -> None:
     first = cloud.get("/os-hypervisors", version=version).json()["hypervisors"][0]
     assert set(first) == {"id", "hypervisor_hostname", "state", "status"}
     shown = cloud.get(f"/os-hypervisors/{first['id']}", version=version).json()["hypervisor"]
@@ -57,7 +59,7 @@ def test_show_by_the_id_of_the_list(cloud: Cloud, version: str) -> None:
         assert cloud.get(f"/os-hypervisors/{unknown}", version=version).status_code == 404
 
 
-def test_servers_of_hosts(cloud: Cloud) -> None:
+def test_hypervisors_list_their_servers(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
     cloud.active(server_id)
@@ -69,7 +71,7 @@ def test_servers_of_hosts(cloud: Cloud) -> None:
     assert cloud.get("/os-hypervisors/gpu001/servers", version="2.53").status_code == 404
 
 
-def test_patterns_and_pages(cloud: Cloud) -> None:
+def test_hypervisors_are_filtered_by_pattern_and_paged(cloud: Cloud) -> None:
     path = "/os-hypervisors"
     matching = cloud.get(f"{path}?hypervisor_hostname_pattern=002", version="2.53").json()["hypervisors"]
     assert [each["hypervisor_hostname"] for each in matching] == ["gpu002"]
@@ -98,7 +100,7 @@ def service(cloud: Cloud, version: str = "2.53", host: str = "gpu001") -> dict[s
     return dict(found)
 
 
-def test_services_by_version(cloud: Cloud) -> None:
+def test_service_fields_follow_the_microversion(cloud: Cloud) -> None:
     everything = cloud.get("/os-services").json()["services"]
     assert [(each["host"], each["binary"], each["zone"]) for each in everything] == [
         ("gpu001", "nova-compute", "nova"),
@@ -186,7 +188,7 @@ def test_there_are_no_limits_by_default(cloud: Cloud) -> None:
     assert cloud.request("PUT", "/os-quota-sets/p", {"quota_set": {"cores": 1}}).status_code == 200
 
 
-def test_usage_is_by_the_hours_between_launch_and_end(cloud: Cloud) -> None:
+def test_usage_counts_the_hours_between_launch_and_delete(cloud: Cloud) -> None:
     cloud.flavor("f", ram=1024, vcpus=3, disk=7)
     kept, gone, _never_launched = (cloud.booted("f") for _ in range(3))
     cloud.update_server(kept, launched_at=datetime(2026, 1, 1, 12))

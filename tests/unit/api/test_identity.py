@@ -1,3 +1,5 @@
+"""The embedded Identity API: tokens, the catalog, users and projects."""
+
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -93,7 +95,7 @@ def test_login_works_by_user_id_and_by_token(api: Api) -> None:
         pytest.param([], 400, id="no object"),
     ],
 )
-def test_tokens_are_refused_in_keystones_shape(api: Api, body: Any, status: int) -> None:
+def test_a_refused_login_has_keystones_error_format(api: Api, body: Any, status: int) -> None:
     response = api.post(TOKENS, json=body)
     assert response.status_code == status
     assert response.json()["error"]["code"] == status
@@ -124,7 +126,7 @@ def names(api: Api, path: str, key: str, token: str) -> list[str]:
     return [each["name"] for each in response.json()[key]]
 
 
-def test_admins_see_everybody_others_themselves(api: Api) -> None:
+def test_admins_see_all_users_and_others_only_themselves(api: Api) -> None:
     root, ann = token_of(api, {"name": "root", "password": "pw"}), token_of(api)
     assert names(api, "users", "users", root) == ["root", "ann"]
     assert names(api, "users", "users", ann) == ["ann"]

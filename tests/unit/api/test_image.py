@@ -1,3 +1,5 @@
+"""The embedded Image API."""
+
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -53,7 +55,7 @@ def test_discovery_is_a_300_with_versions_that_clients_follow(api: Api) -> None:
     assert current["links"][0]["href"] == "http://127.0.0.1:8774/image/v2/"
 
 
-def test_image_goes_from_queued_to_active_and_its_data_comes_back(api: Api) -> None:
+def test_an_uploaded_image_becomes_active_and_can_be_downloaded(api: Api) -> None:
     image_id = create(api, hw_firmware_type="uefi")
     assert api.get(f"{IMAGES}/{image_id}").json()["status"] == "queued"
     assert api.get(f"{IMAGES}/{image_id}/file").status_code == 204
@@ -187,7 +189,7 @@ def names(api: Api, query: str = "", headers: dict[str, str] | None = None) -> l
     return [each["name"] for each in response.json()["images"]]
 
 
-def test_list_filters(api: Api) -> None:
+def test_the_list_is_filtered(api: Api) -> None:
     first = create(api, name="one", tags=["x"], os_distro="debian", min_ram=5)
     second = create(api, name="two, or so", visibility="public")
     create(api, name="three", disk_format="qcow2")
@@ -324,7 +326,7 @@ def test_schemas_are_published(api: Api, name: str) -> None:
 
 
 @pytest.mark.parametrize("key", ["nope", "11111111-2222-4333-8444-555555555555", "..%2f..%2fetc%2fpasswd", "%00"])
-def test_images_that_do_not_exist_are_a_404_in_glances_shape(api: Api, key: str) -> None:
+def test_a_missing_image_is_a_404_in_glances_error_format(api: Api, key: str) -> None:
     response = api.get(f"{IMAGES}/{key}")
     assert response.status_code in (400, 404)
     assert set(response.json()) == {"message", "code", "title"}

@@ -1,3 +1,5 @@
+"""The Compute API's key pairs."""
+
 from __future__ import annotations
 
 from pathlib import Path
@@ -57,7 +59,7 @@ def test_an_invalid_public_key_is_refused(cloud: Cloud, key: str) -> None:
     assert "public_key" in message(response)
 
 
-def test_names_types_and_versions(cloud: Cloud) -> None:
+def test_names_and_types_are_validated_by_microversion(cloud: Cloud) -> None:
     assert make(cloud, name="a/b", public_key=ED25519).status_code == 400
     assert make(cloud, name="a@b.c", public_key=ED25519, version="2.91").status_code == 400
     assert make(cloud, name="a@b.c", public_key=ED25519, version="2.92").status_code == 201
@@ -74,7 +76,7 @@ def test_names_types_and_versions(cloud: Cloud) -> None:
     assert cloud.request("DELETE", "/os-keypairs/k").status_code == cloud.get("/os-keypairs/k").status_code == 404
 
 
-def test_pages(cloud: Cloud) -> None:
+def test_the_list_is_paged(cloud: Cloud) -> None:
     for name in "abc":
         assert make(cloud, name=name, public_key=ED25519).status_code == 200
     page = cloud.get("/os-keypairs?limit=2", version="2.35").json()

@@ -1,3 +1,5 @@
+"""Negotiating the Compute API's microversion, and the table of versioned fields."""
+
 from __future__ import annotations
 
 from itertools import pairwise
@@ -43,7 +45,7 @@ NEW, OLD = "openstack-api-version", "x-openstack-nova-api-version"
         ({NEW: "compute   2.9 "}, Version(2, 9)),
     ],
 )
-def test_either_header_chooses_and_the_newer_wins(headers: dict[str, str], version: Version) -> None:
+def test_either_header_selects_the_version_and_the_newer_header_wins(headers: dict[str, str], version: Version) -> None:
     assert negotiate(headers) == version
 
 
@@ -54,7 +56,7 @@ def test_malformed_versions_are_refused(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["2.0", "1.1", "2.97", "3.1"])
-def test_versions_out_of_range(text: str) -> None:
+def test_versions_out_of_range_are_refused(text: str) -> None:
     with pytest.raises(VersionOutOfRange, match=r"Minimum is 2\.1 and maximum is 2\.96"):
         parse_version(text)
 
@@ -81,7 +83,7 @@ def test_latest_resolves_to_the_maximum_version(shared: Cloud) -> None:
     assert shared.get("/flavors", version="latest").headers[OLD] == str(MAXIMUM)
 
 
-def test_out_of_range_is_406_and_nonsense_400(shared: Cloud) -> None:
+def test_a_version_out_of_range_is_406_and_a_malformed_one_400(shared: Cloud) -> None:
     outside = shared.get("/flavors", version="2.97")
     assert outside.status_code == 406
     assert outside.json()["computeFault"]["code"] == 406

@@ -1,3 +1,5 @@
+"""The regular expressions that filter server lists."""
+
 from __future__ import annotations
 
 import pytest
@@ -19,5 +21,5 @@ def test_patterns_that_are_wrong_or_too_large_are_refused(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["(a+)+$", "(a|aa)+$", "a.*b.*c.*d", ".?" * 120 + "b"])
-def test_patterns_that_would_backtrack_for_years_are_matched(text: str) -> None:
+def test_patterns_with_catastrophic_backtracking_are_matched_quickly(text: str) -> None:
     assert not name_matcher(check_pattern("name", text))("a" * 254 + "!")

@@ -1,3 +1,5 @@
+"""The operator's policy file."""
+
 from dataclasses import replace
 
 import pytest

@@ -1,3 +1,5 @@
+"""The Compute API's server actions, metadata and tags."""
+
 from __future__ import annotations
 
 from pathlib import Path
@@ -149,7 +151,7 @@ def test_console_output_is_fetched_from_the_host(
     assert cloud.inbox.wait("console_output") == [{"server_uuid": running, "length": length}]
 
 
-def test_locks(tmp_path: Path) -> None:
+def test_a_locked_server_refuses_its_owners_actions(tmp_path: Path) -> None:
     users = PasswordFile(tmp_path / "passwords")
     admin, alice = users.add("admin", "a", "admin", "admin"), users.add("alice", "a", "red", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
@@ -177,7 +179,7 @@ def test_locks(tmp_path: Path) -> None:
         assert cloud.request("DELETE", f"/servers/{server_id}", headers=alice).status_code == 204
 
 
-def test_history_by_version(cloud: Cloud, running: str) -> None:
+def test_action_history_fields_follow_the_microversion(cloud: Cloud, running: str) -> None:
     request = act(cloud, running, {"os-stop": None}).headers["x-openstack-request-id"]
     cloud.database.write(lambda conn: actions.finish_events(conn, running, request, failed=True, details="why"))
     path = f"/servers/{running}/os-instance-actions"
@@ -204,7 +206,7 @@ def test_history_by_version(cloud: Cloud, running: str) -> None:
     assert cloud.get(f"{path}/req-nope").status_code == 404
 
 
-def test_metadata(cloud: Cloud, running: str) -> None:
+def test_metadata_is_set_replaced_and_deleted(cloud: Cloud, running: str) -> None:
     path = f"/servers/{running}/metadata"
     assert cloud.request("POST", path, {"metadata": {"a": "1"}}).json() == {"metadata": {"a": "1"}}
     assert cloud.request("POST", path, {"metadata": {"b": "2"}}).json() == {"metadata": {"a": "1", "b": "2"}}
@@ -218,7 +220,7 @@ def test_metadata(cloud: Cloud, running: str) -> None:
         assert cloud.request("PUT", f"{path}/a", body).status_code == 400, body
 
 
-def test_tags(cloud: Cloud, running: str) -> None:
+def test_tags_are_added_replaced_and_deleted(cloud: Cloud, running: str) -> None:
     path, version = f"/servers/{running}/tags", "2.26"
     assert cloud.get(path, version="2.25").status_code == 404
     assert cloud.request("PUT", path, {"tags": ["b", "a"]}, version=version).json() == {"tags": ["a", "b"]}

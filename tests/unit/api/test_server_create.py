@@ -1,3 +1,5 @@
+"""Validating and storing ``POST /servers``."""
+
 from __future__ import annotations
 
 import base64
@@ -88,7 +90,7 @@ def test_a_topology_that_cannot_be_built_is_400(cloud: Cloud) -> None:
     assert "hw:numa_nodes" in message(response)
 
 
-def test_many_servers_of_one_request(cloud: Cloud) -> None:
+def test_one_request_creates_several_servers(cloud: Cloud) -> None:
     cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
     response = cloud.boot("gpu", min_count=2, max_count=3, return_reservation_id=True)
     reservation = response.json()["reservation_id"]
@@ -120,7 +122,7 @@ def test_networks_become_nics_with_their_own_addresses(cloud: Cloud) -> None:
     assert cloud.get(f"/servers/{cloud.booted()}/os-interface").json() == {"interfaceAttachments": []}
 
 
-def test_networks_by_microversion(cloud: Cloud) -> None:
+def test_the_networks_field_follows_the_microversion(cloud: Cloud) -> None:
     cloud.flavor()
     body: dict[str, Any] = {"name": "web", "imageRef": IMAGE, "flavorRef": "small"}
     assert cloud.request("POST", "/servers", {"server": body}, version="2.36").status_code == 202
@@ -428,5 +430,5 @@ def test_a_boot_without_a_conductor_is_503_and_leaves_the_server_in_error(cloud:
         ("x" * 200, "x" * 63),
     ],
 )
-def test_host_names_are_made_from_names(name: str, hostname: str) -> None:
+def test_hostnames_are_derived_from_server_names(name: str, hostname: str) -> None:
     assert hostname_of(name, "ID") == hostname

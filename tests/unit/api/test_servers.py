@@ -1,3 +1,5 @@
+"""Showing, listing, updating and deleting servers."""
+
 from __future__ import annotations
 
 from pathlib import Path
@@ -139,7 +141,7 @@ def test_servers_can_be_filtered_by_status(
 # --- list ------------------------------------------------------------------------------------------
 
 
-def test_filters(cloud: Cloud) -> None:
+def test_the_list_is_filtered(cloud: Cloud) -> None:
     cloud.flavor()
     cloud.flavor("big", ram=2048)
     web = cloud.booted(name="web-1", tags=["a", "b"])
@@ -179,7 +181,7 @@ def test_filters(cloud: Cloud) -> None:
     assert names(cloud, "?locked=True", version="2.73") == []
 
 
-def test_pages(cloud: Cloud) -> None:
+def test_the_list_is_paged(cloud: Cloud) -> None:
     cloud.flavor()
     for number in range(3):
         cloud.booted(name=f"s{number}")

@@ -1,3 +1,5 @@
+"""Authentication and the Origin check on WebSockets."""
+
 import pytest
 from fastapi import APIRouter, WebSocket
 from starlette.websockets import WebSocketDisconnect

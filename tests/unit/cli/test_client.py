@@ -1,3 +1,5 @@
+"""How the command line finds its service and reports its errors."""
+
 from __future__ import annotations
 
 import http.server
@@ -94,7 +96,8 @@ def test_a_default_state_folder_without_a_service_is_named(tmp_path: Path, monke
         client.get("/")
     assert failure.value.message == (
         f"nothing listens at http://127.0.0.1:1 (the default: {tmp_path}/jetbridge/clouds.yaml does not exist): "
-        "start it with `jetbridge up` (with separate services: `jetbridge api`), or give the --state-dir of the running service."
+        "start it with `jetbridge up` (with separate services: `jetbridge api`), or give the --state-dir of the"
+        " running service."
         " For another machine, run `jetbridge login`"
     )
 

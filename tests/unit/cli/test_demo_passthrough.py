@@ -1,3 +1,5 @@
+"""How the demo chooses a device and finds it in the guest's XML."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -1,3 +1,5 @@
+"""The text that `jetbridge explain`, `scan`, `audit` and `fleet reload` print."""
+
 from __future__ import annotations
 
 from dataclasses import asdict

@@ -1,3 +1,5 @@
+"""Tables, JSON and warnings on the terminal and in a pipe."""
+
 from __future__ import annotations
 
 import json

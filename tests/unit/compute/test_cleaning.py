@@ -1,3 +1,5 @@
+"""Running the operator's cleaner on released devices."""
+
 from __future__ import annotations
 
 import os

@@ -1,3 +1,5 @@
+"""The mark that tracks a one-time-use device's reservation in Placement."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -1,3 +1,5 @@
+"""The queue that limits concurrent reports to Placement."""
+
 from __future__ import annotations
 
 import logging

@@ -45,7 +45,7 @@ def one(folder: Path, text: str) -> FleetHost:
     return host
 
 
-def test_the_whole_example(tmp_path: Path) -> None:
+def test_the_example_file_is_parsed_completely(tmp_path: Path) -> None:
     (tmp_path / "documents").mkdir()
     (tmp_path / "documents" / "computer.xml").write_text("<device><name>computer</name></device>")
     fleet = load(tmp_path, EXAMPLE)
@@ -130,11 +130,11 @@ def test_anchors_and_merge_keys(tmp_path: Path) -> None:
         ("n[1,3-4].x", ["n1.x", "n3.x", "n4.x"]),
     ],
 )
-def test_names(pattern: str, names: list[str]) -> None:
+def test_name_ranges_are_expanded(pattern: str, names: list[str]) -> None:
     assert expand_names(pattern) == names
 
 
-def test_simulate_calls_are_those_of_the_connection() -> None:
+def test_every_call_that_can_be_simulated_is_a_connection_method() -> None:
     calls = {name for name in vars(HypervisorConnection) if not name.startswith("_")}
     parts = {"host", "consoles", "dhcp", "disks", "exports", "firmware", "folders", "shares", "tunnels", "volumes"}
     lookups = {"domain_by_name", "domain_by_uuid", "domain_snapshots", "guest_cpu_features"}
@@ -161,7 +161,7 @@ def test_vf_addresses_carry_into_slot_and_bus(pf: str, number: int, offset: int,
 @pytest.mark.parametrize(
     "case", yaml.safe_load((CASES / "fleet_refused.yaml").read_text()), ids=lambda c: c["file"][:60]
 )
-def test_refused(tmp_path: Path, case: dict[str, object]) -> None:
+def test_an_invalid_fleet_file_is_refused(tmp_path: Path, case: dict[str, object]) -> None:
     with pytest.raises(InvalidFleet) as caught:
         load(tmp_path, str(case["file"]))
     message = str(caught.value)
@@ -196,13 +196,13 @@ VALUES = st.recursive(
 
 @settings(max_examples=100, deadline=None)
 @given(st.one_of(st.fixed_dictionaries({"hosts": st.lists(st.dictionaries(KEYS, VALUES), max_size=2)}), VALUES))
-def test_any_yaml_is_a_fleet_or_refused(value: object) -> None:
+def test_any_yaml_is_parsed_or_refused(value: object) -> None:
     check(yaml.safe_dump(value, allow_unicode=True).encode())
 
 
 @settings(max_examples=200, deadline=None)
 @given(st.one_of(st.binary(max_size=60), st.text(alphabet="hosts: [{}]&*a-\n'\"|>?!<,#%", max_size=60).map(str.encode)))
-def test_any_bytes_are_a_fleet_or_refused(content: bytes) -> None:
+def test_any_bytes_are_parsed_or_refused(content: bytes) -> None:
     check(content)
 
 
@@ -211,7 +211,7 @@ def test_deep_nesting_is_refused() -> None:
     check(b"a: " + b"[" * 100 + b"]" * 100)
 
 
-def test_aliases_that_multiply_are_refused() -> None:
+def test_exponentially_expanding_yaml_aliases_are_refused() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
     check("\n".join(lines).encode())

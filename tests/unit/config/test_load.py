@@ -1,3 +1,5 @@
+"""Loading configuration files. The cases are in tests/cases/config_load.yaml."""
+
 from __future__ import annotations
 
 import dataclasses
@@ -136,7 +138,7 @@ def test_an_unescaped_percent_sign_in_endpoint_override_is_refused(tmp_path: Pat
     load_settings([path])  # keystoneauth does not expand placeholders in auth_url
 
 
-def test_a_file_that_is_missing_or_no_text_is_refused(tmp_path: Path) -> None:
+def test_a_missing_or_binary_file_is_refused(tmp_path: Path) -> None:
     with pytest.raises(InvalidConfiguration, match=r"none\.conf: the file does not exist"):
         load_settings([tmp_path / "none.conf"])
     (tmp_path / "binary.conf").write_bytes(b"[pci]\nalias = \xff\xfe\n")

@@ -1,3 +1,5 @@
+"""The ``config`` section of a fleet file."""
+
 from __future__ import annotations
 
 import json

@@ -1,3 +1,5 @@
+"""Transactions, retries and connections of ``Database`` on SQLite."""
+
 from __future__ import annotations
 
 import multiprocessing
@@ -199,11 +201,11 @@ class _Deadlock(Exception):
     sqlstate = "40P01"
 
 
-class _Maria(Exception):
+class _MariaDbError(Exception):
     """An error as PyMySQL raises it, with the code and text as arguments."""
 
 
-class _Cut(Exception):
+class _ServerShutdown(Exception):
     """The error that psycopg raises when the server shuts down."""
 
     sqlstate = "57P01"
@@ -213,7 +215,7 @@ class _DiskFull(Exception):
     sqlstate = "53100"
 
 
-class _Taken(Exception):
+class _UniqueViolation(Exception):
     sqlstate = "23505"
 
 
@@ -221,17 +223,17 @@ class _Taken(Exception):
     ("error", "kind"),
     [
         (_Deadlock(), Failure.BUSY),
-        (_Maria(1213, "Deadlock found when trying to get lock"), Failure.BUSY),
-        (_Maria(1205, "Lock wait timeout exceeded"), Failure.BUSY),
-        (_Maria(1062, "Duplicate entry"), Failure.TAKEN),
-        (_Taken(), Failure.TAKEN),
-        (_Cut(), Failure.LOST),
-        (_Maria(2013, "Lost connection"), Failure.LOST),
-        (_Maria(1927, "Connection was killed"), Failure.LOST),
-        (_Maria(1021, "Disk full"), Failure.FULL),
+        (_MariaDbError(1213, "Deadlock found when trying to get lock"), Failure.BUSY),
+        (_MariaDbError(1205, "Lock wait timeout exceeded"), Failure.BUSY),
+        (_MariaDbError(1062, "Duplicate entry"), Failure.TAKEN),
+        (_UniqueViolation(), Failure.TAKEN),
+        (_ServerShutdown(), Failure.LOST),
+        (_MariaDbError(2013, "Lost connection"), Failure.LOST),
+        (_MariaDbError(1927, "Connection was killed"), Failure.LOST),
+        (_MariaDbError(1021, "Disk full"), Failure.FULL),
         (_DiskFull(), Failure.FULL),
-        (_Maria(1054, "Unknown column"), Failure.FINAL),
-        (_Maria(), Failure.FINAL),
+        (_MariaDbError(1054, "Unknown column"), Failure.FINAL),
+        (_MariaDbError(), Failure.FINAL),
         (sqlite3.OperationalError("no such table: x"), Failure.FINAL),
         (sqlite3.IntegrityError("UNIQUE constraint failed"), Failure.FINAL),
         (ValueError("40001"), Failure.FINAL),

@@ -1,3 +1,5 @@
+"""Upgrading an SQLite database, and refusing another program's."""
+
 from __future__ import annotations
 
 import sqlite3

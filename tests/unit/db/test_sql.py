@@ -1,3 +1,5 @@
+"""The read-only queries of `jetbridge sql`."""
+
 from __future__ import annotations
 
 from pathlib import Path

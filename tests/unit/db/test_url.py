@@ -1,3 +1,5 @@
+"""Parsing database URLs and masking their passwords."""
+
 from __future__ import annotations
 
 import pytest

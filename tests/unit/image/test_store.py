@@ -1,3 +1,5 @@
+"""The embedded image store: uploads, deletes and crash recovery."""
+
 from __future__ import annotations
 
 import hashlib

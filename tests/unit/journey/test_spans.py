@@ -1,3 +1,5 @@
+"""The span and the event of each hop between services."""
+
 from __future__ import annotations
 
 import logging

@@ -1,3 +1,5 @@
+"""Writing spans to the database in background batches."""
+
 from __future__ import annotations
 
 import logging
@@ -41,8 +43,8 @@ class Traced:
         provider.add_span_processor(self.store)
         self.hops = HopTracer(tracer=provider.get_tracer("test"))
 
-    def emit(self, what: str, seam: HopKind = HopKind.CALL, request_id: str | None = "req-1") -> None:
-        with self.hops.span(seam, CLIENT, "api", what, request_id=request_id):
+    def emit(self, what: str, kind: HopKind = HopKind.CALL, request_id: str | None = "req-1") -> None:
+        with self.hops.span(kind, CLIENT, "api", what, request_id=request_id):
             pass
 
 

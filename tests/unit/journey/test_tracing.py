@@ -1,3 +1,5 @@
+"""Exporting spans to an OpenTelemetry collector."""
+
 from __future__ import annotations
 
 from collections.abc import Iterator

@@ -1,3 +1,5 @@
+"""Arranging a request's spans as a tree."""
+
 from __future__ import annotations
 
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""When the lab's environment is built anew."""
+"""The lab rebuilds its Python environment only when that has changed."""
 
 from pathlib import Path
 
@@ -12,12 +12,12 @@ def make_venv(folder: Path, *packages: str) -> Path:
 
 
 def test_an_environment_is_identified_by_its_packages_and_its_path(tmp_path: Path) -> None:
-    """A project was copied with its cache: in L1 ``jetbridge`` was missing, as its first line named the other folder's Python."""
+    """Each script's shebang line has the path, so the image of a copied project must be rebuilt."""
     facts = environment_facts(make_venv(tmp_path / "one", "a-1", "b-1"))
     assert environment_facts(make_venv(tmp_path / "other", "a-1", "b-1")) != facts
     assert environment_facts(make_venv(tmp_path / "one", "c-1")) != facts
 
 
-def test_an_environment_that_stays_is_not_built_again(tmp_path: Path) -> None:
+def test_an_unchanged_environment_is_not_rebuilt(tmp_path: Path) -> None:
     venv = make_venv(tmp_path / "one", "b-1", "a-1")
     assert environment_facts(venv) == environment_facts(venv)

@@ -1,3 +1,5 @@
+"""vGPU capacity per card. The cases are in tests/cases/mdev_capacity.yaml."""
+
 from __future__ import annotations
 
 from typing import Any

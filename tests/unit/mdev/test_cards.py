@@ -1,3 +1,5 @@
+"""The summary of each vGPU card."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -1,3 +1,5 @@
+"""Choosing vGPUs on a card. The cases are in tests/cases/mdev_choice.yaml."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -1,3 +1,5 @@
+"""Mapping vGPU types to cards. The cases are in tests/cases/mdev_config.yaml."""
+
 from __future__ import annotations
 
 from typing import Any

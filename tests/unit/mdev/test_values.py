@@ -1,3 +1,5 @@
+"""The vGPU data types."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -1,3 +1,5 @@
+"""The mutations that `make mutants` generates."""
+
 from __future__ import annotations
 
 import ast

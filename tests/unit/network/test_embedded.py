@@ -1,3 +1,5 @@
+"""The embedded Network service: networks, NIC requests and port bindings."""
+
 from __future__ import annotations
 
 import re
@@ -158,7 +160,7 @@ def port(ports: EmbeddedPorts, kind: VnicType = VnicType.DIRECT, **more: Any) ->
     return ports.create_port(Port(str(uuid.uuid4()), network_id("n"), "p2", "", vnic_type=kind, **more))
 
 
-def test_a_port_is_bound_once_and_released_key_by_key(ports: EmbeddedPorts) -> None:
+def test_a_port_is_bound_once_and_a_release_removes_only_the_binding_keys(ports: EmbeddedPorts) -> None:
     before = port(ports, profile={"trusted": "true"})
     bound = ports.bind(before.id, Binding("s1", "h1", VF))
     assert ports.bind(before.id, Binding("s1", "h1", VF)) == bound == ports.port(before.id)

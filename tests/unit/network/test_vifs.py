@@ -1,3 +1,5 @@
+"""The port bindings that a host accepts."""
+
 import subprocess
 import sys
 

@@ -15,7 +15,7 @@ CASES = cases("numa_cells.yaml")
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
-def test_case(case: dict[str, Any]) -> None:
+def test_a_guest_node_is_fitted_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     limits = NumaLimits(*case["limits"]) if "limits" in case else None
     result = fit_server(host(host_cell(0, **case["host"])), guest(**case["guest"]), (), (), limits=limits)
     expected = case["expected"]

@@ -21,7 +21,7 @@ CASES = cases("numa_fit.yaml")
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
-def test_case(case: dict[str, Any]) -> None:
+def test_a_guest_is_fitted_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     cells = [host_cell(number, **facts) for number, facts in enumerate(case["cells"])]
     pools = [gpu(node, f"0000:{at + 1:02x}:00.0") for at, node in enumerate(case.get("devices", []))]
     requests = [wants(**case["want"])] if "want" in case else []
@@ -80,7 +80,7 @@ def test_nodes_that_fit_singly_but_not_together_are_refused() -> None:
     assert result == Refusal((reason, Reason("numa.cpu", left_out, hint=hint)))
 
 
-def test_dedicated_cpus_are_named_where_only_shared_ones_are_missing() -> None:
+def test_the_hint_names_dedicated_cpus_if_only_shared_ones_are_missing() -> None:
     result = fit_server(host(host_cell(0, shared=4), host_cell(1, dedicated=4)), guest(2, shared=1), (), ())
     assert isinstance(result, Refusal)
     assert result.reasons[1].hint == (
@@ -368,7 +368,7 @@ def test_nodes_with_different_devices_are_not_treated_as_equivalent() -> None:
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
-def test_one_request_of_policy_socket_is_enough_to_tell_sockets_apart() -> None:
+def test_one_socket_policy_request_makes_nodes_of_different_sockets_distinct() -> None:
     """Nodes 0 and 1 have no devices and are otherwise equal, but only node 1 is on the devices' socket."""
     cells = host(host_cell(0, shared=1, socket=0), host_cell(1, shared=1, socket=1), host_cell(2, socket=1))
     pools = [kind("a", 2, 1), kind("b", 2, 2)]

@@ -15,7 +15,7 @@ CASES = cases("numa_request.yaml")
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
-def test_case(case: dict[str, Any]) -> None:
+def test_a_topology_is_built_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     def build_topology() -> Any:
         return guest_topology(case["vcpus"], case["memory_mb"], case.get("flavor", {}), case.get("image", {}))
 

@@ -117,11 +117,11 @@ def device_fitter(
     """Return a function that fits the devices for a guest on the given host nodes."""
     sockets = {cell.id: cell.socket for cell in host.cells}
 
-    def judged(cells: frozenset[int]) -> ScoredChoice | None:
+    def fit_on_nodes(cells: frozenset[int]) -> ScoredChoice | None:
         result = fit(free, wanted, AffinityCells(cells, sockets))
         return (effect(free, wanted, result, cells), result) if isinstance(result, Choice) else None
 
-    return judged
+    return fit_on_nodes
 
 
 def by_all_permutations(
@@ -145,14 +145,14 @@ def by_all_permutations(
     users = PoolMatcher(wanted)
     each = [(one.count, [pool for pool in free if at in users.users(pool)]) for at, one in enumerate(wanted)]
 
-    judged = device_fitter(free, wanted, topology)
-    cells = ordered_cells(topology, requested, free, each, packing, judged)
+    fit_on_nodes = device_fitter(free, wanted, topology)
+    cells = ordered_cells(topology, requested, free, each, packing, fit_on_nodes)
     for order in itertools.permutations(cells, len(requested.cells)):
         if is_near(order) and all(
             fits(cell, guest_cell) for cell, guest_cell in zip(order, requested.cells, strict=True)
         ):
             chosen = [cell.id for cell in order]
-            if judged(frozenset(chosen)) is not None:
+            if fit_on_nodes(frozenset(chosen)) is not None:
                 return chosen
     return None
 
@@ -203,9 +203,9 @@ def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
     wanted = [wants(count)]
 
     topology = HostTopology(tuple(cells))
-    judged = device_fitter(free, wanted, topology)
+    fit_on_nodes = device_fitter(free, wanted, topology)
     every = (
-        judged(frozenset(cell.id for cell in order))
+        fit_on_nodes(frozenset(cell.id for cell in order))
         for order in itertools.permutations(cells, 2)
         if all(map(fits, order, requested.cells))
     )

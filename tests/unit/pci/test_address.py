@@ -1,3 +1,5 @@
+"""PCI addresses, and the globs and regular expressions that match them."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -10,7 +12,7 @@ from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("pci_glob.yaml"))
-def test_glob(case: dict[str, Any]) -> None:
+def test_a_glob_is_parsed_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     if "error" in case:
         with pytest.raises(getattr(errors, case["error"])) as caught:
             GlobPattern.parse(case["glob"])
@@ -112,7 +114,7 @@ def test_a_pattern_without_wildcards_is_a_single_address() -> None:
         ("0000:3b:*.*", "0000:*:00.0", False),
     ],
 )
-def test_globs_that_cover_others(broad: str, narrow: str, covers: bool) -> None:
+def test_a_glob_covers_narrower_globs(broad: str, narrow: str, covers: bool) -> None:
     assert GlobPattern.parse(broad).covers(GlobPattern.parse(narrow)) is covers
 
 

@@ -1,3 +1,5 @@
+"""Parsing ``[pci]alias``."""
+
 from __future__ import annotations
 
 import json
@@ -18,7 +20,7 @@ def alias(**fields: Any) -> str:
 
 
 @pytest.mark.parametrize("case", cases("pci_alias.yaml"))
-def test_refused(case: dict[str, Any]) -> None:
+def test_an_invalid_alias_is_refused(case: dict[str, Any]) -> None:
     with pytest.raises(PciInvalidAlias) as caught:
         parse_aliases(case["values"], pci_in_placement=case.get("placement", False))
     for word in case["expected_text"]:
@@ -37,7 +39,7 @@ def test_capability_type_is_no_property() -> None:
     assert parse_aliases([alias(name="n", **T4, capability_type="pci")])["n"].properties == (T4,)
 
 
-def test_policy_class_and_traits() -> None:
+def test_policy_resource_class_and_traits_are_parsed() -> None:
     table = parse_aliases([alias(name="n", **T4, numa_policy="socket", resource_class="GPU", traits="fast")])
     assert table["n"].numa_policy is NumaPolicy.SOCKET
     assert table["n"].properties == ({**T4, "resource_class": "GPU", "traits": "fast"},)
@@ -67,5 +69,5 @@ def test_a_resource_class_replaces_the_ids_with_pci_in_placement() -> None:
     assert table["n"].properties == ({"resource_class": "GPU"},)
 
 
-def test_no_aliases() -> None:
+def test_no_lines_give_an_empty_table() -> None:
     assert parse_aliases([]) == {}

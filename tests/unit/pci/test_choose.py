@@ -76,7 +76,7 @@ def test_a_partly_used_group_is_preferred_to_a_whole_one_even_if_larger() -> Non
     assert taken(devices, wants(3)) == [[0x10, 0x11, 0x12]]
 
 
-def test_devices_of_another_kind_break_no_group() -> None:
+def test_devices_of_another_kind_do_not_make_a_group_partly_used() -> None:
     """On node 1 one of two NICs is in use."""
     nics = [gpu(bus, numa_node=1, product_id="1017", used=bus == 5) for bus in (5, 6)]
     gpus = [gpu(bus, numa_node=bus // 3) for bus in (1, 2, 3, 4)]
@@ -255,7 +255,7 @@ def test_pool_order_is_tried_if_the_preferred_devices_starve_a_later_request() -
     assert taken([card, vf], first, second) == [[0x10], [0x20]]
 
 
-def test_a_card_that_a_later_request_wants_whole_is_left_to_it() -> None:
+def test_a_pf_that_a_later_request_needs_is_not_split_into_vfs() -> None:
     """The smaller card's VF is preferred, and the second request wants that card whole."""
 
     def card(bus: int, vfs: int) -> list[PciDevice]:
@@ -396,7 +396,7 @@ def test_distances_are_strictly_ordered() -> None:
         ((2, 1), (0, 1), 0),
     ],
 )
-def test_groups_that_were_whole_and_lose_a_part_are_broken(
+def test_a_free_group_counts_as_broken_once_part_of_it_is_taken(
     free: tuple[int, int], took: tuple[int, int], lost: int
 ) -> None:
     """Two cards of two VFs each, and on the same node a device of another kind."""

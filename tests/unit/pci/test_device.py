@@ -1,3 +1,5 @@
+"""The state machine of a PCI device and its relatives. The cases are in tests/cases/pci_life.yaml."""
+
 from __future__ import annotations
 
 import logging
@@ -59,7 +61,7 @@ def test_status_transitions(case: dict[str, Any]) -> None:
             assert {name: describe(devices[name]) for name in step["then"]} == step["then"], step
 
 
-def test_a_claim_notes_server_and_request_and_free_forgets_them() -> None:
+def test_a_claim_records_the_server_and_request_and_free_clears_them() -> None:
     devices = family()
     changed = claim(devices, "v1", "A", "r1")
     assert (changed["v1"].instance_uuid, changed["v1"].request_id) == ("A", "r1")
@@ -72,7 +74,7 @@ def test_a_claim_notes_server_and_request_and_free_forgets_them() -> None:
     assert (freed["v1"].instance_uuid, freed["v1"].request_id) == (None, None)
 
 
-def test_remove_forgets_the_request() -> None:
+def test_remove_clears_the_request() -> None:
     devices = by_address(device("nic", request_id="stray"))
     assert device_states.remove(devices, "nic")["nic"].request_id is None
 
@@ -91,7 +93,7 @@ def test_a_pf_claimed_over_blocked_vfs_is_logged(caplog: pytest.LogCaptureFixtur
     assert caplog.messages == ["PF pf of host 7 is claimed while its VFs v2 are blocked without an owner"]
 
 
-def test_unknown_parents_are_no_obstacle() -> None:
+def test_a_vf_with_an_unknown_parent_can_be_claimed() -> None:
     orphan = device("v9", DeviceType.VF, parent_addr="elsewhere")
     assert list(claim(by_address(orphan), "v9", "A")) == ["v9"]
     assert list(claim(by_address(replace(orphan, parent_addr=None)), "v9", "A")) == ["v9"]

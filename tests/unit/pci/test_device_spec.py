@@ -1,3 +1,5 @@
+"""Parsing ``[pci]device_spec`` and matching devices against it."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -18,7 +20,7 @@ SMARTNIC = Facts(
 
 
 @pytest.mark.parametrize("case", cases("pci_device_spec.yaml"))
-def test_refused(case: dict[str, Any]) -> None:
+def test_an_invalid_line_is_refused(case: dict[str, Any]) -> None:
     with pytest.raises(errors.JetbridgeError) as caught:
         parse_device_specs([case["value"]], SMARTNIC)
     assert caught.value.code == case["error"]
@@ -27,7 +29,7 @@ def test_refused(case: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("case", cases("pci_match.yaml"))
-def test_first_match(case: dict[str, Any]) -> None:
+def test_the_first_matching_line_applies(case: dict[str, Any]) -> None:
     facts = Facts(
         totalvfs=case.get("totalvfs", {}),
         netdevs=case.get("netdevs", {}),
@@ -55,7 +57,7 @@ def test_a_line_for_a_missing_interface_matches_nothing() -> None:
     assert spec.matches(report("0000:17:00.0")) is False
 
 
-def test_no_lines_no_specs() -> None:
+def test_no_lines_give_no_specs() -> None:
     assert specs() == specs("[]") == ()
 
 
@@ -121,7 +123,7 @@ def test_an_invalid_address_raises_even_if_the_ids_do_not_match() -> None:
         first_match(specs('{"vendor_id":"1002"}'), report("e1:00.0"))
 
 
-def test_a_parent_that_matches_is_enough() -> None:
+def test_a_vf_matches_through_its_parents_address() -> None:
     """The VF's own address isn't parsed if its parent matches."""
     facts = Facts(totalvfs={"0000:3b:00.0": 4})
     vf = report("10000:3b:00.1", dev_type="type-VF", parent_addr="0000:3b:00.0")

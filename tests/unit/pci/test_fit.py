@@ -1,3 +1,5 @@
+"""Fitting PCI requests to pools. The cases are in tests/cases/pci_fit.yaml."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -13,7 +15,7 @@ from tests.unit.pci.build import cases, device, pool, request
 
 
 @pytest.mark.parametrize("case", cases("pci_fit.yaml"))
-def test_fit(case: dict[str, Any]) -> None:
+def test_requests_are_fitted_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     pools = [pool(text) for text in case["pools"]]
     cells = AffinityCells(frozenset(case["cells"]), case.get("sockets", {})) if "cells" in case else None
     result = fit(pools, [request(one) for one in case["requests"]], cells, _providers(case))
@@ -82,7 +84,7 @@ def test_reasons_of_earlier_steps_have_their_counts() -> None:
     assert (result.reasons[1].before, result.reasons[1].after) == (3, 1)
 
 
-def test_devices_of_other_kinds_are_no_reason() -> None:
+def test_a_refusal_does_not_mention_devices_of_other_kinds() -> None:
     pools = [pool("10de:2330 type-PF 0000:17:00.0"), pool("8086:1572 type-PCI 0000:18:00.0")]
     result = fit(pools, [request({"alias": "H100", "want": [{"product_id": "2330"}]})])
     assert isinstance(result, Refusal)
@@ -93,7 +95,7 @@ def test_devices_of_other_kinds_are_no_reason() -> None:
     )
 
 
-def test_a_request_without_alias_and_port_is_called_by_its_id() -> None:
+def test_a_request_without_alias_or_port_is_named_by_its_id() -> None:
     result = fit([], [PciRequest(request_id="r7", count=1, spec=({},))])
     assert isinstance(result, Refusal)
     assert result.reasons[0].request == "r7"
@@ -164,9 +166,11 @@ def test_equal_free_devices_form_one_pool() -> None:
     )
 
 
-def test_pools_that_differ_only_in_provider_have_the_same_look() -> None:
-    looks = [pool(f"10de:1eb8 type-PCI 0000:17:00.0{provider}").fingerprint for provider in (" rp=p1", " rp=p2", "")]
-    assert looks[0] == looks[1] != looks[2]
+def test_pools_that_differ_only_in_provider_have_the_same_fingerprint() -> None:
+    fingerprints = [
+        pool(f"10de:1eb8 type-PCI 0000:17:00.0{provider}").fingerprint for provider in (" rp=p1", " rp=p2", "")
+    ]
+    assert fingerprints[0] == fingerprints[1] != fingerprints[2]
 
 
 @pytest.mark.parametrize(
@@ -253,7 +257,7 @@ def test_free_devices_of_unknown_class_are_not_reported_as_matching_a_class_alia
 
 
 def test_a_refusal_reports_placements_choice_without_a_hint() -> None:
-    """The NUMA policy refuses the device. The second reason used to blame an unnamed provider."""
+    """The NUMA policy refuses the device, so the reason about its provider needs no hint."""
     pools = [pool(f"10de:1eb8 type-PCI 0000:{at}:00.0 node=1 rp=p{at}") for at in (17, 18, 19)]
     wanted = request({"alias": "g", "policy": "required", "want": [{}]})
     result = fit(pools, [wanted], AffinityCells(frozenset({0})), ProviderChoice({wanted.request_id: ("p18",)}))

@@ -1,3 +1,5 @@
+"""Building PCI requests from a flavor and an image."""
+
 from __future__ import annotations
 
 from itertools import count
@@ -33,7 +35,7 @@ def ids() -> Any:
 
 
 @pytest.mark.parametrize("case", cases("pci_flavor.yaml"))
-def test_alias_term(case: dict[str, Any]) -> None:
+def test_an_alias_value_is_parsed_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     if "expected_text" in case:
         with pytest.raises(PciInvalidRequest) as caught:
             parse_alias_term(case["value"])
@@ -58,7 +60,7 @@ def test_the_flavors_policy_overrides_that_of_the_aliases() -> None:
     assert [request.numa_policy for request in found] == [NumaPolicy.SOCKET, NumaPolicy.SOCKET]
 
 
-def test_no_extra_spec_no_requests() -> None:
+def test_a_flavor_without_the_extra_spec_has_no_requests() -> None:
     assert requests_from_flavor({}, {IMAGE: "required"}, ALIASES, ids()) == ()
 
 

@@ -84,7 +84,7 @@ def test_nvlink_counts_more_than_a_shared_switch():
     assert switches(devices, a=2, b=1) == [{"1": 2}, {"2": 1}]
 
 
-def test_a_vf_outside_the_slot_of_its_pf_is_no_move():
+def test_a_vf_outside_the_slot_of_its_pf_is_not_taken_for_a_renumbering():
     vf = {"address": "0000:10:02.0", "parent_addr": GPU, "vendor_id": "15b3", "product_id": "101e", "serial": "A"}
     assert find_moves({vf["address"]: next_record(None, vf, DeviceState(), "h1")}, [], {vf["address"]: vf}) == {}
 

@@ -1,3 +1,5 @@
+"""Finding shadowed and misspelt ``[pci]device_spec`` lines."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -10,7 +12,7 @@ from tests.unit.pci.build import Facts, report, specs
 BROAD, FAST = '{"vendor_id": "10de"}', '{"address": "0000:3b:00.0", "traits": "fast"}'
 
 
-def test_a_broad_line_before_a_specific_one() -> None:
+def test_a_broad_line_shadows_a_later_specific_one() -> None:
     (shadow,) = shadowed_specs(specs(BROAD, FAST))
     assert (shadow.spec.position, shadow.by.position, shadow.certain, shadow.addresses) == (2, 1, False, ())
     assert shadow.text == (
@@ -83,7 +85,7 @@ def test_host_devices_reveal_shadowing_that_the_patterns_do_not(
     assert f"line 2 {second} doesn't get {lost}, matched already by line 1 {first}: " in shadow.text
 
 
-def test_a_line_that_loses_its_devices_to_several() -> None:
+def test_a_line_can_be_shadowed_by_several_lines_together() -> None:
     cards = [
         {**one, "address": one["address"].replace("3b", bus), "parent_addr": f"0000:{bus}:00.0"}
         for bus in ("3b", "3c")
@@ -112,7 +114,7 @@ def test_a_general_line_may_get_nothing_on_a_host_that_has_only_the_exceptions(s
     )
 
 
-def test_a_line_that_can_never_match() -> None:
+def test_a_line_that_can_never_match_is_reported() -> None:
     (shadow,) = shadowed_specs(specs(BROAD, '{"vendor_id": "10de", "product_id": "1eb8"}'), [])
     assert (shadow.certain, shadow.addresses) == (True, ())
     assert "matches only devices that are already matched by line 1" in shadow.text
@@ -197,7 +199,7 @@ def test_an_alias_key_in_device_spec_is_reported(key: str, of_alias: str) -> Non
     assert found.text.endswith(f": {of_alias} belongs in [pci]alias, in [pci]device_spec {key} selects nothing")
 
 
-def test_an_ignored_key_of_an_address() -> None:
+def test_an_ignored_address_key_is_reported() -> None:
     first, second = suspicious_keys(specs('{"address": {"bus": "3b", "func": "0", "port": "1"}}'))
     assert (first.key, first.nearest, second.key) == ("func", "function", "port")
     assert first.text.endswith(": key func of address is ignored, known are domain, bus, slot and function")

@@ -1,3 +1,5 @@
+"""Parsing booleans, and suggesting the nearest name."""
+
 from __future__ import annotations
 
 import pytest

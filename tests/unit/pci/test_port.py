@@ -67,7 +67,7 @@ def test_other_ports_take_no_device_of_a_pool(kind: str) -> None:
     assert request(VnicType(kind), physical_network="n1") is None
 
 
-def test_the_kinds_of_vnic() -> None:
+def test_vnic_types_are_classified() -> None:
     assert {str(kind) for kind in ACCELERATOR_VNICS} == {"accelerator-direct", "accelerator-direct-physical"}
     assert {str(kind) for kind in PASSED_THROUGH} == {"direct", "direct-physical", "remote-managed"}
     assert len(VnicType) == len(DEVICE_VNICS) + len(ACCELERATOR_VNICS) + 1

@@ -1,3 +1,5 @@
+"""Converting a host's report of a device into its record."""
+
 from __future__ import annotations
 
 from dataclasses import replace
@@ -23,7 +25,7 @@ VF = report(
 )
 
 
-def test_a_new_device() -> None:
+def test_a_report_creates_an_available_device() -> None:
     (spec,) = specs(
         '{"managed":"no","live_migratable":"yes","resource_class":"VF","traits":"a,b","physical_network":"n1"}'
     )
@@ -135,7 +137,7 @@ def test_a_report_never_touches_the_rows_own_fields() -> None:
     assert after == replace(before, dev_id="pci_0000_18_00_0", label="label_10de_1eb8")
 
 
-def test_a_changed_type_ids_and_node() -> None:
+def test_an_update_takes_the_new_type_ids_and_node() -> None:
     after = update_device(device("0000:17:00.0"), report("0000:17:00.0", "10de:1eb9", "type-PF", numa_node=1), PLAIN)
     assert (after.vendor_id, after.product_id, after.dev_type, after.numa_node) == ("10de", "1eb9", DeviceType.PF, 1)
     assert after.dev_type is DeviceType.PF
@@ -152,7 +154,7 @@ def test_a_changed_type_ids_and_node() -> None:
         ("10de:1eb8", "Z7", "0000:17:00.0 [10de:1eb8 serial Z7]"),
     ],
 )
-def test_another_device_at_the_address(ids: str, serial: str | None, found: str | None) -> None:
+def test_another_device_at_the_address_is_a_mismatch(ids: str, serial: str | None, found: str | None) -> None:
     capabilities = {"vpd": {"card_serial_number": serial}} if serial else {}
     owned = device("0000:17:00.0", serial="X1")
     assert identity_mismatch(owned, report("0000:17:00.0", ids, capabilities=capabilities)) == found

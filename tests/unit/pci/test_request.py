@@ -1,3 +1,5 @@
+"""PCI requests and their stored JSON."""
+
 from __future__ import annotations
 
 from jetbridge.pci.request import NumaPolicy, PciRequest, requests_from_json, requests_to_json

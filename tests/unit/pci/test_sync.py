@@ -1,3 +1,5 @@
+"""Synchronising a host's device records with a new report. A held device is one that is lost while in use."""
+
 from __future__ import annotations
 
 from dataclasses import replace
@@ -72,7 +74,7 @@ def test_the_same_report_again_changes_nothing() -> None:
     assert sync(devices.values(), reports) == SyncResult()
 
 
-def test_four_devices_removed_in_one_pass() -> None:
+def test_several_devices_are_removed_in_one_pass() -> None:
     devices = tracked(*map(report, CARDS))
     result = sync(devices.values(), [])
     assert [(one.address, one.status) for one in result.removed] == [(address, Status.REMOVED) for address in CARDS]
@@ -80,7 +82,7 @@ def test_four_devices_removed_in_one_pass() -> None:
     assert applied(devices, result) == {}
 
 
-def test_removed_and_deleted_rows_are_not_looked_at() -> None:
+def test_removed_and_deleted_rows_are_ignored() -> None:
     gone = [device(CARDS[0], status=Status.REMOVED), device(CARDS[1], status=Status.DELETED)]
     assert sync(gone, []) == SyncResult()
     assert [one.address for one in sync(gone, [report(CARDS[0])]).created] == [CARDS[0]]
@@ -141,7 +143,7 @@ def test_a_device_in_use_that_left_the_host_is_held() -> None:
     )
 
 
-def test_a_held_device_that_comes_back_is_held_no_longer() -> None:
+def test_a_held_device_that_reappears_is_no_longer_held() -> None:
     devices = owned(tracked(report(CARDS[0])), CARDS[0])
     held = applied(devices, sync(devices.values(), []))
     result = sync(held.values(), [report(CARDS[0])])
@@ -158,15 +160,15 @@ def test_a_held_device_is_removed_when_freed() -> None:
     assert [(one.address, one.status) for one in changed.values()] == [(CARDS[0], Status.REMOVED)]
 
 
-def test_a_held_device_that_was_freed_goes_with_the_next_pass_at_the_latest() -> None:
+def test_a_held_device_that_was_freed_is_removed_by_the_next_pass() -> None:
     devices = {CARDS[0]: device(CARDS[0], condition=Condition.LOST)}
     assert [one.address for one in sync(devices.values(), []).removed] == [CARDS[0]]
 
 
 @pytest.mark.parametrize("status", [Status.AVAILABLE, Status.UNAVAILABLE])
 def test_a_row_with_an_unexpected_owner_is_held_and_does_not_end_the_pass(status: Status) -> None:
-    stray = replace(device(CARDS[0]), status=status, instance_uuid="A")
-    result = sync([stray, device(CARDS[1])], [])
+    inconsistent = replace(device(CARDS[0]), status=status, instance_uuid="A")
+    result = sync([inconsistent, device(CARDS[1])], [])
     assert [one.address for one in result.removed] == [CARDS[1]]
     assert [(one.address, one.condition) for one in result.held] == [(CARDS[0], Condition.LOST)]
     [warning] = result.warnings
@@ -249,7 +251,7 @@ def test_a_stale_update_that_no_line_matches_removes_the_freed_device() -> None:
     assert [one.product_id for one in after_free(devices, [CARDS[0]], ANY_NVIDIA).values()] == ["1eb9"]
 
 
-def test_after_free_leaves_the_rest_alone() -> None:
+def test_after_free_changes_no_other_device() -> None:
     stale = report(CARDS[0], numa_node=1)
     devices = by_address(
         device(CARDS[0], status=Status.ALLOCATED, instance_uuid="A", stale_update=stale),
@@ -325,7 +327,7 @@ def test_an_allocated_card_replaced_by_another_causes_a_warning() -> None:
     assert [warning.new for warning in sync(devices.values(), [other]).warnings] == [True]
 
 
-def test_another_card_at_a_free_address_is_simply_the_new_one() -> None:
+def test_another_card_at_a_free_address_replaces_the_record() -> None:
     devices = tracked(report(CARDS[0], capabilities=serial("X1")))
     result = sync(devices.values(), [report(CARDS[0], capabilities=serial("Z7"))])
     assert [one.serial for one in result.updated] == ["Z7"]
@@ -396,7 +398,7 @@ def test_a_freed_device_returns_to_its_pool() -> None:
     assert [pool.count for pool in pools_of(devices.values())] == [1]
 
 
-def test_cleaning_goes_on_whatever_the_host_reports() -> None:
+def test_a_report_does_not_clear_the_cleaning_condition() -> None:
     cleaning = device(CARDS[0], condition=Condition.CLEANING)
     result = sync([cleaning], [report(CARDS[0], numa_node=1)])
     assert [(one.condition, one.numa_node) for one in result.updated] == [(Condition.CLEANING, 1)]

@@ -1,3 +1,5 @@
+"""Building Placement request groups from flavors and PCI requests."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -27,7 +29,7 @@ def test_keys_of_other_kinds_pass() -> None:
         check_group_key(key, "anything")
 
 
-def test_isolated() -> None:
+def test_only_group_policy_isolate_isolates() -> None:
     assert isolated({"group_policy": "isolate"})
     assert not isolated({"group_policy": "none"})
     assert not isolated({})
@@ -43,7 +45,7 @@ def test_one_group_per_device() -> None:
     )
 
 
-def test_a_class_is_made_of_the_ids() -> None:
+def test_the_default_resource_class_is_derived_from_the_ids() -> None:
     (group,) = pci_groups([PciRequest("R", 1, ({"vendor_id": "10de", "product_id": "1eb8"},), alias_name="t4")])
     assert group.resources == {"CUSTOM_PCI_10DE_1EB8": 1}
 

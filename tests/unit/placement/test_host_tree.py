@@ -1,3 +1,5 @@
+"""A host's root provider, and a server's allocation on it."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -1,3 +1,5 @@
+"""Merging Jetbridge's inventories and traits with those that operators set."""
+
 from __future__ import annotations
 
 from typing import Any

@@ -1,3 +1,5 @@
+"""Resource class and trait names."""
+
 from __future__ import annotations
 
 from typing import Any

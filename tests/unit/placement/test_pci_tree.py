@@ -1,3 +1,5 @@
+"""A host's PCI devices as resource providers. The cases are in tests/cases/placement_tree.yaml."""
+
 from __future__ import annotations
 
 from typing import Any
@@ -40,7 +42,7 @@ def tree_of(case: dict[str, Any]) -> PciTree:
 
 
 @pytest.mark.parametrize("case", [case for case in cases("placement_tree.yaml") if "error" not in case.values[0]])
-def test_tree(case: dict[str, Any]) -> None:
+def test_the_providers_are_as_the_case_file_says(case: dict[str, Any]) -> None:
     tree = tree_of(case)
     inventories = {
         each.name: {name: inventory.total for name, inventory in each.inventories.items()} for each in tree.providers
@@ -62,7 +64,7 @@ def test_tree(case: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("case", [case for case in cases("placement_tree.yaml") if "error" in case.values[0]])
-def test_refused(case: dict[str, Any]) -> None:
+def test_contradictory_devices_are_refused(case: dict[str, Any]) -> None:
     with pytest.raises(PlacementPciException) as caught:
         tree_of(case)
     assert caught.value.code == case["error"]

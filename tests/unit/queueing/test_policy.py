@@ -1,4 +1,4 @@
-"""The policy's decisions in small, readable cases."""
+"""The queue policy's decisions in small cases. ``jetbridge.queueing`` defines the terms."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def test_a_large_request_that_was_passed_keeps_its_place_against_lighter_project
     assert started(state([holder("x", "g0", 4)], [large._replace(protected=NOW), small], heavy=9.0)) == []
 
 
-def test_behind_a_server_without_a_limit_only_waiting_requests_with_a_limit_pass():
+def test_only_time_limited_requests_pass_one_that_waits_for_an_unlimited_server():
     large = request("large", TWO, age=1)
     given = state([holder("x", "g0")], [large, request("endless"), request("short", hours=1)])
     assert started(given) == ["short"]

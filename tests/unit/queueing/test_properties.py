@@ -71,7 +71,7 @@ def test_granted_reservations_are_kept(seeds, preemptible):
 
 @pytest.mark.parametrize("seeds", SEEDS)
 def test_waiting_is_bounded_when_all_holders_have_time_limits(seeds):
-    """Small requests keep coming, each from a new project that has used nothing, so fair share alone would starve."""
+    """Small requests keep coming, each from a new project that has used nothing, so fair share alone would starve a large one."""
     longest = max(LIMITS) + RULES.turnover
     for seed in seeds:
         world = World(seed)

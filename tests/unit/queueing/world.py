@@ -1,7 +1,7 @@
 """A seeded simulation for the policy's property tests, with its own record of every device.
 
-A claim takes any suitable free devices at random, as the policy cannot steer it. Each server stays for as long as the
-policy allows for, unless it ends early.
+A claim takes any suitable free devices at random, because the policy does not choose devices. Each server runs until
+the end that the policy assumes, unless it ends early.
 """
 
 from __future__ import annotations

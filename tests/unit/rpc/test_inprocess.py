@@ -1,3 +1,5 @@
+"""Casts and calls on the in-process bus."""
+
 from __future__ import annotations
 
 import logging

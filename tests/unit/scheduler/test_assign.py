@@ -1,3 +1,5 @@
+"""Assigning providers to request groups."""
+
 from __future__ import annotations
 
 from collections import Counter

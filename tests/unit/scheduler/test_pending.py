@@ -24,7 +24,7 @@ def first_host(scheduler: SchedulerManager, uuid: str) -> str:
     return ask(scheduler, uuid)[0].host
 
 
-def test_many_in_flight_are_spread_over_the_hosts_that_have_devices(cloud: Cloud) -> None:
+def test_pending_servers_are_spread_over_the_hosts_that_have_devices(cloud: Cloud) -> None:
     """None of them has claimed yet; each host has one device."""
     for number in range(20):
         cloud.host(f"h{number}", gpus=1)

@@ -1,3 +1,5 @@
+"""The texts of refusals by Placement."""
+
 from __future__ import annotations
 
 import pytest

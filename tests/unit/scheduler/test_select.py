@@ -92,7 +92,7 @@ def test_several_servers_fill_hosts_exactly() -> None:
     assert Counter(chosen) == {"two": 2, "one": 1}
 
 
-def test_more_servers_than_devices_and_none_gets_a_host() -> None:
+def test_no_server_gets_a_host_if_there_are_more_servers_than_devices() -> None:
     states = [state("two", 1, pools=gpus(2)), state("one", 2, pools=gpus(1))]
     asked = [spec(request()) for _ in range(4)]
     outcome = choose(states, asked)
@@ -375,10 +375,10 @@ def test_selection_never_overcommits_devices_and_is_repeatable(free: list[int], 
     outcome = choose(states, asked)
     if outcome.selections is None:
         return
-    given_out: Counter[str] = Counter()
+    assigned: Counter[str] = Counter()
     for count, server in zip(wanted, outcome.selections, strict=True):
-        given_out[server.host] += count
-    assert all(given_out[one.host] <= len(one.pools or ()) for one in states)
+        assigned[server.host] += count
+    assert all(assigned[one.host] <= len(one.pools or ()) for one in states)
     assert choose(states, asked).selections == outcome.selections
 
 
@@ -401,7 +401,7 @@ def test_consuming_a_server_updates_counters_pools_and_numa_usage() -> None:
     assert after.generation == before.generation
 
 
-def test_consumed_without_the_numa_filter_counts_the_devices_still() -> None:
+def test_devices_are_consumed_even_if_the_guest_topology_does_not_fit() -> None:
     """The guest topology does not fit, but no filter checked it. Only the claim can refuse the server."""
     after = consumed(state(pools=gpus(2)), spec(request(), numa_topology=guest(shared=2)), packing=False)
     assert after.pools is not None

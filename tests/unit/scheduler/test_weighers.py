@@ -28,7 +28,7 @@ def best(states: list[HostState], asked: RequestSpec, multiplier: float = 1.0) -
     return max(zip(values, states, strict=True), key=lambda pair: pair[0])[1].host
 
 
-def test_the_fewer_free_devices_the_better_up_to_the_cap() -> None:
+def test_fewer_free_devices_rank_higher_up_to_the_cap() -> None:
     hosts = [state(f"h{count}", count, pools=gpus(count)) for count in (4, 40, 99, 120)]
     assert [score.fewest_devices for score in scored(hosts, spec(request()), 1.0)] == [-4, -40, -99, -99]
 
@@ -156,7 +156,7 @@ def test_only_devices_on_numa_nodes_that_fit_the_guest_are_weighed() -> None:
     assert best(hosts, spec(request(2))) == "full", "without cells they are equal"
 
 
-def test_no_whole_pair_of_a_host_is_broken_while_another_host_has_a_broken_one() -> None:
+def test_a_half_used_pair_on_another_host_is_preferred_to_splitting_a_free_pair() -> None:
     """ "whole" has one free pair.
 
     "lone" has half of each of three pairs: more free devices, yet better for a single GPU.

@@ -1,4 +1,4 @@
-"""A process is gone if it has running builds but no live service."""
+"""A process counts as dead if it has running operations but no live service."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from jetbridge.service.liveness import POLL_SECONDS, ServedByAnother, dead_owner
 from tests.records import end_operation, running_operation
 
 
-def test_only_silent_or_unknown_processes_with_running_builds_are_gone(database: Database) -> None:
+def test_only_processes_with_running_operations_and_no_heartbeat_are_dead(database: Database) -> None:
     def write(conn: Connection) -> None:
         long_ago = utcnow() - timedelta(seconds=61)
         for owner, seen in (("alive", utcnow()), ("silent", long_ago), ("idle", long_ago)):

@@ -1,4 +1,4 @@
-"""State folder, log lines, ticker, HTTP address."""
+"""Small parts of a service process: its state folder, log, ticker and HTTP address."""
 
 from __future__ import annotations
 

@@ -1,3 +1,5 @@
+"""The ticker, which schedules periodic tasks."""
+
 from __future__ import annotations
 
 import threading

@@ -1,4 +1,4 @@
-"""Capabilities: CPUs, memory, cells; and CPU sets."""
+"""Parsing libvirt's capabilities and the CPU set options."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_wrong_cpu_sets_name_option_and_value(text: str) -> None:
 
 
 @given(st.text(alphabet="0123456789-^, x", max_size=12))
-def test_any_text_is_a_cpu_set_or_refused(text: str) -> None:
+def test_any_text_is_parsed_as_a_cpu_set_or_refused(text: str) -> None:
     try:
         message = "option=" if parse_cpu_set(text, "option") else "blank"
     except InvalidConfiguration as error:
@@ -130,6 +130,6 @@ def test_overlapping_or_out_of_range_cpu_sets_are_refused(
 @pytest.mark.parametrize(
     "document", ["", "<capabilities/>", "<capabilities><host><topology><cells><cell id='x'/></cells></topology></host></capabilities>"]
 )  # fmt: skip
-def test_documents_that_can_not_be_used(document: str) -> None:
+def test_unusable_documents_are_refused(document: str) -> None:
     with pytest.raises(HypervisorError, match="capabilities document"):
         host_resources(document, None, None)

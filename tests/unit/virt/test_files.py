@@ -78,7 +78,7 @@ def test_missing_qemu_img_names_the_package_to_install(
         create_root_disk(DiskRequest("d", base, "raw", 2), tmp_path / "root.qcow2", host="h1")
 
 
-def test_folder_that_qemu_cannot_pass_is_found(tmp_path: Path) -> None:
+def test_a_folder_that_qemu_cannot_enter_is_found(tmp_path: Path) -> None:
     closed = tmp_path / "closed"
     (closed / "open").mkdir(parents=True)
     (closed / "open").chmod(0o755)

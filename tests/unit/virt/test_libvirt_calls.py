@@ -29,7 +29,7 @@ def _raise_timeout() -> None:
     raise TimeoutError("the call's own")
 
 
-def test_call_beyond_its_deadline_is_named(gate: threading.Event) -> None:
+def test_a_call_that_times_out_is_named_in_the_error(gate: threading.Event) -> None:
     pool = CallPool("h1", 2)
     with pytest.raises(
         HypervisorError, match=r"start_domain instance-1 failed on h1: no answer within 0\.05 s; it may"
@@ -40,7 +40,7 @@ def test_call_beyond_its_deadline_is_named(gate: threading.Event) -> None:
     pool.close()
 
 
-def test_call_that_had_not_begun_by_its_deadline_never_does(gate: threading.Event) -> None:
+def test_a_call_that_has_not_begun_by_its_deadline_is_cancelled(gate: threading.Event) -> None:
     pool = CallPool("h1", 1)
     ran = []
     with pytest.raises(HypervisorError):

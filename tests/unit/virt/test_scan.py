@@ -68,7 +68,7 @@ def test_a_companion_comes_with_its_gpu(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("driver", ["vfio-pci", "pci-stub", None])
-def test_a_member_that_does_no_harm_is_no_warning(tmp_path: Path, driver: str | None) -> None:
+def test_a_harmless_group_member_causes_no_warning(tmp_path: Path, driver: str | None) -> None:
     line = f", driver: {driver}" if driver else ""
     body = f"""
     devices:
@@ -78,7 +78,7 @@ def test_a_member_that_does_no_harm_is_no_warning(tmp_path: Path, driver: str | 
     assert scanned(tmp_path, body)["0000:09:00.0"].warnings == ()
 
 
-def test_a_bridge_in_the_group_is_no_warning(tmp_path: Path) -> None:
+def test_a_bridge_in_the_group_causes_no_warning(tmp_path: Path) -> None:
     warnings = scanned(tmp_path, f"nodedevs: {LAB}")["0000:01:01.0"].warnings
     assert len([warning for warning in warnings if "is not viable" in warning]) == 1
     assert not any("0000:00:07.0" in warning for warning in warnings)

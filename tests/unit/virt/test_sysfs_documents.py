@@ -68,7 +68,7 @@ def test_a_machine_without_pci_has_no_documents(tmp_path: Path) -> None:
     assert pci_documents(LocalHostFiles(tmp_path)) == []
 
 
-def test_devices_that_the_kernel_half_describes_do_not_stop_the_scan(tmp_path: Path) -> None:
+def test_devices_with_incomplete_sysfs_entries_do_not_stop_the_scan(tmp_path: Path) -> None:
     links = tmp_path / "sys/bus/pci/devices"
     for entry in ("0000:01:00.0", "10000:02:00.0", "not-an-address"):
         (links / entry).mkdir(parents=True)

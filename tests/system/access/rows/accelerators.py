@@ -1,3 +1,5 @@
+"""Expected access to the Accelerator API. ``table.py`` explains the rows."""
+
 from tests.system.access.table import (
     ADMIN,
     ANY_MEMBER,

@@ -1,3 +1,5 @@
+"""Expected access to the Block Storage API. ``table.py`` explains the rows."""
+
 from tests.system.access.table import ADMIN, ANY_MEMBER, ANY_USER, PUBLIC, READ, WRITE, Row, gets, provides
 
 V = "/volume/v3"

@@ -1,3 +1,5 @@
+"""Expected access to exports and imports. ``table.py`` explains the rows."""
+
 from tests.system.access.table import ANY_MEMBER, WRITE, J, Row, provides
 
 EXPORTS = f"{J}/servers/<server>/exports"

@@ -1,3 +1,5 @@
+"""Expected access to flavors. ``table.py`` explains the rows."""
+
 from tests.system.access.table import (
     ADMIN,
     ANY_USER,

@@ -1,3 +1,5 @@
+"""Expected access to the Identity API and key pairs. ``table.py`` explains the rows."""
+
 from jetbridge.identity.users import stable_id
 from tests.system.access.table import (
     ADMIN,

@@ -1,3 +1,5 @@
+"""Expected access to networks and ports. ``table.py`` explains the rows."""
+
 from jetbridge.api.network.routes import COLLECTIONS
 from tests.system.access.table import (
     ADMIN,

@@ -1,3 +1,5 @@
+"""Expected access to reservations. ``table.py`` explains the rows."""
+
 from tests.system.access.table import ANY_MEMBER, ANY_USER, READ, WRITE, J, Row, provides
 
 RESERVATIONS = f"{J}/reservations"

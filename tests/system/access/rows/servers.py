@@ -1,3 +1,5 @@
+"""Expected access to servers and their actions. ``table.py`` explains the rows."""
+
 from jetbridge.image.store import TINY_ID
 from tests.system.access.table import (
     ADMIN,

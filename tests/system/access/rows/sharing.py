@@ -1,3 +1,5 @@
+"""Expected access to aggregates, server groups, quotas and usage. ``table.py`` explains the rows."""
+
 from tests.system.access.table import (
     ADMIN,
     ANY_MEMBER,

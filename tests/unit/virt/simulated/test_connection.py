@@ -49,7 +49,7 @@ def refused(connection: SimulatedConnection, name: str) -> str:
     return str(caught.value)
 
 
-def test_it_is_a_hypervisor_connection(tmp_path: Path) -> None:
+def test_the_simulator_implements_the_connection_interface(tmp_path: Path) -> None:
     connection: HypervisorConnection = opened(tmp_path, T4S)[0]
     assert connection.host == "node1"
     assert connection.version().type == "QEMU"
@@ -111,7 +111,7 @@ def test_calls_on_a_missing_domain_or_in_the_wrong_state_fail(tmp_path: Path) ->
         connection.shutdown_domain(A)
 
 
-def test_a_running_domain_that_is_undefined_goes_when_it_stops(tmp_path: Path) -> None:
+def test_an_undefined_running_domain_disappears_when_it_stops(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.undefine_domain(A)
@@ -195,7 +195,7 @@ def test_failed_saves_do_not_accumulate_temporary_files(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("how", ["destroy", "shutdown", "poweroff"])
-def test_the_driver_from_before_is_restored(tmp_path: Path, how: str) -> None:
+def test_the_previous_driver_is_restored(tmp_path: Path, how: str) -> None:
     connection, files = opened(tmp_path, T4S)
     boot(connection, A, GPU)
     assert driver(files, GPU) == "vfio-pci"
@@ -244,7 +244,7 @@ def test_unmanaged_devices_must_be_on_vfio_already(tmp_path: Path) -> None:
     assert driver(files, GPU) == "vfio-pci"
 
 
-def test_the_interface_goes_while_a_guest_has_the_card(tmp_path: Path) -> None:
+def test_the_network_interface_disappears_while_a_guest_has_the_card(tmp_path: Path) -> None:
     body = "devices: [{address: '81:00.0', vendor_id: 8086, product_id: 1572, interface: ens1, driver: i40e}]"
     connection, files = opened(tmp_path, body)
     before = list(connection.node_devices())
@@ -258,7 +258,7 @@ def test_the_interface_goes_while_a_guest_has_the_card(tmp_path: Path) -> None:
 # --- refusals ---
 
 
-def test_a_device_of_another_running_domain(tmp_path: Path) -> None:
+def test_a_device_of_another_running_domain_is_refused(tmp_path: Path) -> None:
     connection, _ = opened(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.define_domain(domain(B, OTHER, GPU))
@@ -269,7 +269,7 @@ def test_a_device_of_another_running_domain(tmp_path: Path) -> None:
     connection.start_domain(B)
 
 
-def test_a_device_that_is_not_there(tmp_path: Path) -> None:
+def test_a_missing_device_is_refused(tmp_path: Path) -> None:
     connection, _ = opened(tmp_path, T4S)
     connection.define_domain(domain(A, "0000:3b:00.0"))
     assert "Device 0000:3b:00.0 not found: could not access /sys/bus/pci" in refused(connection, A)
@@ -296,7 +296,7 @@ def test_a_pf_whose_driver_leaves_its_vfs_is_refused(tmp_path: Path) -> None:
     assert driver(files, "0000:82:00.0") == "nvme"
 
 
-def test_a_group_that_is_not_viable(tmp_path: Path) -> None:
+def test_an_iommu_group_that_is_not_viable_is_refused(tmp_path: Path) -> None:
     connection, files = opened(tmp_path, "hardware: [rtx-audio]")
     connection.define_domain(domain(A, "0000:09:00.0"))
     message = refused(connection, A)
@@ -327,7 +327,7 @@ def test_bridges_cannot_be_assigned(tmp_path: Path) -> None:
     assert "Non-endpoint PCI devices cannot be assigned" in refused(connection, A)
 
 
-def test_a_network_or_disk_that_is_not_there(tmp_path: Path) -> None:
+def test_a_missing_network_or_disk_is_refused(tmp_path: Path) -> None:
     connection, _ = opened(tmp_path, T4S)
     connection.define_domain(domain(A, GPU, extra="<interface type='network'><source network='lan'/></interface>"))
     assert "no network with matching name 'lan'" in refused(connection, A)
@@ -344,7 +344,7 @@ def test_a_network_or_disk_that_is_not_there(tmp_path: Path) -> None:
         ("<cputune><emulatorpin cpuset='64'/></cputune>", "Numerical result out of range"),
     ],
 )
-def test_cpus_and_nodes_that_the_host_does_not_have(tmp_path: Path, element: str, words: str) -> None:
+def test_cpus_and_nodes_that_the_host_lacks_are_refused(tmp_path: Path, element: str, words: str) -> None:
     connection, _ = opened(tmp_path, "numa: {cells: 2, cpus_per_cell: 4, memory_mb_per_cell: 4096}")
     connection.define_domain(domain(A).replace("<os>", f"{element}<os>"))
     assert words in refused(connection, A)
@@ -373,7 +373,7 @@ def test_cpus_and_nodes_that_the_host_does_not_have(tmp_path: Path, element: str
         ("<!DOCTYPE d [<!ENTITY x SYSTEM 'file:///etc/passwd'>]>" + domain(), "document type"),
     ],
 )
-def test_xml_that_libvirt_would_refuse(tmp_path: Path, xml: str, words: str) -> None:
+def test_xml_that_libvirt_would_refuse_is_refused(tmp_path: Path, xml: str, words: str) -> None:
     connection, _ = opened(tmp_path, T4S)
     with pytest.raises(HypervisorError) as caught:
         connection.define_domain(xml)

@@ -106,7 +106,7 @@ def test_a_vf_has_links_both_ways(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", ["", "/", "/nowhere", "/sys/bus/pci/devices/0000:ff:00.0/vendor", "//sys//..", "/sys/bus/pci/devices/x"])  # fmt: skip
-def test_paths_that_are_not_there(tmp_path: Path, path: str) -> None:
+def test_missing_paths_read_as_absent(tmp_path: Path, path: str) -> None:
     _, files = opened(tmp_path, "hardware: [t4x4]")
     assert files.read_text(path) is None
     assert files.read_link(path) is None
@@ -184,7 +184,7 @@ def test_vendor_vgpu_types_are_files_of_each_vf(tmp_path: Path) -> None:
     assert files.read_text("/sys/bus/pci/devices/0000:34:00.2/nvidia/current_vgpu_type") == "0\n"
 
 
-def test_hosts_without_given_macs_have_their_own(tmp_path: Path) -> None:
+def test_generated_mac_addresses_differ_between_hosts(tmp_path: Path) -> None:
     body = "devices: [{address: '81:00.0', vendor_id: 8086, product_id: 1572, interface: ens1}]"
     connection, files = opened(tmp_path, body)
     mac = (files.read_text("/sys/class/net/ens1/address") or "").strip()
@@ -192,7 +192,7 @@ def test_hosts_without_given_macs_have_their_own(tmp_path: Path) -> None:
     assert any(node.net and node.net.mac == mac for node in nodes(connection.node_devices()).values())
 
 
-def test_real_documents_and_devices_together(tmp_path: Path) -> None:
+def test_recorded_documents_and_declared_devices_are_combined(tmp_path: Path) -> None:
     body = f"nodedevs: {LAB}\ndevices: [{{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8}}]"
     found = functions(opened(tmp_path, body)[0].node_devices())
     groups = {pci.iommu_group for address, pci in found.items() if address != "0000:3b:00.0"}
