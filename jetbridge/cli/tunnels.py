@@ -58,8 +58,11 @@ def ssh(
 
     options = {"--url": url, "--state-dir": state_dir and state_dir.absolute(), "--user": user}
     if config:
-        cloud = os.environ.get("OS_CLOUD")
-        command = _proxy_command(options, ["env", f"OS_CLOUD={cloud}"] if cloud else [])
+        # An editor that the desktop starts does not have this shell's variables.
+        file = os.environ.get("OS_CLIENT_CONFIG_FILE")
+        chosen = {"OS_CLOUD": os.environ.get("OS_CLOUD"), "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute()}
+        variables = [f"{name}={value}" for name, value in chosen.items() if value]
+        command = _proxy_command(options, ["env", *variables] if variables else [])
         print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
         return
     if not server or server.startswith("-"):

@@ -66,11 +66,20 @@ def add(
             note(added)
             _print_invitation(invited, as_json)
             return
-        users.add(name, project, roles, read_password(f"Password for {name}", new=True))
+        users.add(name, project, roles, password := read_password(f"Password for {name}", new=True))
+        _warn_if_short(password)
         if as_json:
             print_json({"user": next(each for each in users.list() if each["name"] == name), "invitation": None})
         else:
             typer.echo(added)
+
+
+def _warn_if_short(password: str) -> None:
+    """Only the API refuses a short password, because existing scripts set any password on the service's machine."""
+    from jetbridge.identity.users import MIN_PASSWORD_CHARACTERS
+
+    if len(password) < MIN_PASSWORD_CHARACTERS:
+        warn(f"this password is easy to guess. Use at least {MIN_PASSWORD_CHARACTERS} characters")
 
 
 @user.command()
@@ -157,7 +166,8 @@ def passwd(
         if not isinstance(users, LocalUsers) and users.client.user == name:
             _change_own_password(state_dir)
             return
-        users.set_password(name, read_password(f"Password for {name}", new=True))
+        users.set_password(name, password := read_password(f"Password for {name}", new=True))
+    _warn_if_short(password)
     typer.echo(f"changed the password of {name}")
     if isinstance(users, LocalUsers):
         clouds = users.path.with_name("clouds.yaml")  # written by `jetbridge init`
@@ -191,7 +201,9 @@ def _change_own_password(state_dir: Path | None) -> None:
 
 
 @user.command()
-def remove(name: Name, file: File = None, config_file: ConfigFile = None, state_dir: StateDir = None) -> None:
+def remove(
+    name: Name, file: File = None, config_file: ConfigFile = None, state_dir: StateDir = None, as_json: Json = False
+) -> None:
     """Remove a user. The user's tokens, consoles and tunnels end; servers, volumes, images and key pairs are kept.
 
     [bold]Examples[/bold]
@@ -202,7 +214,10 @@ def remove(name: Name, file: File = None, config_file: ConfigFile = None, state_
 
     with open_users(file, config_file, state_dir) as users:
         users.remove(name)
-    typer.echo(f"removed {name}; the user's servers, volumes, images and key pairs are kept")
+    if as_json:
+        print_json({"removed": name})
+    else:
+        typer.echo(f"removed {name}; the user's servers, volumes, images and key pairs are kept")
 
 
 @user.command("list")

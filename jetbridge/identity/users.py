@@ -23,6 +23,7 @@ from jetbridge.textfile import NotText, read_text
 logger = logging.getLogger(__name__)
 
 BCRYPT_COST = 10
+MIN_PASSWORD_CHARACTERS = 8
 MAX_PASSWORD_BYTES = 72
 """bcrypt ignores further bytes."""
 ALL_ROLES = ("admin", "member", "reader", "service")
@@ -131,6 +132,12 @@ def _check_roles(user: str, roles: set[str]) -> None:
             raise ValueError(f"{role!r} is not a role" + (f" (did you mean {near[0]}?)" if near else ""))
         if near:
             logger.warning("Password file: user %r has the unknown role %r; did you mean %s?", user, role, near[0])
+
+
+def require_long_enough(password: str | None) -> None:
+    """Raise ``Invalid`` for a short new password. The API calls this; a password file may have any password."""
+    if password is not None and len(password) < MIN_PASSWORD_CHARACTERS:
+        raise Invalid(f"The new password is too short. Use at least {MIN_PASSWORD_CHARACTERS} characters.")
 
 
 def hash_password(password: str) -> str:

@@ -16,6 +16,7 @@ import uvicorn
 from cryptography import x509
 from fastapi import FastAPI
 
+from jetbridge import limits
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.service.connections import Connections, reserve_descriptors
@@ -35,6 +36,13 @@ KEEP_ALIVE_SECONDS = 75
 
 `openstack server create --wait` polls every 5 s, and fails if the connection closes just as it sends a request.
 """
+PONG_SECONDS = 300
+"""How long a WebSocket's client may take to answer a ping. In a tunnel, both wait behind the data of a slow receiver."""
+
+
+def _is_no_refused_websocket(record: logging.LogRecord) -> bool:
+    """uvicorn logs this error also after a proper HTTP refusal, whose reason the console proxy has logged."""
+    return record.msg != "ASGI callable returned without completing handshake."
 
 
 @dataclass(frozen=True)
@@ -180,7 +188,10 @@ class HttpServer:
             server_header=False,
             timeout_graceful_shutdown=STOP_SECONDS,
             timeout_keep_alive=KEEP_ALIVE_SECONDS,
+            ws_ping_timeout=PONG_SECONDS,
+            ws_max_size=limits.WEBSOCKET_BYTES.maximum,
         )
+        logging.getLogger("uvicorn.error").addFilter(_is_no_refused_websocket)
         server = self._server = uvicorn.Server(config)
         self._thread = threading.Thread(target=server.run, args=([self._socket],), name="http", daemon=True)
         self._thread.start()

@@ -86,7 +86,7 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
     assert (clouds.read_text().startswith(MINE), clouds.stat().st_mode & 0o077) == (True, 0)
     assert "add --user" in jetbridge("login", invitation, code=3)
     assert "needs the role admin" in jetbridge("user", "list", code=1)
-    assert "also in" in jetbridge("user", "passwd", typed="second\n")
+    assert "also in" in jetbridge("user", "passwd", typed="second secret\n")
     with openstack_client(machine.cloud, clouds) as openstack:
         assert all(machine.url in str(service["Endpoints"]) for service in openstack.json("catalog", "list"))
         image = openstack.json("image", "list")[0]["ID"]
@@ -94,10 +94,10 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
         machine.cloud.until(lambda: "active" in jetbridge("servers").lower(), "the server runs")
         url = openstack.json("console", "url", "show", "--serial", "vm")["url"]
         assert url.startswith(machine.url.replace("https", "wss"))
-        openstack.ok("user", "password", "set", "--original-password", "second", "--password", "third")
+        openstack.ok("user", "password", "set", "--original-password", "second secret", "--password", "third secret")
     assert "refused the credentials" in jetbridge("servers", code=1)
     assert "refused the password" in jetbridge("login", machine.url, typed="wrong\n", code=1)
-    jetbridge("login", machine.url, typed="third\n")
+    jetbridge("login", machine.url, typed="third secret\n")
     assert ("vm" in jetbridge("servers"), list(entries(clouds))) == (True, ["work", "jetbridge"])
     as_root("remove", "ann")
     assert "refused the credentials" in jetbridge("servers", code=1)
@@ -105,16 +105,16 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
 
 def test_an_admin_manages_users_from_the_laptop(clouds, jetbridge, as_root):
     invitation = as_root("add", "boss", "--role", "admin", "--invite")
-    jetbridge("login", invitation, "--password-stdin", typed="chosen\n")
-    assert entries(clouds)["jetbridge"]["auth"]["password"] == "chosen"
+    jetbridge("login", invitation, "--password-stdin", typed="chosen secret\n")
+    assert entries(clouds)["jetbridge"]["auth"]["password"] == "chosen secret"
     jetbridge("user", "add", "cem", "--invite")
     assert "invited" in jetbridge("user", "list")
     assert "project lab as reader" in jetbridge("user", "set", "cem", "--project", "lab", "--role", "reader")
     second = json.loads(jetbridge("login", jetbridge("user", "invite", "cem"), "--json"))
     assert (second["cloud"], entries(clouds)["jetbridge"]["auth"]["username"]) == ("jetbridge-2", "boss")
-    jetbridge("user", "passwd", "cem", typed="reset\n")
-    jetbridge("login", invitation, "--user", "cem", "--cloud", "other", typed="reset\n")
-    jetbridge("user", "remove", "cem")
+    jetbridge("user", "passwd", "cem", typed="reset secret\n")
+    jetbridge("login", invitation, "--user", "cem", "--cloud", "other", typed="reset secret\n")
+    assert json.loads(jetbridge("user", "remove", "cem", "--json")) == {"removed": "cem"}
     assert "cem" not in as_root("list")
 
 
@@ -123,6 +123,7 @@ def test_a_failed_login_does_not_use_up_the_invitation(clouds, jetbridge, as_roo
     assert "was not sent" in jetbridge("login", invitation[:-52] + "a" * 52, code=1)
     assert "TLS to" in jetbridge("login", invitation[:-53], code=4)
     assert "not a whole invitation" in jetbridge("login", invitation[:-3], code=1)
+    assert "at least 8" in jetbridge("login", invitation, "--password-stdin", typed="short\n", code=1)
     assert clouds.read_text() == MINE
     clouds.write_text("clouds: [")
     assert "not valid YAML" in jetbridge("login", invitation, code=1)
@@ -171,5 +172,12 @@ def test_the_client_commands_need_no_libvirt(clouds, as_root):
     program += "sys.exit(run(['login', sys.argv[1]]) or run(['servers']) or run(['user', 'passwd']))"
     environment = {"XDG_CONFIG_HOME": str(clouds.parents[1]), "HOME": str(clouds.parents[1]), "PATH": ""}
     command = [sys.executable, "-c", program, as_root("add", "finn", "--invite")]
-    subprocess.run(command, env=environment, input=b"new\n", check=True)
-    assert entries(clouds)["jetbridge"]["auth"]["password"] == "new"
+    subprocess.run(command, env=environment, input=b"new secret\n", check=True)
+    assert entries(clouds)["jetbridge"]["auth"]["password"] == "new secret"
+
+
+def test_root_is_only_warned_of_a_short_password(tmp_path, monkeypatch, capsys):
+    for action, password, warns in (("add", "short", True), ("passwd", "long enough", False), ("passwd", "x", True)):
+        monkeypatch.setattr("sys.stdin", io.StringIO(password))
+        assert run(["user", action, "ann", "--file", str(tmp_path / "users")]) == 0
+        assert ("at least 8 characters" in capsys.readouterr().err) == warns

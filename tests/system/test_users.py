@@ -55,9 +55,10 @@ def test_an_invitation_works_once(service):
     before = service.accounts.path.read_bytes()
     secret = service.invite("ann", project="research")
     assert (service.user("ann")["status"], service.accepts("ann", "")) == ("invited", False)
-    assert service.redeem(secret, "") == 400
+    assert service.redeem(secret, "7 chars") == 400
+    passwords = ("8 chars.", "another one")
     with ThreadPoolExecutor(2) as pool:
-        results = dict(zip(pool.map(service.redeem, [secret] * 2, "ab"), "ab", strict=True))
+        results = dict(zip(pool.map(service.redeem, [secret] * 2, passwords), passwords, strict=True))
     assert sorted(results) == [200, 404]
     assert (service.accepts("ann", results[200]), service.accepts("ann", results[404])) == (True, False)
     assert (service.user("ann")["project"], service.user("ann")["status"]) == ("research", "active")
@@ -68,11 +69,11 @@ def test_an_invitation_ends_when_it_expires_is_replaced_or_its_user_is_removed(s
     first = service.invite("ben", hours=1)
     assert secret_is_not_stored(service, first)
     service.cloud.change("UPDATE users SET invitation_expires = invitation_expires - 3600 WHERE name = 'ben'")
-    assert service.redeem(first, "x") == 404
+    assert service.redeem(first, "long enough") == 404
     second, third = (service.send("POST /users/ben/invitation").json()["invitation"]["url"][-40:] for _ in range(2))
-    assert service.redeem(second, "x") == 404
+    assert service.redeem(second, "long enough") == 404
     assert service.send("DELETE /users/ben").status_code == 204
-    assert service.redeem(third, "x") == 404
+    assert service.redeem(third, "long enough") == 404
 
 
 def secret_is_not_stored(service, secret):
@@ -80,16 +81,18 @@ def secret_is_not_stored(service, secret):
 
 
 def test_a_reader_of_the_password_file_changes_the_own_password(service):
-    assert service.change_password("reader", "wrong", "new", ("reader", "pw")).status_code == 401
-    assert service.change_password("reader", "pw", "new", ("reader", "pw")).status_code == 204
-    assert (service.accepts("reader", "new"), service.accepts("reader", "pw")) == (True, False)
+    assert service.change_password("reader", "wrong", "new password", ("reader", "pw")).status_code == 401
+    assert service.change_password("reader", "pw", "7 chars", ("reader", "pw")).status_code == 400
+    assert service.send("PATCH /users/reader", {"password": "7 chars"}).status_code == 400
+    assert service.change_password("reader", "pw", "new password", ("reader", "pw")).status_code == 204
+    assert (service.accepts("reader", "new password"), service.accepts("reader", "pw")) == (True, False)
 
 
 def test_an_edit_of_the_password_file_overrides_only_the_part_that_it_changes(service):
     path = service.accounts.path
-    service.send("PATCH /users/filed", {"password": "new", "roles": ["reader"]})
+    service.send("PATCH /users/filed", {"password": "new password", "roles": ["reader"]})
     path.write_text(path.read_text().replace(":lab:member", ":sales:member"))
-    assert (service.user("filed")["roles"], service.accepts("filed", "new")) == (["member", "reader"], True)
+    assert (service.user("filed")["roles"], service.accepts("filed", "new password")) == (["member", "reader"], True)
     service.send("PATCH /users/filed", {"project": "moved"})
     editing.set_password(path, "filed", "reset")
     assert (service.user("filed")["project"], service.accepts("filed", "reset")) == ("moved", True)
@@ -102,7 +105,7 @@ def test_a_removed_user_of_the_password_file_is_also_refused_on_placements_own_p
     assert service.cloud.client.get(providers, auth=auth).status_code == 200
     assert service.send("DELETE /users/leaver").status_code == 204
     assert (service.accepts(*auth), service.cloud.client.get(providers, auth=auth).status_code) == (False, 401)
-    assert service.send("POST /users", {"name": "leaver", "password": "back"}).status_code == 201
+    assert service.send("POST /users", {"name": "leaver", "password": "back again"}).status_code == 201
     assert (service.accepts(*auth), service.user("leaver")["roles"]) == (False, ["member", "reader"])
 
 
@@ -121,6 +124,7 @@ def test_the_last_admin_who_can_log_in_stays(service):
         ({"name": "x", "roles": ["memebr"]}, 400, "did you mean member"),
         ({"name": "x", "roles": ["member"] * 33}, 400, "at most 32"),
         ({"name": "x", "password": "p" * 73}, 400, "1 to 72 bytes"),
+        ({"name": "x", "password": "7 chars"}, 400, "at least 8 characters"),
         ({"name": "x", "hours": 721}, 400, "hours"),
     ],
 )

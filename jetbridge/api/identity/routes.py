@@ -21,6 +21,7 @@ from jetbridge.api.middleware.auth import Authenticator, Principal, authenticato
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, NotFound, Unauthorized
 from jetbridge.identity.directory import find
+from jetbridge.identity.users import require_long_enough
 
 REGION = "RegionOne"
 DOMAIN = {"id": "default", "name": "Default"}
@@ -376,6 +377,7 @@ def _add_password_change(routes: APIRouter) -> None:
         def change() -> None:
             directory = authenticator.require_directory()
             authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
+            require_long_enough(new)
             directory.update(key, password=new)
 
         await when_admitted(change, request.state.bcrypt_threads)

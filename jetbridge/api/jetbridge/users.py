@@ -16,6 +16,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.identity.directory import INVITATION_HOURS, UserDirectory
 from jetbridge.identity.invitation import Invitation, authority_pem
+from jetbridge.identity.users import require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
 
 logger = logging.getLogger(__name__)
@@ -63,6 +64,7 @@ def router(services: ApiServices) -> APIRouter:
     @routes.post("/users", status_code=201, dependencies=[needs("identity:create_user")])
     def create(body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
         directory = authenticator.require_directory()
+        require_long_enough(body.password)
         account = directory.add(body.name, body.project or body.name, body.roles, body.password)
         logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
         if body.password is None:
@@ -71,6 +73,7 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.patch("/users/{key}", dependencies=[needs("identity:update_user")])
     def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
+        require_long_enough(body.password)
         account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
         logger.info(
             "User %a changed %s of user %a", caller.user_name, sorted(body.model_fields_set), account.stored.name
@@ -96,6 +99,7 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.post("/invitations/redeem")
     def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
+        require_long_enough(body.password)
         account = authenticator.require_directory().redeem(body.secret, body.password)
         logger.info("User %a redeemed an invitation", account.stored.name)
         return {"user": user_view(account)}

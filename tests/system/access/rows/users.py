@@ -17,7 +17,7 @@ ROWS = [
     Row(f"PATCH {J}/users/<invitee>", ADMIN, {"roles": ["reader"]}),
     Row(f"DELETE {J}/users/<invitee>", ADMIN),
     Row(f"POST {J}/users/<invitee>/invitation", ADMIN),
-    Row(f"POST {J}/invitations/redeem", PUBLIC, {"secret": "<secret>", "password": "pw"}),
+    Row(f"POST {J}/invitations/redeem", PUBLIC, {"secret": "<secret>", "password": "long enough"}),
     Row(f"GET {J}/authority", PUBLIC),
     # The new password is refused, because a change would end the owner's tokens in other tests.
     Row("POST /identity/v3/users/<user>/password", SELF, {"user": {"original_password": "pw", "password": ""}}, ok=400),

@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { field } from "./forms.js";
 
 export function newPassword() {
-  const attributes = { type: "password", required: true, autocomplete: "new-password" };
+  const attributes = { type: "password", required: true, minlength: 8, autocomplete: "new-password" };
   const [first, second] = [h("input", { ...attributes, name: "password" }), h("input", attributes)];
   const compare = () => second.setCustomValidity(first.value === second.value ? "" : "The passwords differ.");
   for (const each of [first, second]) each.addEventListener("input", compare);
