@@ -50,6 +50,7 @@ nav:
       - how-to/database.md
       - how-to/separate-services.md
       - how-to/rabbitmq.md
+      - how-to/database-agents.md
       - how-to/openstack.md
       - how-to/cinder.md
   - Problems:

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.slow
 GUIDES = Path(__file__).parents[2] / "docs/how-to"
 KIND = "console machine"
 PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, KIND))
-IN_CI = ("backup.md", "snapshots.md")
+IN_CI = ("backup.md", "export.md", "snapshots.md")
 """The pages that users follow to save their data. `make test-load` runs all."""
 
 FLEET = """
