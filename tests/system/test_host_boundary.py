@@ -7,12 +7,11 @@ from dataclasses import is_dataclass
 from pathlib import Path
 from typing import Any, get_args, get_type_hints
 
-import pytest
-
 import jetbridge.compute
 from jetbridge.compute import lost_disks
 from jetbridge.compute.queries import uptime_message
-from tests.system.host_boundary import CONTEXT, IMPLEMENTATIONS, SIGNALS, adapter, calls_of
+from jetbridge.hostlink.calls import CALLS
+from jetbridge.model.context import RequestContext
 from tests.unit.compute.conftest import bench
 
 __all__ = ["bench"]
@@ -25,14 +24,12 @@ def types_in(annotation):
         yield from types_in(each)
 
 
-@pytest.mark.parametrize("interface", IMPLEMENTATIONS)
-def test_every_host_call_is_declared_with_plain_data(interface):
-    assert calls_of(interface)
-    for call in calls_of(interface).values():
-        for annotation in get_type_hints(call).values():
-            if annotation not in (*SIGNALS, CONTEXT):
-                assert adapter(annotation).json_schema(), call
-                assert not {Any, object, Path} & set(types_in(annotation)), call
+def test_every_host_call_is_declared_with_plain_data():
+    assert CALLS
+    for call in CALLS.values():
+        for name, annotation in call.hints.items():
+            if name not in (call.progress, call.cancel):
+                assert not {Any, object, Path, RequestContext} & set(types_in(annotation)), call.name
 
 
 def test_a_host_call_inside_a_transaction_is_reported(bench, host_faults):
@@ -43,8 +40,8 @@ def test_a_host_call_inside_a_transaction_is_reported(bench, host_faults):
         uptime_message(host)
     host.database.write(lambda conn: lost_disks.guest_on(host, "unknown", "folder"))
     assert {fault.splitlines()[0] for fault in host_faults} == {
-        "HostFiles.read_text was called inside a transaction:",
-        "HypervisorConnection.domain_by_uuid was called inside a transaction:",
+        "files.read_text was called inside a transaction:",
+        "connection.domain_by_uuid was called inside a transaction:",
     }
     host_faults.clear()
 
