@@ -82,7 +82,7 @@ def require_running(server: Server) -> None:
 
 
 class OpenSessions:
-    """Use it only on the event loop."""
+    """Counts the open sessions, to enforce their limits. Use it only on the event loop."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -205,7 +205,10 @@ async def _wait_for_guest(guest: SocketStream) -> None:
 
 
 def _reset_on_close(guest: SocketStream) -> None:
-    """A normal close would look like the end of one direction, and a guest could keep the host's relay waiting."""
+    """Make a close send a TCP reset.
+
+    A normal close looks like a half-close, so the host's relay could wait for ever.
+    """
     with suppress(OSError, anyio.TypedAttributeLookupError):
         raw = guest.extra(SocketAttribute.raw_socket)
         raw.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))

@@ -22,7 +22,7 @@ _ERROR = {
     },
 }
 _VERSION_PARAMETERS = (
-    (SERVICE_HEADER, f"compute X.Y, from {MINIMUM} to {MAXIMUM}, or compute latest. Without it: {MINIMUM}."),
+    (SERVICE_HEADER, f"compute X.Y, from {MINIMUM} to {MAXIMUM}, or compute latest. The default is {MINIMUM}."),
     (COMPUTE_HEADER, "The microversion without the word compute. OpenStack-API-Version takes precedence."),
 )
 _LISTS_OF_SERVERS = ("/compute/v2.1/servers", "/compute/v2.1/servers/detail")

@@ -23,10 +23,10 @@ def sql(
     database: DatabaseUrl = None,
     state_dir: StateDir = None,
 ) -> None:
-    """Run one query on the database. It can only read.
+    """Run one read-only SQL query on the database.
 
-    Tables and columns have the names operators know; the prefixes [bold]nova.[/bold] and
-    [bold]nova_api.[/bold] may stay.
+    Tables and columns have Nova's names, and the prefixes [bold]nova.[/bold] and
+    [bold]nova_api.[/bold] are accepted.
 
     [bold]Examples[/bold]
 
@@ -52,7 +52,8 @@ def _existing_url(config_file: ConfigFile, database: str | None, state_dir: Path
     url = database_url(settings_of(config_file, database), folder)
     if url == StateDir(folder).database_url and not (folder / "jetbridge.sqlite3").is_file():
         raise CliError(
-            f"there is no database in {folder}: `jetbridge up` makes one, --state-dir names another folder. For separate services,"
+            f"there is no database in {folder}: `jetbridge up` makes one, --state-dir names another folder. For"
+            " separate services,"
             " pass their --config-file",
             NOT_FOUND,
         )
@@ -77,9 +78,9 @@ def upgrade(
     database: DatabaseUrl = None,
     state_dir: StateDir = None,
 ) -> None:
-    """Bring the database to the schema of this version, keeping what is in it.
+    """Upgrade the database to this version's schema. Its data is kept.
 
-    `jetbridge up` does so by itself when it starts.
+    `jetbridge up` also does this when it starts.
 
     [bold]Examples[/bold]
 

@@ -201,7 +201,10 @@ def is_unused(state: Path) -> bool:
 
 
 def create_state(state: Path, flavors: Sequence[Flavor] | None, account: pwd.struct_passwd | None) -> None:
-    """Create the database with the flavors, in a state folder that is missing or empty. A host's has None."""
+    """Create the database with the flavors, in a state folder that is missing or empty.
+
+    ``flavors`` is None for a joined host, which has no database.
+    """
     _make_folder(state.parent)
     make_state_dir(state)
     for folder in (state, state / "images", state / "instances"):  # an empty folder or a mount point lacks these

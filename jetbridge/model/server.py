@@ -55,7 +55,7 @@ class Footprint(enum.StrEnum):
 
 
 class PowerState(enum.IntEnum):
-    """The numbers of the Compute API."""
+    """A guest's power state, with the Compute API's numbers."""
 
     NOSTATE = 0
     RUNNING = 1

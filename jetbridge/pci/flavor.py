@@ -20,7 +20,7 @@ POLICY_KEY = "hw:pci_numa_affinity_policy"
 IMAGE_POLICY_KEY = "hw_pci_numa_affinity_policy"
 
 MAX_DIGITS = 6
-"""Longer counts are typing errors: no host has a million devices."""
+"""A longer count is a typing error, because no host has a million devices."""
 
 
 def parse_alias_term(text: str) -> tuple[tuple[str, int], ...]:

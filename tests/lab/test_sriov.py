@@ -29,7 +29,7 @@ def vfs(cloud: Cloud) -> Iterator[tuple[str, ...]]:
         wait_for("no VF is known", lambda: None if set(NVME_VFS) & set(cloud.devices()) else True)
 
 
-def test_type_pf(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
+def test_a_pf_is_assigned_whole_and_excludes_its_vfs(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     """type-PF: the guest gets the whole controller, and a VF request is refused meanwhile."""
     scenario.device = "NVMe PF"
     guest = boot("nvme-pf")
@@ -43,7 +43,9 @@ def test_type_pf(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     assert cloud.machine.driver(NVME.address) == NVME.driver
 
 
-def test_vf(cloud: Cloud, boot: Boot, scenario: Scenario, vfs: tuple[str, ...]) -> None:
+def test_a_vf_is_assigned_and_excludes_its_pf(
+    cloud: Cloud, boot: Boot, scenario: Scenario, vfs: tuple[str, ...]
+) -> None:
     """type-VF: the guest gets one VF, and a PF request is refused meanwhile."""
     scenario.device = "NVMe VF"
     guest = boot("nvme-vf")
@@ -62,7 +64,7 @@ def test_vf(cloud: Cloud, boot: Boot, scenario: Scenario, vfs: tuple[str, ...]) 
     cloud.device_is(NVME.address, "available")
 
 
-def test_physical_function_with_vfs(cloud: Cloud, scenario: Scenario, vfs: tuple[str, ...]) -> None:
+def test_a_pf_that_has_vfs_is_refused_with_the_fix(cloud: Cloud, scenario: Scenario, vfs: tuple[str, ...]) -> None:
     """type-PF while unused VFs exist: the kernel refuses, and the fault says what to do."""
     scenario.device = "NVMe PF"
     reason = cloud.refused("nvme-pf")

@@ -191,7 +191,7 @@ def _add_tokens(routes: APIRouter) -> None:
 def _subject(request: Request) -> str:
     token = request.headers.get("x-subject-token")
     if token is None:
-        raise Invalid(reason="the header X-Subject-Token is missing: it names the token that is asked about")
+        raise Invalid(reason="the header X-Subject-Token is missing: send the token to validate or revoke in it")
     return token
 
 

@@ -106,7 +106,10 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.get("/authority")
     def authority() -> Any:
-        """Needs no login: a new client compares the certificates with its invitation before it trusts them."""
+        """Return the CA certificates.
+
+        No login is needed: a new client checks them against its invitation's fingerprint.
+        """
         return {"certificates": authority_pem(settings.api_ssl_ca_file) if settings.api_ssl_ca_file else None}
 
     return routes

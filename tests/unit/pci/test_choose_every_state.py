@@ -47,7 +47,7 @@ def test_the_choice_is_the_best_of_all_possible_choices(
     """``offered`` holds the devices that the request matches. The others still count in their groups, free or not."""
     levels = [_groups(host.get(level, "." * 8)) for level in ("fabric", "node", "switch", "card")]
 
-    def harm(free: frozenset[int], taken: frozenset[int]) -> tuple[int, ...]:
+    def costs(free: frozenset[int], taken: frozenset[int]) -> tuple[int, ...]:
         """Return the costs that the rules minimise, most important first."""
         touched = [[group for group in groups if not group.isdisjoint(taken)] for groups in levels]
         *near, cards = map(len, touched)
@@ -68,8 +68,8 @@ def test_the_choice_is_the_best_of_all_possible_choices(
                 choice = fit(pools, [wanted])
                 assert isinstance(choice, Choice)
                 taken = frozenset(devices.index(one) for one in pick_devices(devices, choice)[wanted.request_id])
-                least = min(harm(free, frozenset(others)) for others in combinations(free & offered, count))
-                assert harm(free, taken) == least, f"{sorted(taken)} of {sorted(free)}"
+                least = min(costs(free, frozenset(others)) for others in combinations(free & offered, count))
+                assert costs(free, taken) == least, f"{sorted(taken)} of {sorted(free)}"
 
 
 def _groups(names: str) -> Groups:

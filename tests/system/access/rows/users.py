@@ -1,3 +1,5 @@
+"""Expected access to users and invitations. ``table.py`` explains the rows."""
+
 from tests.system.access.table import ADMIN, PUBLIC, SELF, J, Row, provides
 
 
