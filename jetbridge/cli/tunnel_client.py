@@ -1,20 +1,27 @@
-"""Carries TCP connections through the API's WebSocket to a guest. An empty message ends one direction."""
+"""Carries TCP connections through the API's WebSocket to a guest. An empty message ends one direction.
+
+It uses asyncio, because the threaded client of websockets receives nothing while a send waits. A guest that waits for
+its own output to be read would then never read again.
+"""
 
 from __future__ import annotations
 
+import asyncio
+import fcntl
 import os
 import socket
-import threading
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 
+from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, ConnectionClosedError, InvalidStatus, WebSocketException
-from websockets.sync.client import ClientConnection, connect
 
 from jetbridge.cli.client import Client, segment
 from jetbridge.cli.failures import UNREACHABLE, CliError
 
 CHUNK = 256 * 1024
+PIPE_BYTES = 1024 * 1024
+"""A larger pipe yields fewer and larger messages."""
 
 
 class Tunnel:
@@ -22,96 +29,129 @@ class Tunnel:
 
     def __init__(self, client: Client, server: str, port: int) -> None:
         self._client, self._port, self.server = client, port, server
-        self._lock = threading.Lock()
-        self._path = self._request()
+        self._lock = asyncio.Lock()
+        self.url = self._request()
+        self._tls = client.websocket_tls()
 
     def _request(self) -> str:
         path = f"/jetbridge/v1/servers/{segment(self.server)}/tunnels"
         tunnel = self._client.post(path, {"port": self._port})["tunnel"]
         self.server = tunnel["server"]  # the id: a later server of the same name is another machine
-        return str(tunnel["path"])
+        return f"ws{self._client.base.removeprefix('http')}{tunnel['path']}"
 
-    def open(self) -> ClientConnection:
+    async def open(self) -> ClientConnection:
         """Connect to the guest, with a new ticket if the last one has expired."""
-        path = self._path
+        url = self.url
         try:
             try:
-                return self._connect(path)
+                return await self._connect(url)
             except InvalidStatus as error:
                 if error.response.status_code != 403:
                     raise
-            with self._lock:
-                if self._path == path:
-                    self._path = self._request()
-            return self._connect(self._path)
+            async with self._lock:
+                if self.url == url:
+                    self.url = await asyncio.to_thread(self._request)
+            return await self._connect(self.url)
         except InvalidStatus as error:
             raise CliError(bytes(error.response.body).decode(errors="replace") or str(error)) from None
         except (WebSocketException, OSError) as error:
             raise CliError(f"the tunnel through {self._client.base} failed: {error}", UNREACHABLE) from None
 
-    def _connect(self, path: str) -> ClientConnection:
-        client = self._client
-        return connect(
-            f"ws{client.base.removeprefix('http')}{path}",
-            ssl=client.websocket_tls(),
-            proxy=True if client.uses_proxy else None,
+    async def _connect(self, url: str) -> ClientConnection:
+        return await connect(
+            url,
+            ssl=self._tls,
+            proxy=True if self._client.uses_proxy else None,
             compression=None,
-            open_timeout=client.seconds,
+            open_timeout=self._client.seconds,
             ping_timeout=None,  # a pong waits behind the data of a slow receiver
         )
 
 
-def carry_socket(remote: ClientConnection, local: socket.socket) -> None:
-    _carry(remote, lambda: local.recv(CHUNK), local.sendall, lambda: local.shutdown(socket.SHUT_WR), half_close=True)
+async def carry_socket(tunnel: Tunnel, local: socket.socket) -> None:
+    remote = await tunnel.open()
+    local.setblocking(False)
+    await _carry(remote, local.fileno(), local.fileno(), lambda: local.shutdown(socket.SHUT_WR))
 
 
-def carry_stdio(remote: ClientConnection) -> None:
+async def carry_stdio(tunnel: Tunnel) -> None:
     """Carry standard input and output, until the guest closes the connection."""
+    remote = await tunnel.open()
+    with ExitStack() as restore:
+        for descriptor in (0, 1):
+            restore.callback(os.set_blocking, descriptor, os.get_blocking(descriptor))
+            os.set_blocking(descriptor, False)
+            with suppress(OSError, AttributeError):  # not a pipe, or not Linux
+                fcntl.fcntl(descriptor, fcntl.F_SETPIPE_SZ, PIPE_BYTES)
+        await _carry(remote, 0, 1, None)
 
-    def write(data: bytes) -> None:
-        unsent = memoryview(data)
-        while unsent:
-            unsent = unsent[os.write(1, unsent) :]
 
-    _carry(remote, lambda: os.read(0, CHUNK), write, lambda: None, half_close=False)
-
-
-def _carry(
-    remote: ClientConnection,
-    read: Callable[[], bytes],
-    write: Callable[[bytes], None],
-    end_output: Callable[[], None],
-    *,
-    half_close: bool,
-) -> None:
-    def upload() -> None:
-        with suppress(ConnectionClosed):
-            try:
-                while data := read():
-                    remote.send(data)
-                remote.send(b"")
-            except OSError:
-                remote.close()
-
-    threading.Thread(target=upload, daemon=True).start()
+async def _carry(remote: ClientConnection, source: int, target: int, half_close: Callable[[], None] | None) -> None:
+    """``source`` and ``target`` are non-blocking descriptors. Without ``half_close``, the end of the output ends all."""
+    upload = asyncio.create_task(_upload(remote, source))
     try:
-        while data := remote.recv(decode=False):
-            write(data)
-        end_output()
+        while data := await remote.recv(decode=False):
+            await _write(target, data)
         if half_close:
-            remote.recv()  # the API closes when the upload has ended too
+            half_close()
+            await remote.recv()  # the API closes when the upload has ended too
     except ConnectionClosedError as error:
         reason = error.rcvd.reason if error.rcvd else ""
         raise CliError(reason or f"the connection to the API broke: {error}") from None
     except (ConnectionClosed, OSError):
         return
     finally:
-        _close(remote)
+        upload.cancel()
+        await asyncio.wait([upload])
+        await _close(remote)
 
 
-def _close(remote: ClientConnection) -> None:
-    """Discard unread messages meanwhile, or the API's answer to the close would wait behind them."""
-    threading.Thread(target=remote.close, daemon=True).start()
+async def _upload(remote: ClientConnection, source: int) -> None:
     with suppress(ConnectionClosed):
-        for _ in remote:
-            pass
+        try:
+            while data := await _read(source):
+                await remote.send(data)
+            await remote.send(b"")
+        except OSError:
+            await remote.close()
+
+
+async def _read(descriptor: int) -> bytes:
+    loop = asyncio.get_running_loop()
+    await asyncio.sleep(0)  # a source that always has data must not starve the other direction
+    while True:
+        with suppress(BlockingIOError):
+            return os.read(descriptor, CHUNK)
+        await _ready(descriptor, loop.add_reader, loop.remove_reader)
+
+
+async def _write(descriptor: int, data: bytes) -> None:
+    loop, unsent = asyncio.get_running_loop(), memoryview(data)
+    while True:
+        with suppress(BlockingIOError):
+            unsent = unsent[os.write(descriptor, unsent) :]
+        if not unsent:
+            return
+        await _ready(descriptor, loop.add_writer, loop.remove_writer)
+
+
+async def _ready(
+    descriptor: int, watch: Callable[[int, Callable[[], None]], None], unwatch: Callable[[int], bool]
+) -> None:
+    event = asyncio.Event()
+    watch(descriptor, event.set)
+    try:
+        await event.wait()
+    finally:
+        unwatch(descriptor)
+
+
+async def _close(remote: ClientConnection) -> None:
+    """Discard unread messages meanwhile, or the API's answer to the close would wait behind them."""
+
+    async def discard() -> None:
+        with suppress(ConnectionClosed):
+            async for _ in remote:
+                pass
+
+    await asyncio.gather(remote.close(), discard())

@@ -124,6 +124,8 @@ def forward(
 
       jetbridge forward train 80 --local-port 8080
     """
+    import uvloop
+
     from jetbridge.cli.client import connect
     from jetbridge.cli.tunnel_client import Tunnel, carry_stdio
 
@@ -131,14 +133,14 @@ def forward(
         raise CliError("--stdio listens on no port: leave out --local-port", USAGE)
     tunnel = Tunnel(connect(url, state_dir, user, password), server.removesuffix(SUFFIX) if stdio else server, port)
     if stdio:
-        carry_stdio(tunnel.open())
+        uvloop.run(carry_stdio(tunnel))
     else:
-        _listen(tunnel, port if local_port is None else local_port, f"port {port} of {server}")
+        uvloop.run(_listen(tunnel, port if local_port is None else local_port, f"port {port} of {server}"))
 
 
-def _listen(tunnel: Tunnel, port: int, target: str) -> None:
+async def _listen(tunnel: Tunnel, port: int, target: str) -> None:
+    import asyncio
     import socket
-    import threading
 
     try:
         listener = socket.create_server(("127.0.0.1", port))
@@ -147,24 +149,24 @@ def _listen(tunnel: Tunnel, port: int, target: str) -> None:
             f"cannot listen on port {port}: {os.strerror(error.errno or 0)}. Give another --local-port"
         ) from None
     with listener:
+        listener.setblocking(False)
         print(f"127.0.0.1:{listener.getsockname()[1]} leads to {target}. Ctrl-C ends it.", flush=True)
-        while True:
-            threading.Thread(target=_serve, args=(tunnel, listener.accept()[0]), daemon=True).start()
+        async with asyncio.TaskGroup() as connections:
+            while True:
+                local, _ = await asyncio.get_running_loop().sock_accept(listener)
+                connections.create_task(_serve(tunnel, local))
 
 
-def _serve(tunnel: Tunnel, local: socket.socket) -> None:
+async def _serve(tunnel: Tunnel, local: socket.socket) -> None:
     import socket
     from contextlib import suppress
 
     from jetbridge.cli.output import warn
     from jetbridge.cli.tunnel_client import carry_socket
 
-    with local:
+    with local, suppress(OSError):
         try:
             local.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            carry_socket(tunnel.open(), local)
+            await carry_socket(tunnel, local)
         except CliError as error:
             warn(error.message)
-        finally:
-            with suppress(OSError):
-                local.shutdown(socket.SHUT_RDWR)  # also wakes the thread that reads it

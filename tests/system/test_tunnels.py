@@ -1,19 +1,24 @@
 """Tunnels to simulated guests, which echo on port 7. tests/guest has those to real guests."""
 
+import asyncio
 import os
 import random
 import shlex
+import signal
 import socket
 import struct
 import subprocess
 import sys
 import threading
+import time
 from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 
 import pytest
 from websockets.exceptions import ConnectionClosedError
+from websockets.sync.client import connect
 
+from jetbridge import limits
 from jetbridge.cli.client import Client
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.main import run
@@ -53,7 +58,7 @@ def tunnel(teams, server="vm", port=7, user="ana"):
 
 def refusal(teams, *arguments, **more):
     with pytest.raises(CliError) as error, tunnel(teams, *arguments, **more) as found:
-        found.open()
+        asyncio.run(found.open())
     return error.value.message
 
 
@@ -61,18 +66,33 @@ def login(teams):
     return ["--url", teams.cloud.url, "--user", "ana", "--password", "secret"]
 
 
-def test_forward_carries_connections_and_passes_on_their_half_close(teams):
+@contextmanager
+def forwarded(teams):
     command = [*COMMAND, "forward", "vm", "7", "--local-port", "0", *login(teams)]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         try:
-            port = int(process.stdout.readline().split()[0].removeprefix("127.0.0.1:"))
-            for _ in range(2):
-                teams.cloud.change("delete from console_tickets")  # as if the ticket had expired
-                with socket.create_connection(("127.0.0.1", port)) as local, local.makefile("rb") as output:
-                    threading.Thread(target=lambda: (local.sendall(DATA), local.shutdown(socket.SHUT_WR))).start()
-                    assert output.read() == DATA
+            yield int(process.stdout.readline().split()[0].removeprefix("127.0.0.1:")), process
         finally:
             process.terminate()
+
+
+def test_forward_carries_connections_and_passes_on_their_half_close(teams):
+    with forwarded(teams) as (port, _):
+        for _ in range(2):
+            teams.cloud.change("delete from console_tickets")  # as if the ticket had expired
+            with socket.create_connection(("127.0.0.1", port)) as local, local.makefile("rb") as output:
+                threading.Thread(target=lambda: (local.sendall(DATA), local.shutdown(socket.SHUT_WR))).start()
+                assert output.read() == DATA
+
+
+def test_standard_input_and_output_can_be_files(teams, tmp_path):
+    (tmp_path / "in").write_bytes(DATA)
+    with (tmp_path / "in").open("rb") as source, (tmp_path / "out").open("wb") as target:
+        subprocess.run(
+            [*COMMAND, "forward", "vm", "7", "--stdio", *login(teams)], stdin=source, stdout=target, check=True
+        )
+        assert os.get_blocking(source.fileno())
+    assert (tmp_path / "out").read_bytes() == DATA
 
 
 def test_the_printed_proxy_command_carries_standard_input_and_output(teams, capsys):
@@ -83,6 +103,46 @@ def test_the_printed_proxy_command_carries_standard_input_and_output(teams, caps
     command = shlex.split(lines.partition("ProxyCommand")[2].replace("%n", "vm.jetbridge").replace("%p", "7"))
     done = subprocess.run(command, input=DATA, capture_output=True, env={**os.environ, "JETBRIDGE_PASSWORD": "secret"})
     assert (done.returncode, done.stderr, done.stdout == DATA) == (0, b"", True)
+
+
+def test_the_proxy_command_names_the_chosen_cloud_and_its_file(monkeypatch, tmp_path, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("OS_CLOUD", "lab")
+    monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", "mine.yaml")
+    assert run(["ssh", "--config"]) == 0
+    assert f"ProxyCommand env OS_CLOUD=lab OS_CLIENT_CONFIG_FILE={tmp_path}/mine.yaml " in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("pause", [1, pytest.param(45, marks=pytest.mark.at_length)])
+def test_a_tunnel_outlasts_a_receiver_that_pauses(teams, pause):
+    """All buffers fill in both directions. uvicorn's default ends a WebSocket after 40 seconds without a pong."""
+    count = 30
+    with forwarded(teams) as (port, _), socket.create_connection(("127.0.0.1", port), 120) as local:
+        threading.Thread(target=lambda: [local.sendall(DATA) for _ in range(count)], daemon=True).start()
+        time.sleep(pause)
+        with local.makefile("rb") as output:
+            assert all(output.read(len(DATA)) == DATA for _ in range(count))
+
+
+def test_ctrl_c_ends_forward_with_an_open_connection(teams):
+    with forwarded(teams) as (port, process), socket.create_connection(("127.0.0.1", port), 60) as local:
+        local.sendall(b"x")
+        assert local.recv(1) == b"x"
+        process.send_signal(signal.SIGINT)
+        assert (process.wait(60), "Traceback" in process.stderr.read(), local.recv(1)) == (130, False, b"")
+
+
+def test_a_message_is_limited(teams):
+    with tunnel(teams) as found, connect(found.url, proxy=None) as remote, pytest.raises(ConnectionClosedError):  # noqa: PT012
+        remote.send(DATA[: limits.WEBSOCKET_BYTES.maximum + 1])
+        remote.recv(60)
+
+
+def test_a_refusal_is_logged_with_its_reason_and_not_as_an_error(teams):
+    refusal(teams, port=9)
+    teams.ok("GET", "/jetbridge/v1")  # the event loop has finished the refused request
+    assert "Refused a console or tunnel: Nothing listens on port 9" in teams.cloud.log()
+    assert "ERROR uvicorn" not in teams.cloud.log()
 
 
 @pytest.mark.slow
@@ -107,7 +167,7 @@ def test_each_deployment_carries_a_tunnel(launch, deployment):
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server = cloud.wait(cloud.boot(cloud.flavor("small", {}), networks="auto"), "ACTIVE")["id"]
     client = Client(cloud.url)
-    with Tunnel(client, server, 7).open() as remote:
+    with connect(Tunnel(client, server, 7).url, proxy=None) as remote:
         remote.send(b"x")
         assert remote.recv(60) == b"x"
     client.close()
@@ -155,18 +215,18 @@ def test_neutron_and_sriov_ports_are_refused_by_name(teams):
 def test_connections_are_limited(teams):
     with tunnel(teams, teams.boot(teams.flavor, networks="auto")["id"]) as found, ExitStack() as stack:
         for _ in range(4):
-            stack.enter_context(found.open())
+            stack.enter_context(connect(found.url, proxy=None))
         assert "max_tunnels_per_server" in refusal(teams, found.server)
 
 
 def test_removing_the_user_ends_an_open_tunnel(teams):
     path = teams.cloud.settings.http_basic_auth_user_file
-    with tunnel(teams, user="ali") as found, found.open() as remote:
+    with tunnel(teams, user="ali") as found, connect(found.url, proxy=None) as remote:
         path.write_text("\n".join(line for line in path.read_text().splitlines() if not line.startswith("ali:")))
         with pytest.raises(ConnectionClosedError, match="no longer has access"):
             remote.recv(60)
         with pytest.raises(CliError):
-            found.open()
+            asyncio.run(found.open())
 
 
 def test_a_reset_ends_the_relay_although_the_guest_neither_reads_nor_closes():
