@@ -90,8 +90,7 @@ def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str,
             if not is_resource_class(name):
                 raise Invalid(
                     f"{where} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA,"
-                    " or CUSTOM_ followed by"
-                    " A to Z, 0 to 9 and underscores."
+                    " or CUSTOM_ followed by A to Z, 0 to 9 and underscores."
                 )
             if isinstance(value, bool) or not _AMOUNT.fullmatch(text) or int(text) == 0:
                 raise Invalid(f"{where} value {value!r} of {key}: write a whole number of at least 1.")

@@ -13,7 +13,10 @@ from jetbridge.sessions import local_adapter, service_adapter, service_auth
 
 GROUP = "cyborg"
 
-NEEDS_ENDPOINT = "[cyborg]endpoint_override is not set, and separate services need it for device profiles. In jetbridge.conf, set it to http://API-HOST:8774/accelerator/v2 for the service in `jetbridge api`, or to the URL of a Cyborg"
+NEEDS_ENDPOINT = (
+    "[cyborg]endpoint_override is not set, and separate services need it for device profiles. In jetbridge.conf, set"
+    " it to http://API-HOST:8774/accelerator/v2 for the service in `jetbridge api`, or to the URL of a Cyborg"
+)
 
 
 class InternalTokenAuth(BaseAuthPlugin):

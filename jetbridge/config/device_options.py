@@ -26,9 +26,17 @@ class Command(types.String):
 
 _CYBORG = service_options(
     "cyborg",
-    endpoint="URL of the accelerator service, such as http://controller:6666/v2. If neither this nor auth_url is set, `jetbridge up` uses its embedded service. Separate services must set it; `jetbridge api` serves one at http://API-HOST:8774/accelerator/v2.",
+    endpoint=(
+        "URL of the accelerator service, such as http://controller:6666/v2. If neither this nor auth_url is set,"
+        " `jetbridge up` uses its embedded service. Separate services must set it; `jetbridge api` serves one at"
+        " http://API-HOST:8774/accelerator/v2."
+    ),
     example="http://controller:6666/v2",
-    auth_type="Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is set. The token is also sent as the service token. http_basic: send the username and password of a user with the role service. none: no authentication.",
+    auth_type=(
+        "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override"
+        " is set. The token is also sent as the service token. http_basic: send the username and password of a user"
+        " with the role service. none: no authentication."
+    ),
     project_name="For auth_type password: the service project, in which the user has the roles admin and service.",
 )
 

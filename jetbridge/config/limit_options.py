@@ -99,7 +99,8 @@ class LimitOptions:
     anti_spoofing: bool = flag(
         "[libvirt]anti_spoofing",
         True,
-        "Hold guests on libvirt's DHCP networks to their own MAC and IPv4 address. It applies at a guest's next hard reboot. `openstack port set --disable-port-security` exempts one port.",
+        "Hold guests on libvirt's DHCP networks to their own MAC and IPv4 address. It applies at a guest's next hard"
+        " reboot. `openstack port set --disable-port-security` exempts one port.",
         of_agents=True,
     )
 

@@ -22,7 +22,10 @@ def node_list(meaning: str) -> cfg.Opt:
 
 _NEUTRON = service_options(
     GROUP,
-    endpoint="URL of the Network service that has the networks and ports, such as http://controller:9696. If neither this nor auth_url is set, Jetbridge serves its own under /network.",
+    endpoint=(
+        "URL of the Network service that has the networks and ports, such as http://controller:9696. If neither this"
+        " nor auth_url is set, Jetbridge serves its own under /network."
+    ),
     example="http://controller:9696",
     project_name="For auth_type password: the service project, in which the user has the roles admin and "
     "service: it binds other projects' ports.",

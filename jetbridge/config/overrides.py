@@ -34,7 +34,10 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
         of_host = isinstance(values, Mapping) and options.OF_HOSTS.issuperset((section, name) for name in values)
         if section in options.SECTIONS_OF_FILES_ALONE and not of_host:
             raise InvalidConfiguration(
-                reason=f"{origin}: config: section {group!r} is not for fleet files; write it into a jetbridge.conf, and give --config-file"
+                reason=(
+                    f"{origin}: config: section {group!r} is not for fleet files; write it into a jetbridge.conf, and"
+                    " give --config-file"
+                )
             )
         named = family_of(section)
         if section not in options.groups() and named is None:

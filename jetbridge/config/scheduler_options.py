@@ -19,7 +19,11 @@ def _multiplier(kind: str, resource: str) -> float:
 
 _PLACEMENT = service_options(
     "placement",
-    endpoint="URL of the Placement to use, such as http://controller:8778. If neither this nor auth_url is set, `jetbridge up` runs its own. Separate services must set it; `jetbridge placement` serves one. The whole section is read only from files named jetbridge*.conf.",
+    endpoint=(
+        "URL of the Placement to use, such as http://controller:8778. If neither this nor auth_url is set,"
+        " `jetbridge up` runs its own. Separate services must set it; `jetbridge placement` serves one. The whole"
+        " section is read only from files named jetbridge*.conf."
+    ),
     example="http://controller:8778",
     project_name="For auth_type password: the service project, in which the user has the role admin or service.",
 )
@@ -86,8 +90,7 @@ class SchedulerOptions:
         "[scheduler]max_attempts",
         3,
         "The number of hosts on which a build may fail before the server goes to ERROR. A claim lost to a faster"
-        " request does "
-        "not count.",
+        " request does not count.",
     )
     limit_tenants_to_placement_aggregate: bool = flag(
         "[scheduler]limit_tenants_to_placement_aggregate",

@@ -10,7 +10,10 @@ from oslo_config import types
 
 from jetbridge.config.setting import PEM, Setting, flag, listed, setting_of, text
 
-AUTH_TYPE = "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is set. http_basic: send the username and password. none: no authentication."
+AUTH_TYPE = (
+    "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is"
+    " set. http_basic: send the username and password. none: no authentication."
+)
 
 
 class _AnyName(dict[str, str]):

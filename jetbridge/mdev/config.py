@@ -87,8 +87,8 @@ def read_config(enabled: Sequence[str], sections: Mapping[str, TypeOptions], fac
         if not options.device_addresses and default is not None:
             warnings.append(
                 f"type {name} of [devices]enabled_mdev_types is not offered: it has no [mdev_{name}]device_addresses,"
-                " and"
-                f" {default} is already the default type for unlisted cards; list the cards that should carry {name}"
+                f" and {default} is already the default type for unlisted cards; list the cards that should carry"
+                f" {name}"
             )
             continue
         if not options.device_addresses:

@@ -77,8 +77,7 @@ def check_mac(port: Port, others: Mapping[str, str | None]) -> None:
     if port.mac in others:
         raise Invalid(
             f"Port {port.id} has the MAC address {port.mac}, as port {others[port.mac]} of the same server has: give"
-            " one of them"
-            " another (openstack port set --mac-address)."
+            " one of them another (openstack port set --mac-address)."
         )
 
 

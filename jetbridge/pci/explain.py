@@ -107,8 +107,7 @@ def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reaso
     if blockers:
         text = (
             f"{subject}, {situation.request.count} wanted, but {lost} can't be given: a PF and its VFs exclude each"
-            " other, and the server's "
-            f"{blockers} their {_opposite(situation, before)}"
+            f" other, and the server's {blockers} their {_opposite(situation, before)}"
         )
         return _reason(
             "pci.dependency", situation, before, after, text, "the server needs devices of two cards, or of one kind"
@@ -141,8 +140,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     if doubled:
         text = (
             f"{_devices(count)} {_verb(count, 'match')} {label(situation.request)}, but of different kinds on one"
-            " card, for which Placement has"
-            f" one provider ({', '.join(doubled)}): it can't tell them apart"
+            f" card, for which Placement has one provider ({', '.join(doubled)}): it can't tell them apart"
         )
         hint = "give all VFs of a card the same tags in [pci]device_spec, or name the tag in the alias"
         return _reason("placement.eligible", situation, before, after, text, hint)
@@ -157,8 +155,8 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
         return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", PHYSNET_ADVICE)
     hint = (
         "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider"
-        " inventory list UUID` those"
-        " that are reserved, and `openstack resource provider show --allocations UUID` the consumers of the others"
+        " inventory list UUID` those that are reserved, and `openstack resource provider show --allocations UUID`"
+        " the consumers of the others"
     )
     return _reason("placement.eligible", situation, before, after, text, hint)
 

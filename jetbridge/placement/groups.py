@@ -97,14 +97,12 @@ def check_group_key(key: str, value: str) -> None:
         if kind == "trait" and not is_trait(name):
             raise Invalid(
                 f"Extra spec {key}: {name!r} is not a trait: use a standard one (`openstack trait list`), or CUSTOM_"
-                " followed by"
-                " A to Z, 0 to 9 and underscores."
+                " followed by A to Z, 0 to 9 and underscores."
             )
         if kind == "member_of" and _UUID.fullmatch(name) is None:
             raise Invalid(
                 f"Extra spec {key}: {name!r} is not an aggregate: write its UUID in lower case, as `openstack"
-                " resource provider aggregate list`"
-                " shows it."
+                " resource provider aggregate list` shows it."
             )
         if value not in ("required", "forbidden"):
             raise Invalid(f"Invalid value {value!r} for extra spec {key}: write required or forbidden.")
@@ -112,8 +110,7 @@ def check_group_key(key: str, value: str) -> None:
     if not is_resource_class(name):
         raise Invalid(
             f"Extra spec {key}: {name!r} is not a resource class: use a standard one such as VGPU (`openstack"
-            " resource class list`), or CUSTOM_"
-            " followed by A to Z, 0 to 9 and underscores."
+            " resource class list`), or CUSTOM_ followed by A to Z, 0 to 9 and underscores."
         )
     if re.fullmatch("[0-9]{1,10}", value) is None or int(value) > MAX_AMOUNT:
         raise Invalid(f"Invalid value {value!r} for extra spec {key}: write a whole number, such as 1.")

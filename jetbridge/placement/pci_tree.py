@@ -102,9 +102,8 @@ def pci_tree(
         if spec is None:
             warnings.append(
                 f"device {device.identity} is used by server {device.instance_uuid}, and no [pci]device_spec line"
-                " matches it: restore"
-                f" the line, or delete the server; until then provider {draft.name} is kept and the device is not"
-                " offered"
+                f" matches it: restore the line, or delete the server; until then provider {draft.name} is kept and"
+                " the device is not offered"
             )
             draft.held.append(device)
         else:

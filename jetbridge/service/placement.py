@@ -107,8 +107,7 @@ class EmbeddedPlacement:
         except DatabaseUnusable as error:
             raise JetbridgeError(
                 f"The embedded Placement can't use its database. {error.message}. Restore the file, or move it away."
-                " The hosts then report"
-                " themselves again, and servers get their allocations back"
+                " The hosts then report themselves again, and servers get their allocations back"
             ) from error
         self._child = self._spawn(self._config, self._socket, self._log)
         self._watcher.start()

@@ -32,8 +32,7 @@ def physical_functions_with_vfs(addresses: Iterable[str], files: HostFiles) -> l
     counts = {address: (files.read_text(f"{folder}/{address}/sriov_numvfs") or "0").strip() for address in addresses}
     return [
         f"{address} has {count} VFs, and vfio-pci refuses a physical function that has VFs: when no guest needs them,"
-        " run"
-        f" `echo 0 >{folder}/{address}/sriov_numvfs` on the host"
+        f" run `echo 0 >{folder}/{address}/sriov_numvfs` on the host"
         for address, count in counts.items()
         if count != "0"
     ]

@@ -57,8 +57,7 @@ def check_listen(settings: Settings, listen: str) -> None:
         reason=f"listen={listen} can be reached from other machines and [api]auth_strategy={settings.auth_strategy}"
         f"{'' if settings.http_basic_auth_user_file else ' without [api]http_basic_auth_user_file'} makes every"
         " caller an admin. Listen on 127.0.0.1, or set auth_strategy = http_basic and http_basic_auth_user_file ="
-        " FILE in"
-        " section [api] (lines user:bcrypt:project:roles)"
+        " FILE in section [api] (lines user:bcrypt:project:roles)"
     )
 
 

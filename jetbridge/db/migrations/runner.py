@@ -112,13 +112,19 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
     if VERSION_TABLE not in tables:
         raise DatabaseUnusable(
             url=database.shown_url,
-            reason=f"it holds tables of another program ({_some(tables)}) and was not changed; give Jetbridge an empty database of its own",
+            reason=(
+                f"it holds tables of another program ({_some(tables)}) and was not changed; give Jetbridge an empty"
+                " database of its own"
+            ),
         )
     revisions = MigrationContext.configure(connection).get_current_heads()
     if len(revisions) > 1:
         raise DatabaseUnusable(
             url=database.shown_url,
-            reason=f"the table {VERSION_TABLE} lists several revisions ({some(revisions)}), so the database was not changed; restore it from a backup",
+            reason=(
+                f"the table {VERSION_TABLE} lists several revisions ({some(revisions)}), so the database was not"
+                " changed; restore it from a backup"
+            ),
         )
     revision = revisions[0] if revisions else None
     ours = metadata.tables.keys() & tables
@@ -132,20 +138,24 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
         if any(_has_rows(connection, name) for name in ours):
             raise DatabaseUnusable(
                 url=database.shown_url,
-                reason=f"it holds Jetbridge data, but {VERSION_TABLE} has no revision, so its schema version is unknown; restore that"
+                reason=f"it holds Jetbridge data, but {VERSION_TABLE} has no revision, so its schema version is unknown;"
+                " restore that"
                 " table from a backup",
             )
         raise _Interrupted(
             url=database.shown_url,
-            reason="its first upgrade was interrupted, and it holds no data; drop and create the database, then run `jetbridge db upgrade`",
+            reason=(
+                "its first upgrade was interrupted, and it holds no data; drop and create the database, then run"
+                " `jetbridge db upgrade`"
+            ),
         )
     if not known or not ours:
         raise DatabaseUnusable(
             url=database.shown_url,
             reason=(
                 f"its revision {revision} is not known to this version of Jetbridge: a newer release wrote it, or"
-                " another"
-                f" program ({_some(tables)}). It was not changed; install the newer release, or use another database"
+                f" another program ({_some(tables)}). It was not changed; install the newer release, or use another"
+                " database"
             ),
         )
     return revision
