@@ -30,10 +30,10 @@ EXTRA_SPECS = {
 }
 
 
-def mixed_fleet(hosts: int) -> str:
-    def group(name: str, tenths: int, memory_mb: int, device: str = "", config: str = "{}") -> str:
+def mixed_fleet(hosts: int, more_alias_hosts: int = 0) -> str:
+    def group(name: str, tenths: int, memory_mb: int, device: str = "", config: str = "{}", more: int = 0) -> str:
         cards = [f"{{address: '0000:{bus}:00.0', vendor_id: '10de', {device}}}" for bus in (12, 22, 82, 92) if device]
-        return f"""  - name: {name}[0001-{hosts * tenths // 10:04}]
+        return f"""  - name: {name}[0001-{hosts * tenths // 10 + more:04}]
     numa: {{cells: 2, cpus_per_cell: 32, sockets: 2, memory_mb_per_cell: {memory_mb}}}
     devices: [{", ".join(cards)}]
     config: {config}
@@ -43,7 +43,7 @@ def mixed_fleet(hosts: int) -> str:
     accelerators = "{accelerator: {device_spec: [{vendor_id: '10de', product_id: '20b0', type: GPU}]}}"
     return (
         "hosts:\n"
-        + group("alias", 3, 131072, "product_id: '1db4'")
+        + group("alias", 3, 131072, "product_id: '1db4'", more=more_alias_hosts)
         + group("vgpu", 3, 131072, vgpu_card, "{devices: {enabled_mdev_types: [nvidia-230]}}")
         + group("accelerator", 3, 131072, "product_id: '20b0'", accelerators)
         + group("cpu", 1, 524288)

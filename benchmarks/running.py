@@ -18,6 +18,9 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from jetbridge.hostlink import credentials
+from jetbridge.service.host_process import credential_path, write_credential
+
 GPUS = 8
 HERE = Path(__file__).parents[1]
 IDLE_SECONDS = 10
@@ -69,8 +72,26 @@ class Service:
         return {what: _cpu(pid) for what, pid in self.pids.items()}
 
 
+@contextmanager
+def agent_process(state: Path, *options: str) -> Iterator[int]:
+    """Run `jetbridge compute`, and yield its PID once it is ready."""
+    command = [sys.executable, "-m", "jetbridge.cli.main", "compute", "--state-dir", str(state), *options]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=HERE) as process:
+        try:
+            assert process.stdout is not None
+            if not process.stdout.readline().startswith("ready "):
+                raise SystemExit(f"jetbridge compute ended with {process.wait()}")
+            yield process.pid
+        finally:
+            process.terminate()
+
+
 def children_of(pid: int) -> list[int]:
     return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+
+
+def resident_mb(pid: int) -> float:
+    return round(_status(pid, "VmRSS") / 1024, 1)
 
 
 def _status(pid: int, key: str) -> int:
@@ -182,6 +203,14 @@ class Client:
         while self._request("GET", "/jetbridge/v1/status")[1]["hosts"]["not_reported"]:
             time.sleep(5)
         return time.monotonic() - start
+
+    def join(self, host: str, state: Path) -> None:
+        """Exchange a new token for the host's credential, and store that in its state folder."""
+        token = credentials.JoinToken.decode(self._request("POST", f"/jetbridge/v1/hosts/{host}/token", {})[1]["token"])
+        credential = credentials.new_credential(token)
+        credentials.redeem(token, credential)
+        state.mkdir(exist_ok=True)
+        write_credential(credential_path(state, host), credential)
 
     def image(self) -> str:
         return str(self._request("GET", "/image/v2/images")[1]["images"][0]["id"])

@@ -20,13 +20,14 @@ STOP_SECONDS = 90
 
 
 @contextmanager
-def separate_services(hosts: int, mode: str) -> Iterator[Service]:
+def separate_services(hosts: int, mode: str, folder: Path | None = None) -> Iterator[Service]:
     """Run one each of Placement, API, conductor, scheduler and compute.
 
     The compute service has all hosts. The CPU time of the database and RabbitMQ is not counted.
+    ``folder`` receives their jetbridge.conf and state.
     """
     with tempfile.TemporaryDirectory() as name, ExitStack() as ends:
-        folder = Path(name)
+        folder = folder or Path(name)
         database = Postgres()
         ends.callback(database.close)
         rabbit = RabbitNode()
@@ -48,6 +49,7 @@ def separate_services(hosts: int, mode: str) -> Iterator[Service]:
         config.write_text(
             f"[DEFAULT]\ntransport_url = {rabbit.url}\n[database]\nconnection = {database.new_database()}\n"
             f"[placement]\nendpoint_override = {_ready(processes['placement'])}\n"
+            "[hosts]\nlisten = 127.0.0.1\nport = 0\n"
         )
         common = ["--config-file", str(config), "--fleet", str(folder / "fleet.yaml")]
         subprocess.run([*JETBRIDGE, "db", "upgrade", "--config-file", str(config), *state], check=True, cwd=HERE)
