@@ -77,7 +77,7 @@ class ComputeOptions:
         "[DEFAULT]update_resources_interval",
         60,
         "Seconds between two discovery and reconciliation passes over a host. A process with many hosts stretches it "
-        "to at most three passes a second.",
+        "to stay within [hosts]max_passes_per_second.",
         of_agents=True,
     )
     host: str | None = text(

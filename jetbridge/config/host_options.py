@@ -31,3 +31,10 @@ class HostOptions:
         False,
         "Whether `jetbridge up` runs no guests on its own machine, which then needs no libvirt. Joined hosts run them.",
     )
+    hosts_max_passes_per_second: int = integer(
+        "[hosts]max_passes_per_second",
+        3,
+        "How many periodic passes a process starts per second, over all its hosts. With many hosts, this stretches "
+        "[DEFAULT]update_resources_interval: at 3, each of 1,000 hosts gets a pass every 333 seconds.",
+        maximum=1000,
+    )

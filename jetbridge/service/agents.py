@@ -54,8 +54,6 @@ from jetbridge.virt.switch import Switch
 
 logger = logging.getLogger(__name__)
 
-MAX_PASSES_PER_SECOND = 3
-"""A process with many hosts stretches the interval between periodic passes to stay below this rate."""
 PASSES_PER_AUDIT = 10
 
 
@@ -213,21 +211,23 @@ class Agents:
         self._served: set[str] = set()
         """The hosts that have ever had an agent in this process. A replaced agent's operations may still be running."""
 
-    def start(self, agents: Iterable[ComputeAgent], *, peers: int = 0) -> None:
-        """Register and start agents in parallel. Raises the first invalid device_spec's error, with its host's name.
+    def register(self, hosts: Sequence[str]) -> None:
+        """Take over the hosts' services, so that this owner's heartbeats keep them up. ``start`` includes this."""
+        resources = self._resources
+        resources.hold(hosts)
+        resources.database.write(
+            lambda conn: services.register(
+                conn, hosts, COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
+            )
+        )
 
-        ``peers`` is the number of hosts that share the process's rate of passes, if it has others than these.
-        """
+    def start(self, agents: Iterable[ComputeAgent]) -> None:
+        """Register and start agents in parallel. Raises the first invalid device_spec's error, with its host's name."""
         new_agents = {agent.host.name: agent for agent in agents}
         if not new_agents:
             return
         resources = self._resources
-        resources.hold(new_agents.keys())
-        resources.database.write(
-            lambda conn: services.register(
-                conn, list(new_agents), COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
-            )
-        )
+        self.register(list(new_agents))
         dead = resources.dead_owners()
         settings = next(iter(new_agents.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
@@ -245,11 +245,12 @@ class Agents:
                 threads.shutdown(cancel_futures=True)
         self._agents.update(new_agents)
         self._served.update(new_agents)
-        interval = max(settings.update_resources_interval, 1, max(len(self._agents), peers) / MAX_PASSES_PER_SECOND)
+        interval = max(settings.update_resources_interval, 1)
+        first_round = max(interval, len(new_agents) / settings.hosts_max_passes_per_second)
         for number, agent in enumerate(new_agents.values()):
             agent.resume_workflows(dead)  # after all agents serve: a step may call another host of this process
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
-            self._schedule_passes(agent, interval, after=interval * (number + 1) / len(new_agents))
+            self._schedule_passes(agent, interval, after=first_round * (number + 1) / len(new_agents))
             self._resume_later(agent.host.name, unresumed[agent.host.name], resume.RETRY_SECONDS)
         resources.retire_removed_hosts()
 
@@ -264,9 +265,8 @@ class Agents:
             logger.error("Gave up resuming servers on host %s. Start them by hand: %s", host, ", ".join(failed))
 
     def _schedule_passes(self, agent: ComputeAgent, interval: float, *, after: float) -> None:
-        self._resources.ticker.add(
-            f"host {agent.host.name}", interval, partial(self._periodic, agent, count(1)), after=after
-        )
+        work, rate = partial(self._periodic, agent, count(1)), agent.host.settings.hosts_max_passes_per_second
+        self._resources.ticker.add(f"host {agent.host.name}", interval, work, after=after, rate=rate)
 
     def _periodic(self, agent: ComputeAgent, passes: Iterator[int]) -> None:
         if next(passes) % PASSES_PER_AUDIT == 0:  # audit first, so that it does not overlap this pass's repairs

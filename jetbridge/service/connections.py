@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import resource
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -17,23 +16,21 @@ from typing import Any
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
+from jetbridge.service.open_files import raise_limit
+
 logger = logging.getLogger(__name__)
 
 SWEEP_SECONDS = 1.0
 WARNING_SECONDS = 60.0
 DESCRIPTORS_PER_CONNECTION = 4
 """The socket, an image file or console relay, and as many again for the rest of the process."""
-MIN_DESCRIPTORS = 65536
-"""Connections in a TLS handshake are not counted, so the process gets more descriptors than the count needs."""
 _STATE = "connection"
 
 
 def reserve_descriptors(connections: int) -> int:
     """Raise the process's limit on open files. Return how many of the connections it allows."""
     needed = connections * DESCRIPTORS_PER_CONNECTION
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    soft = max(soft, min(hard, max(needed, MIN_DESCRIPTORS)))
-    resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
+    soft = raise_limit(needed)  # its minimum also covers the connections in a TLS handshake, which are not counted
     if soft < needed:
         logger.warning(
             "The API accepts only %d connections: [api]max_connections=%d needs %d open files, but the limit is %d."

@@ -55,9 +55,11 @@ def refuse_served(
     another machine counts as dead if it sends no heartbeat within ``seconds``.
     """
 
+    only = next(iter(hosts)) if hosts and len(hosts) == 1 else None  # each joined host asks for itself
+
     def others() -> dict[int, Service]:
         with database.read() as conn:
-            rows = services.listing(conn, binary=binary)
+            rows = services.listing(conn, binary=binary, host=only)
         now = utcnow()
         return {
             row.id: row

@@ -29,12 +29,22 @@ class Task:
     work: Callable[[], None]
     repeats: bool = True
     submit: Submit | None = None  # None: the ticker's pool
+    rate: int | None = None
+    slot: int = 0
 
 
 class Timers(Protocol):
     """``Ticker`` implements and documents the methods."""
 
-    def add(self, name: str, seconds: float, work: Callable[[], None], *, after: float | None = None) -> None: ...
+    def add(
+        self,
+        name: str,
+        seconds: float,
+        work: Callable[[], None],
+        *,
+        after: float | None = None,
+        rate: int | None = None,
+    ) -> None: ...
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None: ...
     def remove(self, name: str) -> None: ...
     def through(self, submit: Submit) -> Timers: ...
@@ -54,16 +64,28 @@ class Ticker:
         self._waiting: list[
             tuple[float, int, Task]
         ] = []  # a heap; removed and replaced tasks stay in it until they are due
+        self._slots: dict[int, Task] = {}  # the waiting tasks that have a rate, by their fraction of a second
         self._number = itertools.count()
         self._stopping = False
         self._thread: threading.Thread | None = None
 
-    def add(self, name: str, seconds: float, work: Callable[[], None], *, after: float | None = None) -> None:
+    def add(
+        self,
+        name: str,
+        seconds: float,
+        work: Callable[[], None],
+        *,
+        after: float | None = None,
+        rate: int | None = None,
+    ) -> None:
         """Run ``work`` every ``seconds``, for the first time after ``after`` seconds (None: one interval). A task of the
-        same name is replaced."""
+        same name is replaced.
+
+        Tasks with a ``rate``, which must be the same for all, are delayed so that at most that many start in a second.
+        """
         with self._condition:
             first = self._monotonic() + (seconds if after is None else after)
-            self._tasks[name] = task = Task(name, seconds, work, submit=self._own_submit)
+            self._tasks[name] = task = Task(name, seconds, work, submit=self._own_submit, rate=rate)
             self._wait_until(first, task)
 
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None:
@@ -110,6 +132,8 @@ class Ticker:
         due = []
         while self._waiting and self._waiting[0][0] <= now:
             task = heapq.heappop(self._waiting)[2]
+            if self._slots.get(task.slot) is task:
+                del self._slots[task.slot]
             if self._tasks.get(task.name) is task:
                 due.append(task)
                 if not task.repeats:
@@ -117,6 +141,11 @@ class Ticker:
         return due
 
     def _wait_until(self, due: float, task: Task) -> None:
+        if task.rate is not None:
+            task.slot = int(due * task.rate)
+            while (other := self._slots.get(task.slot)) and self._tasks.get(other.name) is other:
+                task.slot += 1
+            self._slots[task.slot], due = task, max(due, task.slot / task.rate)
         heapq.heappush(self._waiting, (due, next(self._number), task))
         if self._waiting[0][2] is task:
             self._condition.notify()  # the thread would sleep past it

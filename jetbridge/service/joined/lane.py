@@ -13,12 +13,16 @@ T = TypeVar("T")
 
 
 class Lane(Executor):
-    """Runs work on at most ``limit`` threads. Unlike a pool it keeps no idle thread, which matters with many hosts."""
+    """Runs work on at most ``limit`` threads. Unlike a pool it keeps no idle thread, which matters with many hosts.
 
-    def __init__(self, limit: int, name: str) -> None:
-        self._limit, self._name = limit, name
+    With ``within``, it borrows the threads of that executor. That suits only work that never waits for the host.
+    """
+
+    def __init__(self, limit: int, name: str, within: Executor | None = None) -> None:
+        self._limit, self._name, self._within = limit, name, within
         self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
-        self._threads = 0
+        self._threads = 0  # this includes those that ``within`` has yet to provide
+        self._running = 0
         self._closed = False
         self._changed = threading.Condition()
 
@@ -31,7 +35,10 @@ class Lane(Executor):
             self._queue.append((future, partial(fn, *args, **kwargs)))
             if self._threads < self._limit:
                 self._threads += 1
-                threading.Thread(target=self._work, name=self._name, daemon=True).start()
+                if self._within is None:
+                    threading.Thread(target=self._work, name=self._name, daemon=True).start()
+                else:
+                    self._within.submit(self._work)
         return future
 
     def shutdown(self, wait: bool = True, *, cancel_futures: bool = True) -> None:
@@ -41,18 +48,21 @@ class Lane(Executor):
             while self._queue:
                 self._queue.pop()[0].cancel()
             if wait:
-                self._changed.wait_for(lambda: not self._threads)
+                self._changed.wait_for(lambda: not self._running)
 
     def _work(self) -> None:
         while True:
             with self._changed:
                 if not self._queue:
                     self._threads -= 1
-                    self._changed.notify_all()
                     return
                 future, work = self._queue.popleft()
+                self._running += 1
             if future.set_running_or_notify_cancel():
                 try:
                     future.set_result(work())
                 except BaseException as error:  # noqa: BLE001 - this includes LinkLost
                     future.set_exception(error)
+            with self._changed:
+                self._running -= 1
+                self._changed.notify_all()

@@ -60,7 +60,7 @@ class Session:
         link, problem = self.link, None
         try:
             agent = self._agent()
-            self._agents.start([agent], peers=hosts)
+            self._agents.start([agent])
             self.agent = agent
             link.send(Message("ready"))
             logger.info("Host %s has connected, with Jetbridge %s", link.host, link.hello.version)

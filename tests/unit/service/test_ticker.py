@@ -79,3 +79,19 @@ def test_adding_an_earlier_task_wakes_the_thread() -> None:
         assert done.wait(5)
     finally:
         ticker.stop()
+
+
+def test_tasks_with_a_rate_that_are_added_together_share_it_in_every_round() -> None:
+    harness = Harness()
+    for name in "abcdef":
+        harness.ticker.add(name, 1, harness.work(name), rate=2)
+    ran = ["".join(harness.at(half / 2)) for half in range(1, 14)]
+    assert ran == ["", *"abcdef", *"abcdef"]
+
+
+def test_a_task_that_is_added_again_and_again_delays_no_other() -> None:
+    harness = Harness()
+    for _ in range(100):
+        harness.ticker.add("flapping", 10, harness.work("flapping"), rate=1)
+    harness.ticker.add("other", 10, harness.work("other"), rate=1)
+    assert [harness.at(now) for now in (10, 11, 12)] == [["flapping"], ["other"], []]
