@@ -1,3 +1,8 @@
+"""Expected access to version documents and other routes by which clients discover the APIs.
+
+``table.py`` explains the rows.
+"""
+
 from tests.system.access.table import (
     ANY_USER,
     IMAGE,

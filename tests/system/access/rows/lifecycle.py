@@ -1,3 +1,8 @@
+"""Expected access to the actions that pause, move, shelve, release and rebuild a server.
+
+``table.py`` explains the rows.
+"""
+
 from tests.system.access.table import ADMIN, WRITE, action
 
 ROWS = [
