@@ -98,14 +98,14 @@ class TestVolumes:
             server.request("DELETE", f"/compute/v2.1{guest.path}/os-volume_attachments/{other}").raise_for_status()
             server.until(lambda other=other: other not in guest.virsh("dumpxml"))
 
-    def test_rebuild(self, server, guest, image):
+    def test_the_volume_survives_a_rebuild(self, server, guest, image):
         check(server, act(guest, "rebuild", {"imageRef": image}))
 
-    def test_resize(self, server, guest):
+    def test_the_volume_survives_a_resize(self, server, guest):
         act(guest, "resize", {"flavorRef": server.flavor("two", server.gpu, disk=2)}, "VERIFY_RESIZE")
         check(server, act(guest, "confirmResize"))
 
-    def test_shelve(self, server, guest):
+    def test_the_volume_survives_a_shelve(self, server, guest):
         act(guest, "shelve", status="SHELVED_OFFLOADED")
         check(server, act(guest, "unshelve"))
 

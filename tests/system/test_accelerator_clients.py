@@ -27,7 +27,7 @@ def openstack(cloud: Cloud) -> Iterator[OpenStack]:
         yield client
 
 
-def test_device_profiles(openstack: OpenStack) -> None:
+def test_both_clients_manage_device_profiles(openstack: OpenStack) -> None:
     created = openstack.json(
         "accelerator", "device", "profile", "create", "infer", json.dumps(GROUPS), "--description", "for inference"
     )
@@ -41,7 +41,7 @@ def test_device_profiles(openstack: OpenStack) -> None:
     openstack.refused("accelerator", "device", "profile", "show", "infer")
 
 
-def test_requests(openstack: OpenStack) -> None:
+def test_the_clients_manage_accelerator_requests(openstack: OpenStack) -> None:
     openstack.ok("accelerator", "device", "profile", "create", "train", json.dumps(GROUPS))
     created = openstack.json("accelerator", "arq", "create", "train")
     assert (created["state"], created["device_profile_name"]) == ("Initial", "train")

@@ -158,7 +158,7 @@ def test_reload_changes_nothing_when_one_process_refuses_the_file(api: Api) -> N
 # --- /network -------------------------------------------------------------------------------------
 
 
-def test_network_discovery(api: Api) -> None:
+def test_the_network_api_publishes_its_versions(api: Api) -> None:
     (version,) = api.get("/network").json()["versions"]
     assert (version["id"], version["status"]) == ("v2.0", "CURRENT")
     assert version["links"][0]["href"] == "http://127.0.0.1:8774/network/v2.0/"

@@ -113,7 +113,7 @@ def test_an_unreachable_service_exits_with_4_and_names_the_start_command(
     )
 
 
-def test_version(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_version_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["version"]) == 0
     assert capsys.readouterr().out == f"jetbridge {__version__}\n"
     assert run(["--version"]) == 0

@@ -52,7 +52,7 @@ def _changed_fields(options: TypeOptions | PhysnetOptions) -> Iterator[tuple[str
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
-def test_configuration_files(case: dict[str, Any], tmp_path: Path) -> None:
+def test_files_are_loaded_or_refused_as_the_case_file_says(case: dict[str, Any], tmp_path: Path) -> None:
     paths = written(case, tmp_path)
     if "error" in case:
         with pytest.raises(InvalidConfiguration) as caught:

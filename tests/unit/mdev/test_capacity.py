@@ -16,7 +16,7 @@ from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("mdev_capacity.yaml"))
-def test_capacity(case: dict[str, Any]) -> None:
+def test_the_capacity_is_as_the_case_file_says(case: dict[str, Any]) -> None:
     found = shares_of(case)
     assert inventories(found, ours_of(case)) == case["totals"]
     for card, types in case.get("free", {}).items():

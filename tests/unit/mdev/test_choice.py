@@ -14,7 +14,7 @@ from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("mdev_choice.yaml"))
-def test_choice(case: dict[str, Any]) -> None:
+def test_vgpus_are_chosen_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     card, resource_class, amount = case["want"].split()
     wanted = VgpuRequest(card, resource_class, int(amount))
     new = iter(numbered("new"))

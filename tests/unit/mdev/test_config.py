@@ -14,7 +14,7 @@ from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("mdev_config.yaml"))
-def test_config(case: dict[str, Any]) -> None:
+def test_types_are_mapped_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     if "expected_text" in case:
         with pytest.raises(InvalidLibvirtMdevConfig) as caught:
             config_of(case)

@@ -56,7 +56,7 @@ def test_a_contradicting_image_is_forbidden_and_bad_values_are_bad_requests() ->
         ("5-5", {5}),
     ],
 )
-def test_cpu_lists(text: str, cpus: set[int]) -> None:
+def test_cpu_lists_are_parsed(text: str, cpus: set[int]) -> None:
     assert parse_cpu_list(text) == cpus
 
 

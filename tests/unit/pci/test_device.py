@@ -43,7 +43,7 @@ def describe(one: PciDevice) -> str:
 
 
 @pytest.mark.parametrize("case", cases("pci_life.yaml"))
-def test_status_transitions(case: dict[str, Any]) -> None:
+def test_statuses_change_as_the_case_file_says(case: dict[str, Any]) -> None:
     devices = family(case.get("types"), case.get("start"))
     for step in case["steps"]:
         action, address, *server = step["do"].split()

@@ -143,5 +143,5 @@ def test_a_vf_matches_through_its_parents_address() -> None:
         (None, None),
     ],
 )
-def test_card_serial(capabilities: object, serial: str | None) -> None:
+def test_the_card_serial_is_read_from_the_capabilities(capabilities: object, serial: str | None) -> None:
     assert card_serial(capabilities) == serial

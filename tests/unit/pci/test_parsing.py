@@ -11,13 +11,13 @@ FALSE = ["0", "f", "false", "off", "n", "no", " No ", False, 0]
 
 
 @pytest.mark.parametrize("word", TRUE)
-def test_true_words(word: object) -> None:
+def test_true_words_are_parsed_as_true(word: object) -> None:
     assert strict_bool(word) is True
     assert lenient_bool(word) is True
 
 
 @pytest.mark.parametrize("word", FALSE)
-def test_false_words(word: object) -> None:
+def test_false_words_are_parsed_as_false(word: object) -> None:
     assert strict_bool(word) is False
     assert lenient_bool(word) is False
 
@@ -30,7 +30,7 @@ def test_other_words_are_refused_or_false(word: object) -> None:
     assert lenient_bool(word) is False
 
 
-def test_bool_words() -> None:
+def test_booleans_are_formatted_as_words() -> None:
     assert (bool_word(True), bool_word(False)) == ("true", "false")
 
 

@@ -14,7 +14,7 @@ from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("placement_groups.yaml"))
-def test_flavor_groups(case: dict[str, Any]) -> None:
+def test_groups_are_built_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     if "expected_text" in case:
         with pytest.raises(Invalid) as caught:
             flavor_groups(case["specs"])

@@ -14,12 +14,12 @@ TABLE = yaml.safe_load((CASES / "placement_names.yaml").read_text())
 
 
 @pytest.mark.parametrize("case", TABLE["classes"], ids=lambda case: str(case["name"]))
-def test_resource_class(case: dict[str, Any]) -> None:
+def test_resource_classes_are_normalised(case: dict[str, Any]) -> None:
     assert resource_class_name(case["name"], "10de", "26b9") == case["gives"]
 
 
 @pytest.mark.parametrize("case", TABLE["traits"], ids=lambda case: str(case["text"]))
-def test_traits(case: dict[str, Any]) -> None:
+def test_traits_are_normalised(case: dict[str, Any]) -> None:
     assert trait_names(case["text"]) == frozenset(case["gives"])
 
 

@@ -32,7 +32,7 @@ def resources(folder: Path, body: str, dedicated: str | None = None, shared: str
         ("0-7,^4-5", {0, 1, 2, 3, 6, 7}),
     ],
 )
-def test_cpu_sets(text: str | None, cpus: set[int] | None) -> None:
+def test_cpu_sets_are_parsed(text: str | None, cpus: set[int] | None) -> None:
     assert parse_cpu_set(text, "[compute]cpu_shared_set") == cpus
 
 
@@ -61,7 +61,7 @@ def test_resources_of_the_lab_host() -> None:
     assert found.cpu_info["arch"] == "x86_64"
 
 
-def test_simulated_cells(tmp_path: Path) -> None:
+def test_a_simulated_hosts_numa_nodes_are_parsed(tmp_path: Path) -> None:
     found = resources(tmp_path, NUMA)
     assert (found.vcpus, found.memory_mb) == (8, 8192)
     assert found.topology is not None

@@ -44,7 +44,7 @@ def test_disk_smaller_than_the_image_is_refused_naming_both(tmp_path: Path, base
         create_root_disk(DiskRequest("instance-00000001", base, "raw", 1), tmp_path / "root.qcow2", host="h1")
 
 
-def test_empty_disk(tmp_path: Path) -> None:
+def test_a_root_disk_can_be_created_without_an_image(tmp_path: Path) -> None:
     create_root_disk(DiskRequest("d", None, "raw", 1), tmp_path / "root.qcow2", host="h1")
     info = _info(tmp_path / "root.qcow2")
     assert info["virtual-size"] == GIB

@@ -13,7 +13,7 @@ def facts(folder: Path) -> HostFacts:
     return SysfsFacts(opened(folder, "hardware: [connectx6, h100x8, t4x4]")[1])
 
 
-def test_sriov(tmp_path: Path) -> None:
+def test_sriov_facts_are_read_from_sysfs(tmp_path: Path) -> None:
     found = facts(tmp_path)
     assert found.sriov_totalvfs("0000:a1:00.0") == 8
     assert found.sriov_totalvfs("0000:1b:00.0") == 16

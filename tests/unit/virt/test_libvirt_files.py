@@ -27,7 +27,7 @@ def function(root: Path, address: str, group: int, driver: str | None) -> None:
         (device / "driver").symlink_to(f"../../drivers/{driver}")
 
 
-def test_reading(tmp_path: Path) -> None:
+def test_files_folders_and_links_are_read(tmp_path: Path) -> None:
     function(tmp_path, "0000:01:00.0", 12, "nouveau")
     files = LocalHostFiles(tmp_path)
     device = "/sys/bus/pci/devices/0000:01:00.0"

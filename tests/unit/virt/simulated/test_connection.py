@@ -520,7 +520,7 @@ def test_an_mdev_type_does_not_match_by_prefix(tmp_path: Path) -> None:
 # --- files and console ---
 
 
-def test_guest_files(tmp_path: Path) -> None:
+def test_guest_files_are_created_and_deleted(tmp_path: Path) -> None:
     connection, _ = opened(tmp_path, T4S)
     base = tmp_path / "image"
     base.write_bytes(b"x")
