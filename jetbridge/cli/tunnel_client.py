@@ -36,7 +36,7 @@ class Tunnel:
     def _request(self) -> str:
         path = f"/jetbridge/v1/servers/{segment(self.server)}/tunnels"
         tunnel = self._client.post(path, {"port": self._port})["tunnel"]
-        self.server = tunnel["server"]  # the id: a later server of the same name is another machine
+        self.server = tunnel["server"]  # use the id, because a later server may reuse the name
         return f"ws{self._client.base.removeprefix('http')}{tunnel['path']}"
 
     async def open(self) -> ClientConnection:

@@ -90,7 +90,7 @@ def _proxy_command(options: dict[str, str | Path | None], prefix: list[str]) -> 
 
 
 def _image_login(client: Client, uuid: str) -> str | None:
-    """An image can belong to another project, so accept only a plain account name from it."""
+    """Return the image's default login. Accept only a plain account name, because another project may own the image."""
     import re
 
     image = client.get(f"/compute/v2.1/servers/{uuid}")["server"]["image"]
