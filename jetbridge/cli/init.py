@@ -100,6 +100,12 @@ def init(
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
+    if port and listen is None and (installed := machine.installed_port(root)) not in (None, str(port)):
+        raise CliError(
+            f"--port {port} differs from the installed port {installed}. Leave it out, or add --listen ADDRESS, which"
+            " changes the port and turns on TLS",
+            USAGE,
+        )
     runs_guests = _runs_guests(root, controller_only)
     state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus() if runs_guests else ()
     try:

@@ -75,6 +75,11 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         typer.echo(f"keep   {_describe(guest)}")
     for name in owned.shelved:
         typer.echo(f"keep   shelved server {cell(name)}: it has no libvirt domain, and only Jetbridge can start it")
+    if owned.released:
+        warn(
+            f"`virsh` would start these servers without the GPUs that they gave back: {cell(some(owned.released, 5))}."
+            " To keep the GPUs, start them with `openstack server start` while the service runs, and uninstall then"
+        )
     purposes = {
         installation.state: f"the {'credential' if installation.is_joined else 'database'} and the guests' disks",
         installation.images: "images, which the guests' disks are based on",

@@ -12,14 +12,15 @@ from jetbridge.errors import DatabaseUnusable
 
 @dataclass(frozen=True)
 class Owned:
-    """IDs. ``shelved`` holds the names of servers whose only disk is an image, ``busy`` of those with a task, and
-    ``elsewhere`` of those on joined hosts."""
+    """IDs. ``shelved`` holds the names of servers whose only disk is an image, ``busy`` of those with a task,
+    ``elsewhere`` of those on joined hosts, and ``released`` of those whose domain lacks its GPUs."""
 
     images: tuple[str, ...] = ()
     volumes: tuple[str, ...] = ()
     shelved: tuple[str, ...] = ()
     busy: tuple[str, ...] = ()
     elsewhere: tuple[str, ...] = ()
+    released: tuple[str, ...] = ()
 
 
 def read_owned(path: Path) -> Owned:
@@ -35,12 +36,15 @@ def read_owned(path: Path) -> Owned:
                 return tuple(value for (value,) in rows)
 
             joined = "deleted = 0 AND host IN (SELECT host FROM host_credentials WHERE joined_at IS NOT NULL)"
+            released = "deleted = 0 AND host IS NOT NULL AND footprint != 'full'"
+            has_footprint = any(row[1] == "footprint" for row in conn.execute("PRAGMA table_info(instances)"))
             return Owned(
                 values("id", "images"),
                 values("id", "volumes"),
                 values("display_name", "instances", "deleted = 0 AND vm_state = 'shelved_offloaded'"),
                 values("display_name", "instances", "deleted = 0 AND task_state IS NOT NULL AND host IS NOT NULL"),
                 values("display_name", "instances", joined) if "host_credentials" in tables else (),
+                values("display_name", "instances", released) if has_footprint else (),
             )
     except sqlite3.Error as error:
         raise DatabaseUnusable(url=path, reason=error) from error

@@ -77,11 +77,20 @@ def obstacles(runs_guests: bool = True) -> Iterator[str]:
 
 def installed_state(root: Path, unit_name: str = "jetbridge.service") -> Path | None:
     """Return the state folder in the installed or uninstalled unit, or None if there is none."""
+    state = _unit_option(root, unit_name, "--state-dir")
+    return Path(state) if state else None
+
+
+def installed_port(root: Path) -> str | None:
+    return _unit_option(root, "jetbridge.service", "--port")
+
+
+def _unit_option(root: Path, unit_name: str, flag: str) -> str | None:
     for folder in (UNITS, KEPT_UNITS):
         with suppress(OSError, ValueError):
             unit = (root / folder / unit_name).read_text(encoding="utf-8")
-            if option := re.search(r"^ExecStart=.* --state-dir[ =](.+)", unit, re.MULTILINE):
-                return Path(shlex.split(option[1])[0].replace("%%", "%"))
+            if option := re.search(rf"^ExecStart=.* {flag}[ =](.+)", unit, re.MULTILINE):
+                return shlex.split(option[1])[0].replace("%%", "%")
     return None
 
 

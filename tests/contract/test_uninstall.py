@@ -173,6 +173,16 @@ def test_it_waits_for_operations_and_names_shelved_servers(machine):
     assert "shelved server asleep" in machine.run("uninstall", "--force")
 
 
+def test_it_names_the_servers_that_would_start_without_their_gpus(machine, capsys):
+    (machine.state / "jetbridge.sqlite3").unlink()
+    with closing(sqlite3.connect(machine.state / "jetbridge.sqlite3")) as database, database:
+        database.execute("CREATE TABLE instances (display_name, vm_state, task_state, host, deleted, footprint)")
+        rows = [("old", None), ("holds", "full"), ("gave", "disks_only")]
+        database.executemany("INSERT INTO instances VALUES (?, 'stopped', NULL, 'node', 0, ?)", rows)
+    assert run(["uninstall", "--dry-run", "--root", str(machine.root)]) == 0
+    assert "that they gave back: gave." in capsys.readouterr().err
+
+
 def test_a_purge_names_the_servers_on_joined_hosts_before_it_asks(machine):
     (machine.state / "jetbridge.sqlite3").unlink()
     with closing(sqlite3.connect(machine.state / "jetbridge.sqlite3")) as database, database:

@@ -49,6 +49,12 @@ def problem(root, host):
     return certificates.handshake_problem(*map(Path, files), host)
 
 
+def test_another_port_for_an_existing_installation_is_refused_instead_of_ignored(init):
+    for _ in range(2):
+        init("--yes", "--port", "9000")
+    assert "differs from the installed port 9000" in init("--yes", "--port", "9001", code=2)
+
+
 def test_an_existing_installation_is_shown_its_changes_and_keeps_copies(root, init):
     init("--yes", "--port", "9000")
     for path in (CONFIG, CLOUDS):
