@@ -22,9 +22,9 @@ def generate(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Create a flavor for each GPU alias that no flavor asks for, sized as `jetbridge init` does.
+    """Create a flavor for each GPU alias and vGPU class that no flavor asks for, sized as `jetbridge init` does.
 
-    Run it after a host has joined, or after you have enabled a GPU in jetbridge.conf and restarted the service.
+    Run it after a host has joined, or after you have enabled a GPU or vGPU type in jetbridge.conf and restarted the service.
     A model without an alias line gets its built-in alias. No existing flavor changes.
 
     [bold]Examples[/bold]

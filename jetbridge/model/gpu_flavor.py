@@ -24,9 +24,16 @@ def gpu_flavor(alias: str, *hosts: tuple[HostSize, int]) -> Flavor:
 
     ``hosts`` pairs each host's size with its number of GPUs.
     """
+    return _sized(f"gpu.{alias}", {ALIAS_KEY: f"{alias}:1"}, hosts)
 
+
+def vgpu_flavor(name: str, resource_class: str, *hosts: tuple[HostSize, int]) -> Flavor:
+    return _sized(name, {f"resources:{resource_class}": "1"}, hosts)
+
+
+def _sized(name: str, request: dict[str, str], hosts: tuple[tuple[HostSize, int], ...]) -> Flavor:
     def share(field: str, limit: int) -> int:
         return max(1, min(limit, *(int(getattr(size, field) * (1 - _HOST_SHARE) / gpus) for size, gpus in hosts)))
 
     sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
-    return Flavor(0, f"gpu.{alias}", f"gpu.{alias}", *sizes, extra_specs={ALIAS_KEY: f"{alias}:1", RELEASE_KEY: "true"})
+    return Flavor(0, name, name, *sizes, extra_specs={**request, RELEASE_KEY: "true"})

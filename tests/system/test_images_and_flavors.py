@@ -139,3 +139,26 @@ def test_only_a_present_gpu_without_a_flavor_gets_one(cloud, jetbridge):
     assert json.loads(jetbridge("flavor", "generate", "--json")) == []
     (flavor,) = (each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if each["name"] == "gpu.a100")
     assert cloud.owned(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:13:00.0"]
+
+
+def test_an_enabled_vgpu_class_without_a_flavor_gets_one(launch, capsys):
+    types = {"nvidia-566": {"available": 4, "name": "NVIDIA A40-12Q"}, "nvidia-1": {"available": 8}}
+    card = gpu(0x65, product_id="2235", driver="nvidia", mdev_types=types)
+    cloud = launch(fleet(host("gpu1", [card], disk_gb=400), devices={"enabled_mdev_types": ["nvidia-566"]}))
+
+    def generate():
+        assert run(["flavor", "generate", "--json", "--url", cloud.url]) == 0
+        return json.loads(capsys.readouterr().out)
+
+    (created,) = cloud.until(generate, "the host has reported its card")
+    assert (created["name"], created["disk"], created["extra_specs"]["resources:VGPU"]) == (
+        "vgpu.nvidia-a40-12q",
+        80,
+        "1",
+    )
+    assert generate() == []
+    (flavor,) = (
+        each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if each["name"] == created["name"]
+    )
+    for _ in range(4):
+        cloud.wait(cloud.boot(flavor), "ACTIVE")

@@ -1,7 +1,9 @@
-"""/jetbridge/v1/flavor-proposals: a flavor for each alias of a GPU, configured or built in, that no flavor asks for."""
+"""/jetbridge/v1/flavor-proposals: a flavor for each GPU alias and each vGPU class that no flavor asks for."""
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
@@ -12,10 +14,11 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.built_in_aliases import gpu_models, readable_name, selects, with_built_in
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import compute_nodes, flavors, pools
+from jetbridge.db import compute_nodes, flavors, kinds, pools
 from jetbridge.db.connection import Connection
+from jetbridge.db.holdings import VGPU
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.gpu_flavor import ALIAS_KEY, HostSize, gpu_flavor
+from jetbridge.model.gpu_flavor import ALIAS_KEY, HostSize, gpu_flavor, vgpu_flavor
 from jetbridge.quota import objects
 
 RULE = "os_compute_api:os-flavor-manage:create"
@@ -56,20 +59,49 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
         node: [pool for pool in each.installed if (pool.vendor_id, pool.product_id) in models]
         for node, each in pools.with_installed(conn).items()
     }
-    nodes = compute_nodes.listing(conn, gpus)
+    vgpus = _vgpu_totals(conn)
+    shares = {
+        node.id: (
+            HostSize(node.vcpus, node.memory_mb // 1024, node.local_gb),
+            sum(pool.count for pool in gpus.get(node.id, ())) + vgpus.get(node.id, Counter()).total(),
+        )
+        for node in compute_nodes.listing(conn, {*gpus, *vgpus})
+    }
     aliases = with_built_in(services, (pool for each in gpus.values() for pool in each))
     for alias in (each for each in aliases.values() if each.name not in served):
-        hosts = {
-            (HostSize(node.vcpus, node.memory_mb // 1024, node.local_gb), sum(pool.count for pool in gpus[node.id]))
-            for node in nodes
-            if selects(services, alias, gpus[node.id])
-        }
+        hosts = {share for node, share in shares.items() if selects(services, alias, gpus.get(node, []))}
         name = f"gpu.{alias.name}"
         if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in names:
             name = readable
         if hosts and name not in names:
             names.add(name)
             yield replace(gpu_flavor(alias.name, *hosts), name=name)
+    classes = {
+        key.partition(":")[2] for flavor in existing for key in flavor.extra_specs if key.startswith("resources")
+    }
+    for resource_class in sorted({each for totals in vgpus.values() for each in totals} - classes):
+        hosts = {share for node, share in shares.items() if resource_class in vgpus.get(node, ())}
+        if hosts and (name := next((each for each in _vgpu_names(conn, resource_class) if each not in names), "")):
+            names.add(name)
+            yield vgpu_flavor(name, resource_class, *hosts)
+
+
+def _vgpu_totals(conn: Connection) -> dict[int, Counter[str]]:
+    """Count each compute node's vGPUs by resource class."""
+    totals: dict[int, Counter[str]] = {}
+    for node, inventories in kinds.inventories(conn).items():
+        for each in inventories:
+            if each.kind == VGPU and each.total:
+                totals.setdefault(node, Counter())[each.resource_class] += each.total
+    return totals
+
+
+def _vgpu_names(conn: Connection, resource_class: str) -> list[str]:
+    """Prefer the name of the class's type, as in vgpu.nvidia-a40-12q, if it has only one."""
+    models = (model for kind in kinds.KINDS for model in kind.models(conn))
+    types = {each.name for each in models if (each.kind, each.resource_class) == (VGPU, resource_class)}
+    labels = [*(types if len(types) == 1 else ()), resource_class]
+    return ["vgpu." + "-".join(re.findall("[a-z0-9]+", each.lower())) for each in labels]
 
 
 def _view(found: list[Flavor]) -> dict[str, Any]:
