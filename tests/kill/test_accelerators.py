@@ -5,9 +5,6 @@ After a restart the operation resumes, and its delete leaves nothing allocated o
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 
 from jetbridge.network.embedded import network_id
@@ -29,13 +26,11 @@ ON_THE_HOST = [
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(HOSTS)
-    cloud.start()
-    Accelerators(cloud).prepare()
-    yield cloud
-    cloud.stop()
+def cloud(killable: KillableCloud) -> KillableCloud:
+    killable.write_fleet(HOSTS)
+    killable.start()
+    Accelerators(killable).prepare()
+    return killable
 
 
 def make_port(cloud: KillableCloud) -> str:

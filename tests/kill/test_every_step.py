@@ -5,9 +5,7 @@ A restart reconciles once, and leaves no leaked resource or pending request.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import suppress
-from pathlib import Path
 
 import httpx
 import pytest
@@ -33,11 +31,9 @@ ACTIONS = {  # the action that prepares the server, the action, its argument, an
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(FLEET)
-    yield cloud
-    cloud.stop()
+def cloud(killable: KillableCloud) -> KillableCloud:
+    killable.write_fleet(FLEET)
+    return killable
 
 
 POINTS = [(flow, point) for flow, found in points.discovered().items() for point in found]

@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.model.workflow import CONNECT, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
-from tests.system.child import KillableCloud, KillPoint
+from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
 from tests.system.volumes import Volume, check_attachments, check_exclusive
@@ -56,13 +56,11 @@ def test_every_step_is_killed_at_every_site():
 
 
 @pytest.fixture
-def cloud(tmp_path):
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(every_kind())
-    cloud.start()
-    prepare(cloud)
-    yield cloud
-    cloud.stop()
+def cloud(killable):
+    killable.write_fleet(every_kind())
+    killable.start()
+    prepare(killable)
+    return killable
 
 
 def argument(cloud, action, volumes):

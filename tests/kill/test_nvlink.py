@@ -2,22 +2,21 @@
 
 import pytest
 
-from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
+from tests.system.child import SENT, KillPoint, killed_at
 from tests.system.hardware.conftest import content
 from tests.system.hardware.test_nvlink import Board
 from tests.system.invariants import check_at_rest
 
 
 @pytest.mark.parametrize("call", ["start_domain", "destroy_domain"])
-def test_a_killed_operation_leaves_no_active_partition(tmp_path, call, request):
-    board, cloud = Board(tmp_path / "fabric.json"), KillableCloud(tmp_path)
+def test_a_killed_operation_leaves_no_active_partition(killable, tmp_path, call):
+    board, cloud = Board(tmp_path / "fabric.json"), killable
     cloud.write_fleet(content("alias", {"name": "hgx", "hardware": ["h100x8"], "config": board.config}))
     with killed_at(cloud, KillPoint(call, SENT)):
         server = cloud.wait(cloud.boot(cloud.flavor("pair", {"pci_passthrough:alias": "h100:2"})), "ACTIVE")
         cloud.delete(server["id"])
     assert len(board.active) == 1
     cloud.start()
-    request.addfinalizer(cloud.stop)
     check_at_rest(cloud)
     if call == "start_domain":  # the build has resumed
         assert len(board.active) == 1

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import suppress
-from pathlib import Path
 from typing import Any
 
 import httpx
@@ -21,11 +19,9 @@ FLEET = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": VF_
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(FLEET)
-    yield cloud
-    cloud.stop()
+def cloud(killable: KillableCloud) -> KillableCloud:
+    killable.write_fleet(FLEET)
+    return killable
 
 
 def name(kill_point: KillPoint) -> str:

@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.system.child import SENT, KillableCloud, KillPoint
+from tests.system.child import SENT, KillPoint
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import check_agreement
@@ -36,14 +36,12 @@ RETURNING = {
 
 
 @pytest.fixture
-def cloud(tmp_path):
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(
+def cloud(killable):
+    killable.write_fleet(
         fleet(host("h1", [gpu(1)]), pci={"report_in_placement": True}, filter_scheduler={"pci_in_placement": True})
     )
-    cloud.start()
-    yield cloud
-    cloud.stop()
+    killable.start()
+    return killable
 
 
 def killed(cloud, journals, point, action):

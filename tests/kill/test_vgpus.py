@@ -5,9 +5,6 @@ Afterwards every remaining vGPU is recorded and free.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 
 from jetbridge.steps.observer import Moment
@@ -37,11 +34,9 @@ DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in AROUND), KillPoint(
 
 
 @pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[KillableCloud]:
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet({"hosts": [HOST]})
-    yield cloud
-    cloud.stop()
+def cloud(killable: KillableCloud) -> KillableCloud:
+    killable.write_fleet({"hosts": [HOST]})
+    return killable
 
 
 def name(kill_point: KillPoint) -> str:

@@ -9,7 +9,7 @@ from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.steps import AROUND
 from tests.system.block_storage import BlockStorage
-from tests.system.child import KillableCloud, KillPoint
+from tests.system.child import KillPoint
 from tests.system.cloud import fleet, host
 
 CASES = {
@@ -28,40 +28,37 @@ def test_every_step_has_a_case():
 
 @pytest.mark.parametrize("moment", AROUND)
 @pytest.mark.parametrize("case", CASES)
-def test_the_change_ends_after_a_restart_and_the_data_is_kept(tmp_path, case, moment):
-    cloud = KillableCloud(tmp_path)
+def test_the_change_ends_after_a_restart_and_the_data_is_kept(killable, tmp_path, case, moment):
+    cloud = killable
     cloud.write_fleet(fleet(host("h1", [])))
     cloud.start()
-    try:
-        storage = BlockStorage(cloud)
-        volume = storage.create()
-        file, away = storage.file(volume), tmp_path / "away"
-        write_data(file, volume)
-        if case == "failed-extend":
-            file.rename(away)
-        extend = ("POST", f"/volumes/{volume}/action", {"os-extend": {"new_size": 2}})
-        request = {
-            "create": ("POST", "/volumes", {"volume": {"size": 1, "imageRef": cloud.image()}}),
-            "snapshot": ("POST", "/snapshots", {"snapshot": {"volume_id": volume}}),
-            "delete": ("DELETE", f"/volumes/{volume}"),
-        }.get(case, extend)
-        cloud.arm(KillPoint(CASES[case], moment))
-        with suppress(httpx.TransportError):
-            storage.ok(*request)
-        cloud.wait_killed()
-        if case == "snapshot" and moment == AROUND[0]:  # as if the copy had been cut short
-            [(copy,)] = cloud.sql("SELECT id FROM volumes WHERE status = 'creating'")
-            file.with_name(f".staging-{copy}").mkdir()
-            file.with_name(f".staging-{copy}").joinpath("volume").write_text("partial")
-        if case == "failed-extend":
-            away.rename(file)
-        cloud.start()
-        cloud.until(lambda: not cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')"), "it has ended")
-        rows = cloud.sql("SELECT id, status, size_gb + growth_gb, image_id FROM volumes")
-        sizes = {"create": [1, 1], "snapshot": [1, 1], "extend": [2], "delete": [], "failed-extend": [1]}[case]
-        assert [row[1:3] for row in rows] == [("available", size) for size in sizes]
-        assert sorted(storage.leftovers()) == sorted(f"{row[0]}.{kind}" for row in rows for kind in ("json", "raw"))
-        assert all(read_data(storage.file(row[0])) == volume for row in rows if row[3] is None)
-        assert storage.audit() == []
-    finally:
-        cloud.stop()
+    storage = BlockStorage(cloud)
+    volume = storage.create()
+    file, away = storage.file(volume), tmp_path / "away"
+    write_data(file, volume)
+    if case == "failed-extend":
+        file.rename(away)
+    extend = ("POST", f"/volumes/{volume}/action", {"os-extend": {"new_size": 2}})
+    request = {
+        "create": ("POST", "/volumes", {"volume": {"size": 1, "imageRef": cloud.image()}}),
+        "snapshot": ("POST", "/snapshots", {"snapshot": {"volume_id": volume}}),
+        "delete": ("DELETE", f"/volumes/{volume}"),
+    }.get(case, extend)
+    cloud.arm(KillPoint(CASES[case], moment))
+    with suppress(httpx.TransportError):
+        storage.ok(*request)
+    cloud.wait_killed()
+    if case == "snapshot" and moment == AROUND[0]:  # as if the copy had been cut short
+        [(copy,)] = cloud.sql("SELECT id FROM volumes WHERE status = 'creating'")
+        file.with_name(f".staging-{copy}").mkdir()
+        file.with_name(f".staging-{copy}").joinpath("volume").write_text("partial")
+    if case == "failed-extend":
+        away.rename(file)
+    cloud.start()
+    cloud.until(lambda: not cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')"), "it has ended")
+    rows = cloud.sql("SELECT id, status, size_gb + growth_gb, image_id FROM volumes")
+    sizes = {"create": [1, 1], "snapshot": [1, 1], "extend": [2], "delete": [], "failed-extend": [1]}[case]
+    assert [row[1:3] for row in rows] == [("available", size) for size in sizes]
+    assert sorted(storage.leftovers()) == sorted(f"{row[0]}.{kind}" for row in rows for kind in ("json", "raw"))
+    assert all(read_data(storage.file(row[0])) == volume for row in rows if row[3] is None)
+    assert storage.audit() == []

@@ -10,7 +10,7 @@ import pytest
 from jetbridge.model.workflow import VOLUME_CHANGES
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.system.child import SENT, KillableCloud, KillPoint
+from tests.system.child import SENT, KillPoint
 from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, Volume, check_attachments, check_exclusive, create, hosts, new, volume_files
 
@@ -31,14 +31,12 @@ def at(*steps):
 
 
 @pytest.fixture
-def cloud(tmp_path):
-    cloud = KillableCloud(tmp_path)
-    cloud.write_fleet(hosts())
-    cloud.start()
-    yield cloud
-    delete_all(cloud)
-    check_attachments(cloud)
-    cloud.stop()
+def cloud(killable):
+    killable.write_fleet(hosts())
+    killable.start()
+    yield killable
+    delete_all(killable)
+    check_attachments(killable)
 
 
 @pytest.fixture

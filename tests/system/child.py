@@ -8,16 +8,16 @@ from __future__ import annotations
 import multiprocessing
 import os
 import signal
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from multiprocessing.connection import Connection
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 import httpx
 
-from jetbridge.config.fleet import load_fleet
+from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
@@ -29,9 +29,11 @@ from tests.servers.placement import Fork, forks
 from tests.system import foreign, points
 from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
 
-_FORKS = multiprocessing.get_context("forkserver")
-_FORKS.set_forkserver_preload(["tests.system.child"])
+FORKS = multiprocessing.get_context("forkserver")
+FORKS.set_forkserver_preload(["tests.system.child"])
 
+
+T = TypeVar("T")
 
 SENT = "sent"
 
@@ -52,6 +54,13 @@ class KillPoint:
     skip: int = 0
 
 
+class Death:
+    """What the service's process does at its kill point."""
+
+    def strike(self, service: AllInOne, moment: str) -> None:
+        os.kill(os.getpid(), signal.SIGKILL)
+
+
 def sent_name(event: HopEvent) -> str:
     return event.essentials.get("step", event.what)
 
@@ -67,15 +76,16 @@ class KillableCloud(Cloud):
     """The all-in-one service in a child process. The state folder survives a kill."""
 
     process: Any = None
+    death = Death()
     _pipe: Connection
 
     def start(self, observe: Observer = no_observer, kill_point: KillPoint | None = None) -> None:
         assert observe is no_observer, "an observer cannot run in another process: pass a KillPoint"
         if not self.state.exists():
             self.add_foreign_guests()
-        self._pipe, theirs = _FORKS.Pipe()
-        arguments = (theirs, self.settings, str(self.fleet_file), str(self.state), kill_point, forks())
-        self.process = _FORKS.Process(target=_serve, args=arguments, daemon=True)
+        self._pipe, theirs = FORKS.Pipe()
+        arguments = (theirs, self.settings, self.own_fleet(), self.state, kill_point, forks(), self.death)
+        self.process = FORKS.Process(target=_serve, args=arguments, daemon=True)
         self.process.start()
         theirs.close()
         self.url = self._receive_reply()
@@ -85,6 +95,11 @@ class KillableCloud(Cloud):
             headers={"OpenStack-API-Version": "compute 2.96"},
             timeout=DEADLINE,
         )
+
+    def ask(self, question: Callable[[AllInOne], T]) -> T:
+        """Run a picklable function in the service's process."""
+        self._pipe.send(question)
+        return self._receive_reply()
 
     def arm(self, kill_point: KillPoint) -> None:
         """Set the kill point of the running process."""
@@ -139,9 +154,9 @@ class KillableCloud(Cloud):
         self._pipe.send(command)
         self._receive_reply()
 
-    def _receive_reply(self) -> str:
+    def _receive_reply(self) -> Any:
         assert self._pipe.poll(DEADLINE), f"the child doesn't answer:\n{self.log()[-3000:]}"
-        reply: str | Exception = self._pipe.recv()
+        reply = self._pipe.recv()
         if isinstance(reply, Exception):
             raise reply
         return reply
@@ -155,30 +170,38 @@ def killed_at(cloud: KillableCloud, kill_point: KillPoint) -> Iterator[None]:
         with suppress(httpx.TransportError):
             yield
         cloud.wait_killed()
-    finally:
+    except BaseException:
         if cloud.process is not None:
             cloud.kill()
+        raise
 
 
 def _serve(
-    pipe: Connection, settings: Settings, fleet: str, state: str, kill_point: KillPoint | None, spawn: Fork
+    pipe: Connection,
+    settings: Settings,
+    fleet: Fleet,
+    state: Path,
+    kill_point: KillPoint | None,
+    spawn: Fork,
+    death: Death,
 ) -> None:
     kill_points = [] if kill_point is None else [kill_point]
     seen: dict[tuple[str, str], int] = {}
 
     def observe(step: str, moment: str) -> None:
         seen[step, moment] = seen.get((step, moment), 0) + 1
-        for each in kill_points:
+        for each in list(kill_points):
             if (each.step, each.moment) == (step, moment) and seen[step, moment] > each.skip:
-                os.kill(os.getpid(), signal.SIGKILL)
+                kill_points.clear()
+                death.strike(service, moment)
 
     if kill_point is not None and kill_point.moment in points.MOMENTS:
         points.watch(observe)
     try:
         service = AllInOne(
             settings,
-            load_fleet(Path(fleet)),
-            Path(state),
+            fleet,
+            state,
             port=0,
             spawn=spawn,
             observe=observe,
@@ -213,3 +236,5 @@ def _serve(
                 service.stop()
                 pipe.send("stopped")
                 return
+            case _:
+                pipe.send(command(service))

@@ -17,6 +17,7 @@ from typing import Any
 from jetbridge.db.engine import Database
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.rpc.rabbit_bus import RabbitBus
+from jetbridge.service.joined.bus import SessionBus
 from tests.system.cloud import T4, T4_ALIAS, Cloud, fleet, gpu, host
 
 ARRIVED, HANDLED = "arrived", "handled"
@@ -49,7 +50,7 @@ class Point:
 
 def watch(observe: Observe) -> Callable[[], None]:
     """Call ``observe`` at every kill point in this process. Return a function that stops this."""
-    buses = (InProcessBus, RabbitBus)
+    buses = (InProcessBus, RabbitBus, SessionBus)
     served, write = [bus.serve for bus in buses], Database.write
     for bus, serve in zip(buses, served, strict=True):
         bus.serve = _serving(serve, observe)  # type: ignore[method-assign]

@@ -1,0 +1,186 @@
+"""A killable cloud whose hosts have joined. At a kill point the link is cut, or the agent or the controller is killed."""
+
+from __future__ import annotations
+
+import enum
+import multiprocessing.connection
+import threading
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+from multiprocessing.connection import Connection
+
+import httpx
+
+from jetbridge.config.fleet import load_fleet
+from jetbridge.config.settings import Settings
+from jetbridge.hostlink import agent, credentials
+from jetbridge.hostlink.link import LinkLost
+from jetbridge.service.fleet_agents import fleet_settings
+from jetbridge.service.host_process import HostProcess, credential_path, write_credential
+from jetbridge.service.statedir import make_state_dir
+from jetbridge.steps.observer import Moment, no_observer
+from tests.servers.ports import free_port
+from tests.system.child import FORKS, Death, KillableCloud
+from tests.system.cloud import DEADLINE
+from tests.system.moves import post
+
+
+class Fault(enum.StrEnum):
+    LINK = "link_cut"
+    AGENT = "agent_killed"
+    CONTROLLER = "controller_killed"
+
+
+def cut(link):
+    """Drop the connections without a word to either end."""
+    for connection in (link._websocket, *link.streams):
+        link._loop.call_soon_threadsafe(connection.transport.abort)
+
+
+def own_host():
+    """Return the host for whose session this thread works."""
+    name = threading.current_thread().name
+    return name.removeprefix("host-") if name.startswith("host-") else None
+
+
+@dataclass(frozen=True)
+class Outage(Death):
+    """Hits the host that runs the step, or with ``of_peer`` the others. A step of the control plane hits all hosts.
+
+    The thread waits at the kill point until the test has set the next one. After a step's work or a call, it then gets
+    ``LinkLost``, as if the last reply had been lost. Before a step it carries on, and meets the fault by itself.
+    """
+
+    fault: Fault
+    alarm: Connection
+    of_peer: bool
+
+    def strike(self, service, moment):
+        own = own_host()
+        sessions = list(service.joined.sessions.items())
+        links = {host: each.link for host, each in sessions if own is None or (host == own) != self.of_peer}
+        for link in links.values() if self.fault is Fault.LINK else ():
+            cut(link)
+        self.alarm.send(list(links))
+        assert all(link.ended.wait(DEADLINE) for link in links.values())
+        self.alarm.recv()
+        if own in links and moment not in (Moment.BEFORE_RECORD, Moment.RECORDED):
+            raise LinkLost
+
+
+class KillableJoinedCloud(KillableCloud):
+    """Each host's agent is a process. ``wait_killed`` waits for the fault, and ``start`` repairs it."""
+
+    def __init__(self, folder, fault, *, of_peer=False):
+        super().__init__(folder, Settings(hosts_listen="127.0.0.1", hosts_port=free_port()))
+        self.fault, self.hosts, self._struck = fault, {}, False
+        self._alarm, self._theirs = FORKS.Pipe()
+        if fault is not Fault.CONTROLLER:
+            self.death = Outage(fault, self._theirs, of_peer)
+
+    def own_fleet(self):
+        return replace(load_fleet(self.fleet_file), hosts=())
+
+    def start(self, observe=no_observer, kill_point=None):
+        if self.process is None:
+            super().start(observe, kill_point)
+            transport = _UntilFault(lambda: self._struck or self._alarm.poll())
+            self.client = httpx.Client(
+                base_url=self.client.base_url, headers=self.client.headers, timeout=DEADLINE, transport=transport
+            )
+        elif kill_point is not None:
+            self.arm(kill_point)
+        self._release()
+        self._start_hosts()
+
+    def reload(self, content):
+        self.write_fleet(content)
+        self._kill_hosts(list(self.hosts))
+        self.until(lambda: not self.ask(_connected), "the sessions have ended")
+        self._start_hosts()
+
+    def kill(self):
+        if self.fault is Fault.CONTROLLER:
+            super().kill()
+        elif not self._struck:
+            self.ask(partial(_strike_now, self.death))
+            self.wait_killed()
+
+    def wait_killed(self):
+        if self.fault is Fault.CONTROLLER:
+            super().wait_killed()
+            return
+        assert self._alarm.poll(DEADLINE), f"the kill point was not reached:\n{self.log()[-3000:]}"
+        self._struck, hosts = True, self._alarm.recv()
+        if self.fault is Fault.AGENT:
+            self._kill_hosts(hosts)
+
+    def stop(self):
+        try:
+            self._release()
+            super().stop()
+        finally:
+            self._kill_hosts(list(self.hosts))
+
+    def _release(self):
+        if self._struck:
+            self._struck = False
+            self._alarm.send(None)
+
+    def _start_hosts(self):
+        fleet = load_fleet(self.fleet_file)
+        for name in (host.name for host in fleet.hosts if host.name not in self.hosts):
+            arguments = (fleet_settings(Settings(), fleet), self._joined(name), self.fleet_file)
+            self.hosts[name] = FORKS.Process(target=_serve_host, args=arguments, daemon=True)
+            self.hosts[name].start()
+        with suppress(EOFError, ConnectionError):  # the controller has reached its kill point
+            self.until(lambda: self._alarm.poll() or self.ask(_connected) == set(self.hosts), "the hosts are connected")
+            self.reported()
+
+    def _joined(self, name):
+        """Return the host's state folder, with its credential."""
+        folder = self.folder / name
+        if not folder.exists():
+            token = credentials.JoinToken.decode(post(self, f"/jetbridge/v1/hosts/{name}/token", {})["token"])
+            credentials.redeem(token, credential := credentials.new_credential(token))
+            make_state_dir(folder)
+            write_credential(credential_path(folder, name), credential)
+            (folder / "sim").symlink_to(self.state / "sim")  # where the invariants read the hypervisors
+        return folder
+
+    def _kill_hosts(self, names):
+        for process in filter(None, (self.hosts.pop(name, None) for name in names)):
+            process.kill()
+            process.join()
+
+
+class _UntilFault(httpx.HTTPTransport):
+    """Fails the test's requests during a fault, as a killed service would, so that the test goes on to ``wait_killed``."""
+
+    def __init__(self, struck):
+        super().__init__()
+        self._struck, self._threads = struck, ThreadPoolExecutor(4)
+
+    def handle_request(self, request):
+        reply = None
+        while not self._struck():
+            reply = reply or self._threads.submit(super().handle_request, request)
+            if wait([reply], 0.02).done:
+                return reply.result()
+        raise httpx.ReadError("the fault has struck")
+
+
+def _connected(service):
+    return {host for host, each in list(service.joined.sessions.items()) if each.agent and not each.link.ended.is_set()}
+
+
+def _strike_now(outage, service):
+    threading.Thread(target=outage.strike, args=(service, Moment.CHANGED), daemon=True).start()
+
+
+def _serve_host(settings, state, fleet):
+    agent.RETRY_SECONDS = (0.1, 0.2)  # a test has many faults in a row, and each would lengthen the pause
+    HostProcess(settings, state, fleet).start()
+    multiprocessing.connection.wait([multiprocessing.parent_process().sentinel])
