@@ -5,17 +5,19 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Collection, Iterable
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import partial
 
-from jetbridge.compute import space
+from jetbridge.compute import peers, space
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.limits import IMAGE_BYTES
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
+from jetbridge.model.space import GIB
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Payload
-from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
+from jetbridge.virt.storage import DiskExport, HostPath, ImageFile, Progress, Relay, Remote
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
@@ -56,7 +58,10 @@ def require_space_for_copy(host: AgentHost, context: RequestContext, server: Ser
     if server.host == host.name:
         usage: Payload = handle_measure(host, context, request)
     else:
-        usage = host.bus.call(context, "compute", "measure_disks", request, source=host.source, server=server.host)
+        ask = partial(
+            host.bus.call, context, "compute", "measure_disks", request, source=host.source, server=server.host
+        )
+        usage = peers.despite_lost_link(host, context, server.host, ask)
     download = sum(size for name, size in usage["images"].items() if host.image_files.must_download(name))
     space.require(host, "copying the disks", usage["bytes"] + download)
 
@@ -85,6 +90,27 @@ def copy(
     ``taken_from`` is the owner of a source that is deleted afterwards. On the same host its files are linked, not copied.
     ``only`` limits the copy to the file of this name.
     """
+    attempt = partial(_copy, host, context, server, source_host, source, target, progress, taken_from, only)
+    peers.despite_lost_link(host, context, source_host, attempt)
+    disks = host.connection.disks
+    host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
+    if disks.paths(target).root_disk is not None:
+        with host.hypervisor_span(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
+            disks.grow(target, root_gb)
+
+
+def _copy(
+    host: AgentHost,
+    context: RequestContext,
+    server: Server,
+    source_host: str | None,
+    source: str,
+    target: str,
+    progress: Progress,
+    taken_from: str | None,
+    only: str | None,
+) -> None:
+    """Copy the files that ``target`` still lacks."""
     request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
     if source_host in (None, host.name):
         exported: Payload = handle_export(host, context, request)
@@ -109,6 +135,8 @@ def copy(
         if file.name not in copied and not (links and disks.link(file, target)):
             base = _same_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
             merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
+            if untrusted and merged:  # by naming this host's storage, it would have its base read from any path here
+                file = replace(file, storage_id="")
             disks.clear_staging(target)
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
             with (
@@ -123,10 +151,6 @@ def copy(
                     remote = Remote(str(source_host), relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
                 disks.fetch(file, remote, target, base, partial(report, file.size))
         done += file.size
-    host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
-    if disks.paths(target).root_disk is not None:
-        with host.hypervisor_span(context, "grow_disk", server.uuid, size_gb=str(root_gb)):
-            disks.grow(target, root_gb)
 
 
 def flatten(host: AgentHost, context: RequestContext, server: Server, storage: str) -> None:
@@ -161,6 +185,8 @@ def snapshot(
         try:
             with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
                 file = disks.snapshot(storage, running)
+            if host.joined:
+                _require_plausible(host, server, file)
             progress(50)
             host.image_files.upload(context, image_id, file, claim)
         finally:
@@ -198,6 +224,15 @@ def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport
         if HostPath(file.path).parent.name != storage or not re.fullmatch(r"\w[\w-]*\.[\w.-]+|disk", file.name):
             reason = f"the source host offers {file.path!a}, which is not a file of this server"
             raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
+
+
+def _require_plausible(host: AgentHost, server: Server, snapshot: ImageFile) -> None:
+    """A joined host must not fill the image store. The factor allows for qcow2's own tables."""
+    most = int(1.1 * server.flavor.root_gb * GIB) or IMAGE_BYTES.maximum
+    if snapshot.disk_format not in ("qcow2", "raw") or not 0 <= snapshot.size <= most:
+        offered = f"{snapshot.size} bytes in the format {snapshot.disk_format[:20]!a}"
+        reason = f"the host offers {offered}, but the flavor's disk allows {most} bytes of qcow2 or raw"
+        raise HypervisorError(operation=space.SNAPSHOT, host=host.name, reason=reason)
 
 
 def _same_image(

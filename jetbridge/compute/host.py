@@ -28,7 +28,7 @@ from jetbridge.rpc.bus import Bus
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer, no_observer
 from jetbridge.virt.cleaner import Cleaner
-from jetbridge.virt.connection import HostFiles, HypervisorConnection
+from jetbridge.virt.connection import HostFiles, HypervisorConnection, LinkLost
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.storage import ImageFiles
@@ -45,7 +45,7 @@ class AgentHost:
     - ``shutdown_seconds`` is how long a guest may take to shut down before it is powered off.
     - ``neutron`` is None when the embedded network service provides networks and ports.
     - ``unwritten_cleanings`` has the finished cleanings whose result could not be written to the database.
-    - ``stopping`` is set when the process stops, so that it does not wait minutes for a cleaner.
+    - ``stopping`` is set when the process stops or a joined host's link is lost, so that long work ends.
     """
 
     name: str
@@ -82,6 +82,11 @@ class AgentHost:
     @cached_property
     def drivers(self) -> tuple[DeviceDriver, ...]:
         return tuple(create(self) for create in self.driver_types)
+
+    def check_link(self) -> None:
+        """Raise ``LinkLost`` as a host call would. The host's next session waits for all threads of this one."""
+        if self.joined and self.stopping.is_set():
+            raise LinkLost
 
     def drivers_of(self, claim: Claim) -> tuple[DeviceDriver, ...]:
         """Return the drivers that have devices for the claim."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hmac
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
@@ -61,6 +62,11 @@ def host_of(conn: Connection, credential: str) -> str:
     return host
 
 
+def has_joined(conn: Connection, host: str) -> bool:
+    """Return whether the host has a valid credential."""
+    return conn.scalar(sa.select(_t.credential).where(_t.host == host)) is not None
+
+
 def revoke(conn: Connection, host: str) -> bool:
     """Remove the host's token and credential. Return whether it had either."""
     update = host_credentials.update().where(_t.host == host, sa.or_(_t.token.is_not(None), _t.credential.is_not(None)))
@@ -69,6 +75,12 @@ def revoke(conn: Connection, host: str) -> bool:
 
 def note_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
     conn.execute(host_credentials.update().where(_t.host == host).values(agent_version=version, problem=problem))
+
+
+def signature(conn: Connection, text: str) -> str:
+    """Sign a text that a host stores, so that the host cannot forge one."""
+    key = conn.execute(sa.select(link_certificates.c.private_key)).scalar_one()
+    return hmac.new(key.encode(), text.encode(), "sha256").hexdigest()
 
 
 def certificate(conn: Connection, create: Callable[[], KeyPair]) -> KeyPair:

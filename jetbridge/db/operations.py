@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -99,15 +99,10 @@ def migrations(conn: Connection) -> tuple[Operation, ...]:
     return _load(conn, sa.select(builds).where(_t.kind.in_(MIGRATION_KINDS)).order_by(_t.id.desc()))
 
 
-def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> int:
-    """Refresh the heartbeat of all running operations of the process ``owner``, and return their number."""
-    query = builds.update().where(_t.owner == owner, _t.state == "running")
-    return conn.execute(query.values(heartbeat=now or utcnow())).rowcount
-
-
-def heartbeats(conn: Connection, owners: Sequence[str], now: datetime) -> None:
-    for batch in batches(owners):
-        conn.execute(builds.update().where(_t.owner.in_(batch), _t.state == "running").values(heartbeat=now))
+def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> int:
+    """Refresh the heartbeat of all running operations of these processes or sessions, and return their number."""
+    query = builds.update().where(_t.state == "running").values(heartbeat=now or utcnow())
+    return sum(conn.execute(query.where(_t.owner.in_(batch))).rowcount for batch in batches(owners))
 
 
 def purge(conn: Connection, older_than: datetime) -> int:

@@ -77,17 +77,17 @@ def register(
         )
 
 
-def heartbeat(conn: Connection, owner: str, *, now: datetime | None = None) -> int:
-    """Refresh the heartbeat of all services of the process ``owner``, and return their number."""
-    result = conn.execute(
-        services.update().where(_t.owner == owner, _t.deleted == 0).values(last_seen_up=now or utcnow())
-    )
-    return result.rowcount
+def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> int:
+    """Refresh the heartbeat of all services of these processes or sessions, and return their number."""
+    query = services.update().where(_t.deleted == 0).values(last_seen_up=now or utcnow())
+    return sum(conn.execute(query.where(_t.owner.in_(batch))).rowcount for batch in batches(owners))
 
 
-def heartbeats(conn: Connection, owners: Sequence[str], now: datetime) -> None:
-    for batch in batches(owners):
-        conn.execute(services.update().where(_t.owner.in_(batch), _t.deleted == 0).values(last_seen_up=now))
+def excuse_silence(conn: Connection, hosts: Sequence[str], now: datetime) -> None:
+    """Give these hosts' agents another ``service_down_time``."""
+    for batch in batches(hosts):
+        query = services.update().where(_t.binary == COMPUTE, _t.host.in_(batch), _t.deleted == 0)
+        conn.execute(query.values(last_seen_up=now))
 
 
 def disown(conn: Connection, owner: str) -> None:

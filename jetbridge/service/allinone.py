@@ -106,7 +106,6 @@ class AllInOne(Process):
         self._open_bus(lambda executor: InProcessBus(executor, self.hops))
         scheduler, conductor = self._start_control_plane()
         self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
-        self._serve_conductor(conductor)
         self._warn_of_unserved_hosts()
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
         self._start_heartbeat()
@@ -158,5 +157,5 @@ class AllInOne(Process):
         scheduler = SchedulerManager(self.database, self.settings, placement=self.placement)
         self.bus.serve("scheduler", scheduler.handlers())
         conductor = self._conductor_tasks()
-        self.bus.serve("conductor", conductor.handlers())  # the agents resume operations as they start
+        self._serve_conductor(conductor)  # the agents resume operations as they start
         return scheduler, conductor

@@ -9,13 +9,14 @@ class ConductorProcess(SeparateProcess):
     """The conductor process. It recovers the operations of dead processes, never those whose owner has a heartbeat."""
 
     role = "conductor"
+    call_workers = 256  # each joined host that does not answer holds a few
 
     def _start(self) -> str:
         self._open()
         self._register(self.name, ("nova-conductor", "conductor"))
         conductor = self._conductor_tasks()
+        self._serve_conductor(conductor)
+        self._start_heartbeat()
         conductor.reconcile()
         self._schedule_conductor_tasks(conductor)
-        self._start_heartbeat()
-        self._serve_conductor(conductor)
         return self.name

@@ -304,9 +304,9 @@ class Process:
     def _serve_conductor(self, conductor: ConductorTasks) -> None:
         """Serve the conductor's messages, and joined hosts. Their sessions end before the bus stops."""
         images = image_store(self.settings, self.images)
-        self.joined = JoinedHosts(
-            self._agent_resources(lambda hosts: None), self.settings, images, () if self.agents is None else self.agents
-        )
+        resources = self._agent_resources(lambda hosts: None)
+        self.joined = JoinedHosts(resources, self.settings, images, lambda host: host in (self.agents or ()))
+        self.joined.expect_hosts()
         self._undo.callback(self.joined.stop)
         self._heartbeat_ticker.add("joined hosts", max(self.settings.report_interval, 1), self.joined.tick, after=0)
         self.bus.serve("conductor", {**conductor.handlers(), "accept_hosts": self.joined.accept})

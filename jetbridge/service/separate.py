@@ -31,6 +31,7 @@ class SeparateProcess(Process):
     role: ClassVar[str]
     max_processes: ClassVar[int] = 64
     asks_placement: ClassVar[bool] = True
+    call_workers: ClassVar[int] = 8
 
     name: str
     """The name in the service list: the machine's name, with a number for the second and later processes of a role."""
@@ -68,7 +69,15 @@ class SeparateProcess(Process):
         queues = QueueOptions(
             settings.rabbit_quorum_queue, settings.rabbit_transient_quorum_queue, settings.rabbit_quorum_delivery_limit
         )
-        bus = RabbitBus(url, executor, self.hops, tls=_tls(settings), queues=queues, served=self._is_served)
+        bus = RabbitBus(
+            url,
+            executor,
+            self.hops,
+            tls=_tls(settings),
+            queues=queues,
+            served=self._is_served,
+            call_workers=self.call_workers,
+        )
         try:
             bus.start()
         except BaseException:

@@ -94,6 +94,7 @@ class Job:
 
     def check_cancelled(self) -> None:
         """Run ``check`` during a long wait."""
+        self.runner.check_link()
         with self.database.read() as conn:
             self.check(conn)
 
@@ -144,6 +145,7 @@ class Runner:
     service_down_time: int
     observe: Observer
     stopping: Callable[[], bool] = lambda: False
+    check_link: Callable[[], None] = lambda: None
 
     def run(self, context: RequestContext, server_uuid: str, operation_id: int) -> None:
         """Run the operation's steps until one belongs to another service. A duplicate message does nothing."""
@@ -168,9 +170,8 @@ class Runner:
                     self._run(None, uuid, each.id, dead_owners)
 
     def send(self, context: RequestContext, operation: Operation) -> None:
-        workflows.send(
-            self.database, self.bus, context, operation, f"compute:{self.host}" if self.host else "conductor"
-        )
+        source = f"compute:{self.host}" if self.host else "conductor"
+        workflows.send(self.database, self.bus, context, operation, source, self.service_down_time)
 
     def advance(
         self,
@@ -254,8 +255,10 @@ class Runner:
             if job.completed is not None:
                 return job.completed
         except Interrupted:
+            self.check_link()
             following = name
         except Exception as error:
+            self.check_link()  # a lost link also breaks transfers, which is no reason to roll back
             # A process that is stopping closes its connections under a long step. Its successor repeats the step.
             following = name if self.stopping() and WORKFLOWS[operation.kind].long else step.on_error or name
             logger.warning(

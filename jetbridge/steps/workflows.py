@@ -11,7 +11,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-from jetbridge.db import actions, claims, consumers, faults, operations, servers, services
+from jetbridge.db import actions, claims, consumers, faults, host_credentials, operations, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -319,10 +319,19 @@ def announce(bus: Bus, context: RequestContext, operation: Operation, source: st
     return None
 
 
-def send(database: Database, bus: Bus, context: RequestContext, operation: Operation, source: str) -> None:
-    """Like ``announce``, but a short workflow does not wait for a host that has no agent."""
+def send(
+    database: Database, bus: Bus, context: RequestContext, operation: Operation, source: str, down_time: int = 0
+) -> None:
+    """Like ``announce``, but a short workflow does not wait for a host that has no agent.
+
+    It does wait for a joined host, which has none while it reconnects, unless it has been silent for ``down_time``.
+    """
     error = announce(bus, context, operation, source)
     if isinstance(error, UnknownDestination) and operation.host and not WORKFLOWS[operation.kind].long:
+        with database.read() as conn:
+            agent = services.computes(conn, [operation.host]).get(operation.host)
+            if agent and agent.is_alive(utcnow(), down_time) and host_credentials.has_joined(conn, operation.host):
+                return
         after = database.write(lambda conn: skip_unsent(conn, operation, error))
         if after.step != operation.step:
-            send(database, bus, context, after, source)
+            send(database, bus, context, after, source, down_time)

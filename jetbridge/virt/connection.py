@@ -26,6 +26,14 @@ from jetbridge.virt.volumes import VolumeFiles
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
 
 
+class LinkLost(BaseException):
+    """A joined host's session has ended, and the state of its calls is unknown.
+
+    Like the death of an agent, it must run no error handling, so it is not an ``Exception``. The next session repeats
+    the interrupted steps.
+    """
+
+
 @dataclass(frozen=True)
 class DomainInfo:
     name: str  # instance-%08x

@@ -177,5 +177,5 @@ def delete(server_id: str, call: ComputeCall) -> Response:
     logger.info("[%s] server %s: delete accepted", context.request_id, operation.instance_uuid)
     for each in earlier:
         workflows.announce(call.services.bus, context, each, SOURCE)
-    workflows.send(database, call.services.bus, context, operation, SOURCE)
+    workflows.send(database, call.services.bus, context, operation, SOURCE, call.services.settings.service_down_time)
     return Response(status_code=204)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -261,7 +262,7 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
         try:
             with host.hypervisor_span(context, "shutdown_domain", uuid, domain=info.name):
                 host.connection.shutdown_domain(info.name)
-            if running() and not stopped.wait(seconds):
+            if running() and not _wait_for_stop(host, stopped, seconds):
                 logger.info(
                     "Server %s did not power off within %g s; forcing it off",
                     uuid,
@@ -271,6 +272,13 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
         finally:
             waits.forget(info.name)
     ownership.destroy_domain(host, context, uuid)
+
+
+def _wait_for_stop(host: AgentHost, stopped: threading.Event, seconds: float) -> bool:
+    deadline = time.monotonic() + seconds
+    while not stopped.wait(min(deadline - time.monotonic(), 1.0)) and time.monotonic() < deadline:
+        host.check_link()
+    return stopped.is_set()
 
 
 def _shutdown_seconds(host: AgentHost, server: Server) -> float:

@@ -79,6 +79,15 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "fail-volume": volume_file.record_failure,
     }
     bound = {name: partial(step, host) for name, step in steps.items()}
+    down_time = host.settings.service_down_time
     return Runner(
-        host.database, host.bus, host.name, host.owner, bound, host.locks, host.settings.service_down_time, host.observe
+        host.database,
+        host.bus,
+        host.name,
+        host.owner,
+        bound,
+        host.locks,
+        down_time,
+        host.observe,
+        check_link=host.check_link,
     )

@@ -9,7 +9,7 @@ import ssl
 import tempfile
 import threading
 import time
-from collections.abc import Container
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from urllib.parse import urlsplit
@@ -25,6 +25,7 @@ from jetbridge.hostlink.link import Link
 from jetbridge.hostlink.listener import Listener
 from jetbridge.image.files import ImageStore
 from jetbridge.model.context import RequestContext
+from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.rpc import payloads, replies
 from jetbridge.service.addresses import machine_addresses
 from jetbridge.service.agents import AgentResources
@@ -40,7 +41,7 @@ STOP_SECONDS = 30.0
 @dataclass(frozen=True)
 class _StoredCredentials:
     database: Database
-    own_hosts: Container[str]
+    is_own: Callable[[str], bool]
 
     def redeem(self, token: str, credential: str) -> None:
         self.database.write(partial(host_credentials.redeem, token=token, credential=credential, now=utcnow()))
@@ -48,19 +49,19 @@ class _StoredCredentials:
     def host_of(self, credential: str) -> str:
         with self.database.read() as conn:
             host = host_credentials.host_of(conn, credential)
-        if host in self.own_hosts:
+        if self.is_own(host):
             raise Forbidden(f"The controller serves a host named {host} itself. Join under another name.")
         return host
 
 
 class JoinedHosts:
-    """``own_hosts`` are the hosts that this process serves directly."""
+    """``is_own`` says whether this process serves a host directly."""
 
     def __init__(
-        self, shared: AgentResources, settings: Settings, images: ImageStore, own_hosts: Container[str]
+        self, shared: AgentResources, settings: Settings, images: ImageStore, is_own: Callable[[str], bool]
     ) -> None:
         self._shared, self._settings, self._images = shared, settings, images
-        self._credentials = _StoredCredentials(shared.database, own_hosts)
+        self._credentials = _StoredCredentials(shared.database, is_own)
         self.sessions: dict[str, Session] = {}
         self._next: dict[str, Link] = {}  # the newest link of each host that has a thread
         self._starts = threading.Semaphore(STARTS_AT_ONCE)
@@ -91,6 +92,24 @@ class JoinedHosts:
         own = [f"[{name}]:{self.port}" if ":" in name else f"{name}:{self.port}" for name in dict.fromkeys(names)]
         return {"addresses": list(self._settings.hosts_addresses) or own, "certificate": certificate}
 
+    def expect_hosts(self) -> None:
+        """Let hosts reconnect before their operations are rolled back. Call this before the conductor's first pass.
+
+        Without a controller, joined hosts have no heartbeats. Those that were up when the last one stopped get more time.
+        """
+        down_time = self._settings.service_down_time
+
+        def write(conn: Connection) -> None:
+            joined = [host for host, each in host_credentials.listing(conn).items() if each.credential]
+            agents = services.computes(conn, set(joined)).values()
+            last = max((each.last_seen_up for each in agents if each.last_seen_up), default=None)
+            if last and any(each.state in IN_PROGRESS for each in operations.unfinished(conn)):
+                services.excuse_silence(
+                    conn, [each.host for each in agents if each.is_alive(last, down_time)], utcnow()
+                )
+
+        self._shared.database.write(write)
+
     def tick(self) -> None:
         """Open the port once a host has a token, end revoked sessions, and record the heartbeats of the others."""
         with self._shared.database.read() as conn:
@@ -105,8 +124,8 @@ class JoinedHosts:
                 owners.append(session.owner)
 
         def beat(conn: Connection) -> None:
-            services.heartbeats(conn, owners, utcnow())
-            operations.heartbeats(conn, owners, utcnow())
+            services.heartbeat(conn, *owners)
+            operations.heartbeat(conn, *owners)
 
         if owners:
             self._shared.database.write(beat)

@@ -11,7 +11,7 @@ from typing import Any
 from jetbridge.errors import JetbridgeError, ServiceUnavailable
 from jetbridge.hostlink import streams
 from jetbridge.hostlink.calls import CALLS, ImageRecord
-from jetbridge.hostlink.link import Link
+from jetbridge.hostlink.link import Link, LinkLost
 from jetbridge.image.files import ImageStore
 from jetbridge.model.context import RequestContext
 from jetbridge.virt.storage import HostPath, ImageFile
@@ -67,7 +67,7 @@ class JoinedImages:
         with self.link.ticket(serve) as ticket:
             try:
                 result = self.link.call(CALLS[call], ticket.secret, argument)
-            except JetbridgeError:
+            except (JetbridgeError, LinkLost):
                 with suppress(OSError):
                     ticket.wait()
                 raise
