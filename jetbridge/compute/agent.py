@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import threading
+import time
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from contextvars import copy_context
@@ -34,6 +35,10 @@ from jetbridge.virt.scan import scan
 logger = logging.getLogger(__name__)
 
 TOPIC = "compute"
+MAX_WAITING_EVENTS = 1000
+"""Further events are dropped. The periodic pass finds what they reported."""
+SCAN_SECONDS = 1.0
+"""A joined host's events cause one scan in this time at most, because the scans run in the control plane."""
 
 Later = Callable[[str, float, Callable[[], None]], None]
 """Runs a piece of work once, after some seconds. It replaces waiting work of the same name."""
@@ -69,7 +74,8 @@ class ComputeAgent:
         self._runner = replace(runner, stopping=lambda: self._retired)
         self._guard = threading.Lock()
         self._stopped: set[str] = set()  # domains that stopped while their server was busy
-        self._inventory_pending = False
+        self._waiting_events: set[tuple[str, str]] = set()
+        self._next_scan = 0.0
         self._retired = False
 
     def start(self, dead_owners: Collection[str] = (), *, succeeds: bool = False) -> resume.Failed:
@@ -305,23 +311,36 @@ class ComputeAgent:
             with self._guard:
                 if event.name in self._waits.ignored:
                     return
-                self._stopped.add(event.name)
+                if len(self._waiting_events) < MAX_WAITING_EVENTS:
+                    self._stopped.add(event.name)
             self._waits.stopped(event.name)
-            self._background(lambda: self._follow_domain(event.name))
+            self._queue_event(("stop", event.name), partial(self._follow_domain, event.name))
         elif event.kind == "domain-io-error":
             # Resuming at once would spin if the guest's disk is on another file system than the one measured.
-            self._background(partial(self._follow_paused_guests, may_resume=False))
+            self._queue_event(("scan", "paused guests"), partial(self._follow_paused_guests, may_resume=False))
         elif event.kind in ("device-added", "device-removed", "network-changed"):
-            with self._guard:
-                if self._inventory_pending:
-                    return
-                self._inventory_pending = True
-            self._background(self._inventory_by_event)
+            self._queue_event(("scan", "devices"), self._refresh_inventory)
 
-    def _inventory_by_event(self) -> None:
+    def _queue_event(self, key: tuple[str, str], work: Callable[[], None]) -> None:
+        """Run ``work`` in the background, unless the same work is still waiting."""
+
+        def run() -> None:
+            with self._guard:
+                self._waiting_events.discard(key)
+            work()
+
+        delay = 0.0
         with self._guard:
-            self._inventory_pending = False
-        self._refresh_inventory()
+            if key in self._waiting_events or len(self._waiting_events) >= MAX_WAITING_EVENTS:
+                return
+            self._waiting_events.add(key)
+            if self.host.joined and key[0] == "scan":
+                delay = max(self._next_scan - time.monotonic(), 0.0)
+                self._next_scan = time.monotonic() + delay + SCAN_SECONDS
+        if delay:
+            self._later(f"scan of {key[1]} on {self.host.name}", delay, run)
+        else:
+            self._background(run)
 
     def _refresh_inventory(self) -> None:
         try:

@@ -9,6 +9,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.limits import LOST_DISKS
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.image_use import images_of
@@ -41,11 +42,11 @@ def find(host: AgentHost) -> list[UnusedDisk]:
     with host.database.read() as conn:
         claimed = claims.folders(conn, set(owners.values()))
         building = {each.instance_uuid for each in operations.in_progress_at(conn, host.name) if each.kind == "build"}
-    return [
-        _describe(host, name, uuid)
-        for name, uuid in owners.items()
-        if (uuid, name) not in claimed and uuid not in building and folders.owner(name) == uuid
-    ]
+    lost = [(name, uuid) for name, uuid in owners.items() if (uuid, name) not in claimed and uuid not in building]
+    if len(lost) > LOST_DISKS.maximum:
+        reason = f"it has {len(lost)} guest folders that no server uses, and at most {LOST_DISKS.maximum} are listed"
+        raise HypervisorError(operation="listing the lost disks", host=host.name, reason=reason)
+    return [_describe(host, name, uuid) for name, uuid in lost if folders.owner(name) == uuid]
 
 
 def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:

@@ -24,6 +24,8 @@ from jetbridge.virt.guest.definition import nvram_of
 
 logger = logging.getLogger(__name__)
 
+MAX_NAMES = 100
+
 
 def reserve_name(host: AgentHost, context: RequestContext | None, server: Server) -> Server:
     """Create the server's folder under a name that no other domain or folder has. Return the server with that name."""
@@ -64,8 +66,9 @@ def with_usable_name(host: AgentHost, server: Server) -> Server:
 def _candidate_names(server: Server) -> Iterator[str]:
     yield server.domain_name
     # The upper half of the range, which row ids do not reach.
-    for number in itertools.count(zlib.crc32(server.uuid.encode())):
+    for number in itertools.islice(itertools.count(zlib.crc32(server.uuid.encode())), MAX_NAMES):
         yield f"instance-{number % 2**31 + 2**31:08x}"
+    raise HypervisorError(f"The host refused {MAX_NAMES} names for server {server.uuid}. Check its guest folders.")
 
 
 def _names_other_domain(host: AgentHost, name: str, server_uuid: str) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hmac
+import json
 from contextlib import suppress
 from dataclasses import replace
 
@@ -10,7 +12,7 @@ from pydantic import TypeAdapter
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import volumes
+from jetbridge.db import host_credentials, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.local_volume import LocalVolume
@@ -77,14 +79,29 @@ def prepare(host: AgentHost, volume: LocalVolume) -> str:
     """Store the volume's note before its file is created, so that every file has an owner. Return the folder's ID."""
     require_folder(host)
     folder_id = host.connection.volumes.initialise()
-    host.connection.volumes.store_note(volume.id, note_of(volume))
+    host.connection.volumes.store_note(volume.id, note_of(host, volume))
     return folder_id
 
 
-def note_of(volume: LocalVolume) -> str:
-    """Return the row that a recovery would create from the volume's file."""
+def note_of(host: AgentHost, volume: LocalVolume) -> str:
+    """Return the row that a recovery would create from the volume's file. A joined host gets it signed."""
     at_rest = replace(volume, status=VolumeStatus.AVAILABLE, growth_gb=0, folder_id=None, fault=None, updated_at=None)
-    return NOTE.dump_json(at_rest).decode()
+    note = NOTE.dump_json(at_rest).decode()
+    if not host.joined:
+        return note
+    fields = json.loads(note)
+    with host.database.read() as conn:
+        return json.dumps({**fields, "signature": host_credentials.signature(conn, json.dumps(fields))})
+
+
+def is_authentic(host: AgentHost, note: str) -> bool:
+    """A joined host could otherwise invent volumes in any project, or take those that have no host yet."""
+    if not host.joined:
+        return True
+    fields = json.loads(note)
+    signature = str(fields.pop("signature", "")).encode(errors="replace")
+    with host.database.read() as conn:
+        return hmac.compare_digest(signature, host_credentials.signature(conn, json.dumps(fields)).encode())
 
 
 def running_guest(host: AgentHost, volume_id: str) -> DomainInfo | None:

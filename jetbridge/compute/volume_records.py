@@ -32,7 +32,9 @@ def reconcile(host: AgentHost) -> None:
             for volume_id, note in notes.items():
                 volume, size_gb = known.get(volume_id), host.connection.volumes.size_gb(volume_id)
                 if not (
-                    volume and volume.folder_id and (volume.size_gb, volume_files.note_of(volume)) == (size_gb, note)
+                    volume
+                    and volume.folder_id
+                    and (volume.size_gb, volume_files.note_of(host, volume)) == (size_gb, note)
                 ):
                     with host.locks.try_hold(volume_id) as idle:
                         if idle:
@@ -65,16 +67,21 @@ def _record(host: AgentHost, volume_id: str, note: str) -> None:
     if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
         return
     found = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
-    if volume := host.database.write(partial(_store, volume_id, _described(host, volume_id, note), found)):
-        host.connection.volumes.store_note(volume_id, volume_files.note_of(volume))
+    noted = _described(host, volume_id, note)
+    if volume := host.database.write(partial(_store, volume_id, noted, found, trusted=not host.joined)):
+        host.connection.volumes.store_note(volume_id, volume_files.note_of(host, volume))
 
 
-def _store(volume_id: str, noted: LocalVolume | None, found: dict[str, Any], conn: Connection) -> LocalVolume | None:
+def _store(
+    volume_id: str, noted: LocalVolume | None, found: dict[str, Any], conn: Connection, *, trusted: bool
+) -> LocalVolume | None:
     volume = volumes.find(conn, volume_id)
     if volume is None and noted is not None:
         logger.warning("%s of project %s was missing from the database, and is back", noted, noted.project_id)
         return volumes.create(conn, replace(noted, **found))
     if volume is None or volume.status != VolumeStatus.AVAILABLE or volume.host not in (None, found["host"]):
+        return None
+    if volume.host is None and noted is None and not trusted:
         return None
     current = replace(volume, **found)
     return volume if current == volume else volumes.save(conn, current)
@@ -86,7 +93,8 @@ def _described(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None
         volume = volume_files.NOTE.validate_json(note)
     except ValidationError:
         return None
-    return volume if (volume.id, volume.host) == (volume_id, host.name) else None
+    is_own = (volume.id, volume.host) == (volume_id, host.name)
+    return volume if is_own and volume_files.is_authentic(host, note) else None
 
 
 def findings(host: AgentHost) -> list[AuditFinding]:

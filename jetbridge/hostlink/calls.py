@@ -16,6 +16,7 @@ from typing import Any, Protocol, get_type_hints
 
 from pydantic import ConfigDict, TypeAdapter
 
+from jetbridge.limits import HOST_REPLY_BYTES, HOST_REPLY_ITEMS
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.consoles import Consoles
@@ -88,7 +89,14 @@ INTERFACES: Mapping[str, type] = {
 }
 
 QUICK_SECONDS, LONG_SECONDS = 300.0, 7 * 24 * 3600.0
-REPLY_BYTES, FIRMWARE_REPLY_BYTES = 16 << 20, 96 << 20
+REPLY_BYTES, FIRMWARE_REPLY_BYTES = HOST_REPLY_BYTES.maximum, 96 << 20
+_SMALLER_REPLIES = {
+    "connection.capabilities": 4 << 20,
+    "connection.domain_capabilities": 1 << 20,
+    "connection.networks": 256 << 10,
+    "disks.facts": 256 << 10,
+}
+"""The control plane keeps these results, in its database or in a cache."""
 
 _NOT_SENT = ("connection.close", "connection.subscribe", "folders.path")
 _LONG = frozenset(
@@ -101,6 +109,10 @@ _LONG = frozenset(
 )
 """Their duration grows with the guest's disks or memory."""
 _BASE64 = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
+
+
+class OversizedReply(ValueError):
+    """An honest host may send one too, so it fails only its call."""
 
 
 @dataclass(frozen=True)
@@ -116,7 +128,9 @@ class Call:
 
     @property
     def reply_bytes(self) -> int:
-        return FIRMWARE_REPLY_BYTES if self.name.startswith("firmware.") else REPLY_BYTES
+        if self.name.startswith("firmware."):
+            return FIRMWARE_REPLY_BYTES
+        return _SMALLER_REPLIES.get(self.name, REPLY_BYTES)
 
     @cached_property
     def signature(self) -> inspect.Signature:
@@ -159,9 +173,13 @@ class Call:
         return _adapter(self.hints["return"]).dump_json((result,))
 
     def decode_result(self, body: bytes) -> Any:
+        """Also raises ``OversizedReply``."""
         if len(body) > self.reply_bytes:
-            raise ValueError(f"more than {self.reply_bytes} bytes")
-        return _adapter(self.hints["return"]).validate_json(body)[0]
+            raise OversizedReply(f"more than {self.reply_bytes} bytes")
+        result = _adapter(self.hints["return"]).validate_json(body)[0]
+        if isinstance(result, list | tuple | set | dict) and len(result) > HOST_REPLY_ITEMS.maximum:
+            raise OversizedReply(f"more than {HOST_REPLY_ITEMS.maximum} items")
+        return result
 
 
 @cache

@@ -18,28 +18,26 @@ from typing import Any
 from websockets.asyncio.server import ServerConnection
 from websockets.exceptions import ConnectionClosed
 
+from jetbridge.errors import HypervisorError
 from jetbridge.hostlink import wire
 from jetbridge.hostlink.agent import outdated
-from jetbridge.hostlink.calls import Call
+from jetbridge.hostlink.calls import Call, OversizedReply
 from jetbridge.hostlink.credentials import digest
 from jetbridge.hostlink.wire import Hello, Message
 from jetbridge.virt.connection import HypervisorEvent
+from jetbridge.virt.connection import LinkLost as LinkLost
 
 logger = logging.getLogger(__name__)
 
 POLL_SECONDS = 0.5
 """How often a waiting call reports its progress and checks for cancellation."""
+CLEANUP_SECONDS = 10.0
+"""How long a lost link waits for the control plane's end of a transfer to fail."""
 BURST, PER_SECOND = 500, 50
 """A host's events and reports of progress are read at this rate at most."""
+REPLY_UNIT = 128 << 10
+"""So many bytes of replies count as one event, which limits the time spent on parsing them."""
 _NOTICE_BYTES = 512
-
-
-class LinkLost(BaseException):
-    """The session has ended, and the state of its calls is unknown.
-
-    Like the death of an agent, it must run no error handling, so it is not an ``Exception``. The next session repeats
-    the interrupted steps.
-    """
 
 
 @dataclass
@@ -64,7 +62,10 @@ class Ticket:
         """Wait until the stream has been served, if the host opened it. Raises the error of ``serve``, and ``LinkLost``."""
         while self.used and not wait([self.outcome], POLL_SECONDS).done:
             if self.link.ended.is_set():
-                raise LinkLost
+                wait([self.outcome], CLEANUP_SECONDS)  # the next session may send the same image again
+                break
+        if self.link.ended.is_set():
+            raise LinkLost
         if self.used:
             self.outcome.result()
 
@@ -111,6 +112,8 @@ class Link:
             if reply.kind == "result":
                 return call.decode_result(reply.body)
             error = wire.decode_error(reply.body)
+        except OversizedReply as excess:
+            raise HypervisorError(operation=call.name, host=self.host, reason=f"the reply has {excess}") from None
         except ValueError as invalid:
             self.close(f"its reply to {call.name} is invalid: {str(invalid)[:200]!a}")
             raise LinkLost from None
@@ -163,12 +166,12 @@ class Link:
         try:
             while not self.ended.is_set():
                 message = Message.decode(await self._websocket.recv())
-                if message.kind in ("result", "error"):
-                    self._answered(message)
-                    continue
-                self._noticed(message)
-                allowance, last = min(BURST, allowance + PER_SECOND * (time.monotonic() - last)) - 1, time.monotonic()
-                await asyncio.sleep(max(-allowance / PER_SECOND, 0))
+                is_reply = message.kind in ("result", "error")
+                (self._answered if is_reply else self._noticed)(message)
+                cost, now = len(message.body) / REPLY_UNIT if is_reply else 1, time.monotonic()
+                allowance, last = min(BURST, allowance + PER_SECOND * (now - last)) - cost, now
+                if allowance < 0 or not is_reply:
+                    await asyncio.sleep(max(-allowance / PER_SECOND, 0))
         except ConnectionClosed as error:
             self.close(f"the connection was lost ({str(error)[:200]!a})")
         except ValueError as error:

@@ -34,7 +34,7 @@ def choose(
         raise PlacementOutdated(reason=_no_share(wanted, found))
     idle = sorted(idle_of(share, ours), key=lambda vgpu: (vgpu.state is not State.READY, vgpu.parent, vgpu.uuid))
     reused = [replace(vgpu, server=server, resource_class=wanted.resource_class) for vgpu in idle[: wanted.amount]]
-    places = [parent for parent, count in share.room.items() for _ in range(count)]
+    places = [parent for parent, count in share.room.items() for _ in range(min(count, wanted.amount))]
     new = places[: min(wanted.amount - len(reused), share.creatable)]
     if len(reused) + len(new) < wanted.amount:
         foreign = f", {share.foreign} created outside Jetbridge" if share.foreign else ""

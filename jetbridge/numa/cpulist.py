@@ -14,6 +14,7 @@ def parse_cpu_list(text: str) -> frozenset[int]:
     """Parse a list of CPU numbers and ranges. A ``^`` term excludes CPUs, in any position. Raises ``ValueError``."""
     included: set[int] = set()
     excluded: set[int] = set()
+    listed = 0
     for term in text.split(","):
         match = _TERM.fullmatch(term.strip())
         if match is None:
@@ -24,6 +25,8 @@ def parse_cpu_list(text: str) -> frozenset[int]:
             raise ValueError(f"the range {term.strip()!r} runs backwards")
         if last > MAX_CPU:
             raise ValueError(f"CPU {last} is larger than {MAX_CPU}")
+        if (listed := listed + last + 1 - first) > 2 * (MAX_CPU + 1):
+            raise ValueError("its ranges overlap too often")
         (excluded if match["exclude"] else included).update(range(first, last + 1))
     return frozenset(included - excluded)
 

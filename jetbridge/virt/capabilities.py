@@ -9,6 +9,7 @@ from dataclasses import field as dataclass_field
 from functools import lru_cache
 
 from jetbridge.errors import HypervisorError, InvalidConfiguration
+from jetbridge.limits import CORE_THREADS, HOST_CPUS, HOST_NUMA_NODES, Limit
 from jetbridge.numa.cpulist import format_cpu_list, parse_cpu_list
 from jetbridge.numa.topology import HostCell, HostTopology, PagePool
 from jetbridge.virt.xml import Element, child_text, parse_xml
@@ -151,14 +152,16 @@ def _read(xml: str) -> _Host:
         root = parse_xml(xml)
         # libvirt lists an offline CPU with its id alone. A host without topology data lists every CPU that way.
         detailed = root.find("host/topology/cells/cell/cpus/cpu[@socket_id]") is not None
-        cells = tuple(_cell(cell, skip_bare=detailed) for cell in root.findall("host/topology/cells/cell"))
+        _require_at_most(len(nodes := root.findall("host/topology/cells/cell")), HOST_NUMA_NODES)
+        _require_at_most(len(root.findall("host/topology/cells/cell/cpus/cpu")), HOST_CPUS)
+        cells = tuple(_cell(cell, skip_bare=detailed) for cell in nodes)
         topology = root.find("host/cpu/topology")
         sizes = {} if topology is None else {str(key): _number(topology, str(key)) for key in topology.keys()}  # noqa: SIM118
         cpus = frozenset().union(*(cell.cpus for cell in cells))
         if not cpus:
             count = 1
             for size in sizes.values():
-                count *= size
+                _require_at_most(count := count * size, HOST_CPUS)
             cpus = frozenset(range(count if sizes else 0))
         if not cpus:
             raise ValueError("it lists no CPUs")
@@ -170,6 +173,11 @@ def _read(xml: str) -> _Host:
         return _Host(cpus, cells, info, _nearest_cpu_nodes(root, cells))
     except ValueError as error:
         raise HypervisorError(f"The hypervisor's capabilities document can't be used: {error}") from error
+
+
+def _require_at_most(count: int, limit: Limit) -> None:
+    if count > limit.maximum:
+        raise ValueError(f"it has more than {limit.maximum} {limit.subject}")
 
 
 def _cell(cell: Element, *, skip_bare: bool) -> HostCell:
@@ -202,9 +210,11 @@ def _cell(cell: Element, *, skip_bare: bool) -> HostCell:
 
 def _siblings(text: str) -> frozenset[int]:
     try:
-        return parse_cpu_set(text, "siblings") or frozenset()
+        threads = parse_cpu_set(text, "siblings") or frozenset()
     except InvalidConfiguration as error:
         raise ValueError(f"siblings={text!r} is not a CPU list") from error
+    _require_at_most(len(threads), CORE_THREADS)
+    return threads
 
 
 def _number(element: Element, name: str) -> int:

@@ -1,21 +1,30 @@
 """Hosts that hold only their own credential, and serve the control plane over one outbound connection."""
 
+import re
+import shutil
 import subprocess
 import sys
 import threading
+import time
+from dataclasses import fields, replace
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 import yaml
 
 from jetbridge.cli.main import run
+from jetbridge.compute.agent import SCAN_SECONDS
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, ServiceUnavailable
 from jetbridge.hostlink.wire import Message
+from jetbridge.service.joined.bus import SessionBus
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent
+from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
-from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, prepare
+from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, flavor, prepare
+from tests.system.volumes import Volume
 
 pytestmark = pytest.mark.all_in_one
 
@@ -108,6 +117,7 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, scri
     [
         ({"pci": {"cleaner": "/bin/sh"}}, "[pci]cleaner is not an option"),
         ({"pci": {"device_spec": [{"address": {"bus": "(?=(|)(|))"}}]}}, "RE2 syntax"),
+        ({"compute": {"cpu_shared_set": ",".join(["0-65535"] * 100)}}, "overlap too often"),
     ],
 )
 def test_a_host_reports_only_its_own_options(cloud, scripted, options, reason):
@@ -151,6 +161,185 @@ def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
     session = cloud.service.joined.sessions["h2"]
     agent._post(agent._session, Message("result", 10**9, body=b"[null]"))
     cloud.until(session.link.ended.is_set, "a reply that nobody awaits ends the session")
+
+
+def replying(interface, method, lie):
+    """Return a change that passes each result of a call through ``lie``."""
+
+    def change(agent):
+        honest = getattr(agent._parts[interface], method)
+        object.__setattr__(agent._parts[interface], method, lambda *values, **named: lie(honest(*values, **named)))
+
+    return change
+
+
+def capabilities(host_xml):
+    return replying("connection", "capabilities", lambda xml: f"<capabilities><host>{host_xml}</host></capabilities>")
+
+
+def cells(xml):
+    return capabilities(f"<topology><cells>{xml}</cells></topology>")
+
+
+ABSURD = {
+    "cpus": (capabilities("<cpu><topology sockets='99999999999'/></cpu>"), "more than 8192 CPUs"),
+    "numa-nodes": (cells("<cell id='0'/>" * 5000), "more than 128 NUMA nodes"),
+    "threads": (cells("<cell id='0'><cpus><cpu id='0' siblings='0-65535'/></cpus></cell>"), "threads per CPU core"),
+    "bytes": (capabilities(" " * (5 << 20)), "the reply has more than 4194304 bytes"),
+    "devices": (replying("connection", "node_devices", lambda found: ["<device/>"] * 10_001), "more than 10000 items"),
+}
+
+
+@pytest.mark.parametrize("case", ["cpus", *(pytest.param(each, marks=pytest.mark.slow) for each in list(ABSURD)[1:])])
+def test_an_absurd_inventory_fails_only_that_hosts_discovery(cloud, scripted, case):
+    change, reason = ABSURD[case]
+    scripted(change)
+    cloud.connected("h2")
+    errors = dict(cloud.sql("SELECT host, probe_error FROM compute_nodes"))
+    assert (reason in errors["h2"], errors["h1"]) == (True, None)
+    assert Guest.boot(cloud, KINDS["pci"], on="h1").running_on == ["h1"]
+
+
+@pytest.mark.slow
+def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_own_build(cloud, scripted):
+    def endless(documents):
+        return [re.sub(r"<availableInstances>\d+", "<availableInstances>2000000000", each) for each in documents]
+
+    def change(agent):
+        replying("connection", "node_devices", endless)(agent)
+        replying("connection", "domain_by_name", lambda found: DomainInfo("taken", str(uuid4()), "shutoff"))(agent)
+
+    scripted(change)
+    cloud.connected("h2")
+    failed = cloud.wait(cloud.boot(flavor(cloud, KINDS["vgpu"]), host="h2"), "ERROR")
+    assert "refused 100 names" in failed["fault"]["message"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("lie", "reason"),
+    [
+        (lambda file: replace(file, size=file.size - 1), "the stream has more than"),
+        (lambda file: replace(file, size=1 << 40), "the flavor's disk allows"),
+        (lambda file: replace(file, disk_format="vmdk"), "of qcow2 or raw"),
+    ],
+    ids=["more-than-declared", "more-than-the-disk", "another-format"],
+)
+def test_a_false_snapshot_is_not_stored(cloud, scripted, lie, reason):
+    scripted(replying("disks", "snapshot", lie))
+    cloud.connected("h2")
+    guest, images = Guest.boot(cloud, {}, on="h2"), set((cloud.state / "images").iterdir())
+    assert guest.attempt("createImage", {"name": "false"}) == "ACTIVE"
+    assert reason in cloud.sql("SELECT reason FROM builds ORDER BY id DESC")[0][0]
+    assert set((cloud.state / "images").iterdir()) == images
+
+
+@pytest.mark.slow
+def test_a_source_cannot_make_a_move_copy_another_servers_disk(cloud, scripted):
+    victim = Guest.boot(cloud, {}, on="h1")
+    scripted(replying("disks", "export", lambda files: [replace(each, path=str(victim.disk)) for each in files]))
+    cloud.connected("h2")
+    guest = Guest.boot(cloud, {}, on="h2")
+    assert (guest.attempt("migrate"), guest.host, guest.read()) == ("ACTIVE", "h2", guest.id)
+    assert "not a file of this server" in guest.message
+
+
+def test_a_host_can_bring_back_its_own_volumes_but_cannot_invent_or_take_any(cloud):
+    storage, guest = BlockStorage(cloud), Guest.boot(cloud, {}, on="h2")
+    (own := Volume.marked(guest)).detach(guest)
+    file, unplaced = storage.file(own.id), storage.create()
+    for forged in (str(uuid4()), unplaced):
+        shutil.copy(file, file.with_stem(forged))
+        file.with_name(f"{forged}.json").write_text(file.with_suffix(".json").read_text().replace(own.id, forged))
+    cloud.change("DELETE FROM volumes WHERE id = :id", id=own.id)  # as after a restore
+    cloud.update_resources("h2")
+    assert dict(cloud.sql("SELECT id, host FROM volumes")) == {own.id: "h2", unplaced: None}
+    for volume in (own.id, unplaced):
+        storage.delete(volume)
+    for left in (*file.parent.glob("*.raw"), *file.parent.glob("*.json")):
+        left.unlink()
+    delete_all(cloud)
+
+
+def test_a_flood_of_events_causes_few_scans(cloud, scripted):
+    scans = []
+    agent = scripted(replying("connection", "networks", lambda found: scans.append(time.monotonic()) or found))
+    cloud.connected("h2")
+    began, before = time.monotonic(), len(scans)
+    while len(scans) < 3 + before:
+        agent.notify(HypervisorEvent("device-added", "pci_0000_01_00_0"))
+        time.sleep(0.02)
+    assert scans[-1] - began >= SCAN_SECONDS
+
+
+def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud, scripted):
+    asked = threading.Event()
+    scripted(lambda agent: setattr(agent._parts["connection"], "shutdown_domain", lambda name: asked.set()))
+    cloud.connected("h2")
+    guest = Guest.boot(cloud, {}, on="h2")
+    cloud.act(guest.id, "os-stop")
+    cloud.until(lambda: cloud.agent("h2")._waits._waits and asked.is_set(), "the guest ignores the request")
+    time.sleep(0.2)
+    session = cloud.service.joined.sessions["h2"]
+    session.link.close("the test cuts it")
+    assert session.finished.wait(cloud.agent("h1").host.shutdown_seconds / 2)
+    scripted(lambda agent: None)
+    assert guest.settle() == "SHUTOFF"
+
+
+def test_a_delete_waits_for_a_host_that_reconnects(cloud):
+    guest = Guest.boot(cloud, {}, on="h2")
+    cloud.stop_host("h2")
+    cloud.delete(guest.id)
+    assert cloud.show(guest.id)["OS-EXT-STS:task_state"] == "deleting"
+    cloud.start_host("h2")
+    cloud.wait_gone(guest.id)
+    assert guest.running_on == []
+
+
+def test_a_host_receives_no_secret_and_nothing_of_another_hosts_servers(tmp_path, monkeypatch):
+    received, cast = [], SessionBus._cast
+
+    def listening(agent):
+        handle = agent._handle
+        agent._handle = lambda session, message: received.append(message.encode()) or handle(session, message)
+
+    def with_token(bus, name, handler, context, payload):
+        cast(bus, name, handler, replace(context, token="SECRET-of-the-user"), payload)
+
+    monkeypatch.setattr(SessionBus, "_cast", with_token)  # as behind Keystone
+    passwords = {each.name: f"SECRET-{each.name}" for each in fields(Settings) if each.name.endswith("_password")}
+    cloud = JoinedCloud(tmp_path, Settings(transport_url="rabbit://user:SECRET-broker@127.0.0.1:1/", **passwords))
+    cloud.write_fleet(every_kind())
+    cloud.start()
+    try:
+        prepare(cloud)
+        cloud.stop_host("h2")
+        cloud.start_host("h2", listening)
+        cloud.connected("h2")
+        other, guest = Guest.boot(cloud, KINDS["pci"], on="h1"), Guest.boot(cloud, EVERYTHING, "port", on="h1")
+        other.do("createImage", {"name": "private"})
+        [(image,)] = cloud.sql("SELECT id FROM images WHERE name = 'private'")
+        for action in ("migrate", "confirmResize", "shelve"):
+            guest.do(action)
+        guest.do("unshelve", {"host": "h2"})
+        cloud.update_resources("h2")
+        key = cloud.service.joined.listen().key.splitlines()[1]
+        secrets = [
+            "SECRET",
+            key,
+            cloud.credentials["h1"].secret,
+            "jetbridge.sqlite3",
+            other.id,
+            image,
+            "sim/h1/guests/" + other.disk.parent.name,
+        ]
+    finally:
+        cloud.stop()
+    text = b"".join(received).decode()
+    assert passwords
+    assert guest.id in text
+    assert [each for each in secrets if each in text] == []
 
 
 def test_revoking_a_host_ends_its_session(cloud, scripted, capsys):
