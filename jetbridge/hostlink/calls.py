@@ -24,6 +24,7 @@ from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.exports import Exports
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.read_ahead import BatchReader
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFile, Progress
 from jetbridge.virt.switch import Switch
@@ -82,6 +83,7 @@ INTERFACES: Mapping[str, type] = {
     "connection": HypervisorConnection,
     **OF_CONNECTION,
     "files": HostFiles,
+    "batch": BatchReader,
     "cleaner": Cleaner,
     "fabric_manager": FabricManager,
     "switch": Switch,

@@ -21,6 +21,7 @@ from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.helper import Helper
+from jetbridge.virt.read_ahead import BatchReader
 from jetbridge.virt.switch import Switch
 
 
@@ -42,6 +43,7 @@ def host_agent(
         "connection": connection,
         **{name: getattr(connection, name) for name in OF_CONNECTION},
         "files": files,
+        "batch": BatchReader(files),
         "cleaner": Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout, helper),
         "fabric_manager": None if fmpm is None else FabricManager(fmpm, credential.host),
         "switch": switch,

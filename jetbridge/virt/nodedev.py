@@ -31,6 +31,7 @@ from jetbridge.virt.nodedev_types import (
 from jetbridge.virt.nodedev_types import (
     PciFunction as PciFunction,
 )
+from jetbridge.virt.read_ahead import read_ahead
 from jetbridge.virt.xml import Element, child_text, parse_xml
 
 _IORESOURCE_MEM_64 = 0x100000
@@ -243,6 +244,7 @@ def host_report(
     Raises ``ProbeFailed`` for incomplete or malformed documents, and ``PciDeviceNotFoundById`` for a VF that its PF
     does not list.
     """
+    files = read_ahead(files, "all functions" if only is None else "some functions")
     check_complete(documents, files, host=host)
     return _Report([parse_node_device(document) for document in documents], files).rows(only)
 

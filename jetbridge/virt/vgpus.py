@@ -14,6 +14,7 @@ from jetbridge.pci.device import DeviceType
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.nodedev import NodeDevice, PciFunction, parse_node_device
+from jetbridge.virt.read_ahead import read_ahead
 
 MDEV_BUS = "/sys/class/mdev_bus"
 NO_TYPE = "0"
@@ -45,7 +46,7 @@ class VgpuFacts:
 def host_vgpus(documents: Sequence[str], files: HostFiles) -> HostVgpus:
     """Discover the host's vGPU state. ``documents`` must be complete (``virt.nodedev.check_complete``)."""
     devices = [parse_node_device(document) for document in documents]
-    return _Reader(devices, files).read()
+    return _Reader(devices, read_ahead(files, "vGPUs")).read()
 
 
 def type_file(address: str) -> str:

@@ -27,6 +27,7 @@ from jetbridge.pci.sync import SyncResult, mark_unknown, synchronise
 from jetbridge.virt.capabilities import nearest_cpu_nodes
 from jetbridge.virt.connection import HypervisorVersion
 from jetbridge.virt.device_state import device_state
+from jetbridge.virt.read_ahead import read_ahead
 from jetbridge.virt.usage import read_usage
 
 logger = logging.getLogger(__name__)
@@ -75,8 +76,9 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     allowed = allowed_by(host.specs.refresh(), reports)
     watched = (allowed.keys() | scan.watched) & reports.keys()
     watched |= {reports[address].get("parent_addr", address) for address in watched} & reports.keys()
-    states = {address: device_state(reports[address], host.files) for address in sorted(watched)}
-    usage = read_usage(related({*allowed, *scan.whole}, reports), host.files)
+    files = read_ahead(host.files, "health and usage")
+    states = {address: device_state(reports[address], files) for address in sorted(watched)}
+    usage = read_usage(related({*allowed, *scan.whole}, reports), files)
     survey = Survey(host.name, reports, allowed, scan.whole, states, fabric, usage)
     return replace(scan, reports=list(reports.values()), survey=survey)
 

@@ -29,6 +29,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import Inventory, ObservedProvider, Provider
 from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.virt.nodedev import check_complete, parse_node_device
+from jetbridge.virt.read_ahead import read_ahead
 from jetbridge.virt.vgpus import VgpuFacts, host_vgpus
 
 logger = logging.getLogger(__name__)
@@ -43,8 +44,9 @@ def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: s
     """Read the host's vGPUs and their parents. Raises ``ProbeFailed`` if the list is incomplete."""
     with host.hypervisor_span(context, "node_devices", server):
         documents = host.connection.node_devices()
-    check_complete(documents, host.files, host=host.name)
-    return host_vgpus(documents, host.files)
+    files = read_ahead(host.files, "complete vGPUs")
+    check_complete(documents, files, host=host.name)
+    return host_vgpus(documents, files)
 
 
 def current_shares(config: VgpuConfig, conn: Connection, node_id: int, discovered: HostVgpus) -> tuple[Share, ...]:
