@@ -8,14 +8,15 @@ import random
 import socket
 import threading
 from collections.abc import Callable, Mapping
-from concurrent.futures import Executor
+from concurrent.futures import Executor, Future
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import cycle
 from typing import Any
 
 from websockets.asyncio.client import ClientConnection, connect
-from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketException
+from websockets.asyncio.server import broadcast
+from websockets.exceptions import InvalidStatus, WebSocketException
 
 from jetbridge.errors import JetbridgeError, NotSupported
 from jetbridge.hostlink import streams, wire
@@ -36,11 +37,11 @@ class Cancelled(Exception):
 
 @dataclass
 class _Session:
-    """``running`` has each call's task, and the event that cancels it."""
+    """``running`` has each call's future, and the event that cancels it."""
 
     websocket: ClientConnection
     address: str
-    running: dict[int, tuple[asyncio.Task[None], threading.Event]] = field(default_factory=dict)
+    running: dict[int, tuple[Future[None], threading.Event]] = field(default_factory=dict)
 
 
 class HostAgent:
@@ -129,12 +130,12 @@ class HostAgent:
                 cancel.set()
             await websocket.close()
             # The next session repeats the interrupted steps, so none of their calls may still be running.
-            await asyncio.gather(*(task for task, _ in running))
+            await asyncio.gather(*(asyncio.wrap_future(future) for future, _ in running))
 
     def _handle(self, session: _Session, message: Message) -> None:
         if message.kind == "call":
             cancel = threading.Event()
-            session.running[message.number] = (asyncio.create_task(self._answer(session, message, cancel)), cancel)
+            session.running[message.number] = (self._threads.submit(self._answer, session, message, cancel), cancel)
         elif message.kind == "cancel" and message.number in session.running:
             session.running[message.number][1].set()
         elif message.kind == "ready":
@@ -142,10 +143,15 @@ class HostAgent:
         elif message.kind == "refused":
             raise JetbridgeError(message.body.decode(errors="replace"))
 
-    async def _answer(self, session: _Session, request: Message, cancel: threading.Event) -> None:
-        reply = await self._loop.run_in_executor(self._threads, self._run, session, request, cancel)
-        del session.running[request.number]
-        await _send(session, reply)
+    def _answer(self, session: _Session, request: Message, cancel: threading.Event) -> None:
+        reply = self._run(session, request, cancel).encode()
+
+        def finish() -> None:
+            del session.running[request.number]
+            broadcast([session.websocket], reply)
+
+        with suppress(RuntimeError):  # the loop has stopped
+            self._loop.call_soon_threadsafe(finish)
 
     def _run(self, session: _Session, request: Message, cancel: threading.Event) -> Message:
         def progress(percent: int) -> None:
@@ -174,7 +180,7 @@ class HostAgent:
     def _post(self, session: _Session | None, message: Message) -> None:
         if session is not None:
             with suppress(RuntimeError):  # the loop has stopped
-                self._loop.call_soon_threadsafe(lambda: self._keep(_send(session, message)))
+                self._loop.call_soon_threadsafe(broadcast, [session.websocket], message.encode())
 
     def _keep(self, work: Any) -> None:
         """Run a coroutine, and hold its task, because the loop does not."""
@@ -191,8 +197,3 @@ class HostAgent:
 
 def outdated(host: str, call: str) -> NotSupported:
     return NotSupported(f"The agent on host {host} is too old for this action ({call}). Upgrade Jetbridge on {host}.")
-
-
-async def _send(session: _Session, message: Message) -> None:
-    with suppress(ConnectionClosed):
-        await session.websocket.send(message.encode())
