@@ -27,6 +27,7 @@ _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
 _UNFINISHED = _ALL.where(_t.state.in_(UNFINISHED))
 _UNFINISHED_OF_SERVER = _OF_SERVER.where(one_of(_t.state, UNFINISHED))
 _BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
+_RUNNING_OWNERS = sa.select(_t.owner).where(_t.state == "running").distinct()
 _INSERT = builds.insert()
 _UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))
 
@@ -76,6 +77,11 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:
 def running(conn: Connection) -> tuple[Operation, ...]:
     """Return the operations whose step a process has taken."""
     return _load(conn, _ALL.where(_t.state == "running"))
+
+
+def running_owners(conn: Connection) -> frozenset[str]:
+    """Return the owners of ``running``, without loading the operations. Every host's periodic pass asks for them."""
+    return frozenset(conn.execute(_RUNNING_OWNERS).scalars())
 
 
 def in_progress_at(conn: Connection, host: str | None) -> tuple[Operation, ...]:

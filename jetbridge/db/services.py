@@ -60,7 +60,8 @@ def register(
 ) -> None:
     """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag."""
     at = now or utcnow()
-    known = set(conn.execute(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0)).scalars())
+    stored = Rows(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0), _t.host)
+    known = {row.host for row in stored.among(conn, hosts)}
     returning = [{"its_host": host} for host in hosts if host in known]
     if returning:
         conn.execute(

@@ -36,7 +36,7 @@ def new_owner() -> str:
 def dead_owners(database: Database, owner: str, service_down_time: int) -> frozenset[str]:
     """Return the other processes that own running operations but have no live service."""
     with database.read() as conn:
-        others = {build.owner for build in operations.running(conn)} - {owner}
+        others = operations.running_owners(conn) - {owner}
         return frozenset(others - services.live_owners(conn, others, utcnow() - timedelta(seconds=service_down_time)))
 
 

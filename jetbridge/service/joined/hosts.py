@@ -10,8 +10,9 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
+from typing import Any
 from urllib.parse import urlsplit
 
 from jetbridge.certificates import KeyPair, new_authority
@@ -29,12 +30,16 @@ from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.rpc import payloads, replies
 from jetbridge.service.addresses import machine_addresses
 from jetbridge.service.agents import AgentResources
+from jetbridge.service.joined.database import SharedDatabase
+from jetbridge.service.joined.lane import Lane
 from jetbridge.service.joined.session import Session
+from jetbridge.service.open_files import raise_limit
 
 logger = logging.getLogger(__name__)
 
 STARTS_AT_ONCE, START_SECONDS = 8, 5.0
 """How many agents start at a time. One that takes longer gives up its place, so a slow host delays no other."""
+REPORTS_AT_ONCE = 4
 STOP_SECONDS = 30.0
 
 
@@ -64,7 +69,9 @@ class JoinedHosts:
         self._credentials = _StoredCredentials(shared.database, is_own)
         self.sessions: dict[str, Session] = {}
         self._next: dict[str, Link] = {}  # the newest link of each host that has a thread
-        self._starts = threading.Semaphore(STARTS_AT_ONCE)
+        self._registrations, self._starts = threading.Semaphore(STARTS_AT_ONCE), threading.Semaphore(STARTS_AT_ONCE)
+        database: Any = SharedDatabase(shared.database)
+        self._of_sessions = replace(shared, database=database, reporting=Lane(REPORTS_AT_ONCE, "host-report"))
         self._lock, self._opening = threading.Lock(), threading.Lock()
         self._listener: Listener | None = None
         self._stopped = False
@@ -75,6 +82,7 @@ class JoinedHosts:
         with self._opening:
             pair = self._shared.database.write(partial(host_credentials.certificate, create=new_authority))
             if self._listener is None and not self._stopped:
+                raise_limit()  # each host has a connection, and one more for each transfer
                 port = _bind(self._settings)
                 self.port = port.getsockname()[1]
                 self._listener = Listener(port, _tls(pair), self._credentials, self._on_link)
@@ -157,9 +165,10 @@ class JoinedHosts:
         """Run one host's sessions, each only after all threads of the one before have ended."""
         while True:
             began = time.monotonic()
-            session = self.sessions[link.host] = Session(link, self._shared, self._settings, self._images)
+            session = self.sessions[link.host] = Session(link, self._of_sessions, self._settings, self._images)
             try:
-                self._start(session)
+                _in_turn(self._registrations, session.register)
+                _in_turn(self._starts, session.start)
                 link.ended.wait()
             finally:
                 session.finish()
@@ -171,12 +180,13 @@ class JoinedHosts:
                     return
                 link = self._next[link.host]
 
-    def _start(self, session: Session) -> None:
-        started = threading.Thread(target=session.start, args=(len(self._next),), name="session-start", daemon=True)
-        with self._starts:
-            started.start()
-            started.join(START_SECONDS)
-        started.join()
+
+def _in_turn(places: threading.Semaphore, work: Callable[[], None]) -> None:
+    thread = threading.Thread(target=work, name="session-start", daemon=True)
+    with places:
+        thread.start()
+        thread.join(START_SECONDS)
+    thread.join()
 
 
 def _bind(settings: Settings) -> socket.socket:

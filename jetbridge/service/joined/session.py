@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Collection
-from contextlib import suppress
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -17,6 +17,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.db import host_credentials, services
 from jetbridge.errors import JetbridgeError, NotSupported, error_text
 from jetbridge.hostlink import wire
+from jetbridge.hostlink.files import FilesProxy
 from jetbridge.hostlink.link import Link, LinkLost
 from jetbridge.hostlink.proxies import ConnectionProxy, Proxy
 from jetbridge.hostlink.wire import Message
@@ -37,10 +38,13 @@ class Session:
     def __init__(self, link: Link, shared: AgentResources, settings: Settings, images: ImageStore) -> None:
         self.link, self.owner = link, new_owner()
         self.agent: ComputeAgent | None = None
+        self._registered: ComputeAgent | None = None
         self.finished = threading.Event()
         self._settings, self._images = settings, images
-        limits = (settings.workers, settings.workers, 1, MAX_CALLERS)
-        self._lanes = work, copies, reports, calls = [Lane(limit, f"host-{link.host}") for limit in limits]
+        name, limits = f"host-{link.host}", (settings.workers, settings.workers, MAX_CALLERS)
+        work, copies, calls = (Lane(limit, name) for limit in limits)
+        reports = Lane(1, name, within=shared.reporting)  # a report asks only the database and Placement
+        self._lanes = (work, copies, calls, reports)
         self._resources = replace(
             shared,
             bus=SessionBus(shared.bus, link.host, work, calls),
@@ -55,25 +59,27 @@ class Session:
         )
         self._agents = Agents(self._resources)
 
-    def start(self, hosts: int) -> None:
-        """Start the host's agent, or end the link with the reason. ``hosts`` is how many this process serves."""
-        link, problem = self.link, None
-        try:
+    def register(self) -> None:
+        """Check the host's options and take over its service, or end the link with the reason.
+
+        This is much quicker than ``start``. It keeps the host's heartbeat going while many other hosts start first.
+        """
+        with self._refusing():
             agent = self._agent()
-            self._agents.start([agent])
-            self.agent = agent
+            self._agents.register([self.link.host])
+            self._registered = agent
+
+    def start(self) -> None:
+        """Start the agent of a registered host, or end the link with the reason."""
+        link = self.link
+        if self._registered is None or link.ended.is_set():
+            return
+        with self._refusing():
+            self._agents.start([self._registered])
+            self.agent = self._registered
             link.send(Message("ready"))
             logger.info("Host %s has connected, with Jetbridge %s", link.host, link.hello.version)
-        except LinkLost:
-            return
-        except Exception as error:
-            if not isinstance(error, JetbridgeError):
-                logger.exception("Could not start the agent of host %s", link.host)
-            link.close(problem := error_text(error))
-        with suppress(JetbridgeError):
-            self._resources.database.write(
-                partial(host_credentials.note_session, host=link.host, version=link.hello.version, problem=problem)
-            )
+            self._note(None)
 
     def finish(self) -> None:
         """Wait for the threads of an ended link, and let another session take the host.
@@ -91,6 +97,25 @@ class Session:
         finally:
             self.finished.set()
 
+    @contextmanager
+    def _refusing(self) -> Iterator[None]:
+        try:
+            yield
+        except LinkLost:
+            pass
+        except Exception as error:
+            if not isinstance(error, JetbridgeError):
+                logger.exception("Could not start the agent of host %s", self.link.host)
+            self.link.close(problem := error_text(error))
+            self._note(problem)
+
+    def _note(self, problem: str | None) -> None:
+        link = self.link
+        with suppress(JetbridgeError):
+            self._resources.database.write(
+                partial(host_credentials.note_session, host=link.host, version=link.hello.version, problem=problem)
+            )
+
     def _agent(self) -> ComputeAgent:
         link, hello = self.link, self.link.hello
         if not wire.OLDEST_PROTOCOL <= hello.protocol <= wire.PROTOCOL:
@@ -102,13 +127,14 @@ class Session:
             return Proxy(link, interface) if served else None
 
         connection: Any = ConnectionProxy(link)
+        files: Any = FilesProxy(link)
         fmpm = proxy("fabric_manager")
         settings = sides.of_joined_host(
             self._settings, link.host, hello.options, has_cleaner=hello.has_cleaner, has_fmpm=fmpm is not None
         )
         parts = HostParts(
             connection,
-            proxy("files"),
+            files,
             JoinedImages(link, self._images),
             proxy("cleaner"),
             fmpm,

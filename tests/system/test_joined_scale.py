@@ -1,0 +1,126 @@
+"""What keeps many joined hosts cheap. The tests count calls, threads and connections; benchmarks/joined_hosts.py measures."""
+
+import resource
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.hostlink.files import FilesProxy
+from jetbridge.service.joined import hosts
+from jetbridge.service.joined.database import TRANSACTIONS_AT_ONCE
+from jetbridge.service.open_files import MIN_DESCRIPTORS
+from jetbridge.virt.read_ahead import read_ahead
+from tests.system.cloud import fleet, gpu, host
+from tests.system.joined import JoinedCloud
+
+pytestmark = pytest.mark.all_in_one
+
+CARDS = "/sys/bus/pci/devices"
+NAMES = [f"h{number}" for number in range(hosts.STARTS_AT_ONCE + 1)]
+
+
+def hardware(cards):
+    return fleet(*(host(name, [gpu(0x10 + at) for at in range(cards)]) for name in NAMES))
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory):
+    cloud = JoinedCloud(tmp_path_factory.mktemp("state"))
+    cloud.write_fleet(hardware(2))
+    try:
+        cloud.start()
+        yield cloud
+    finally:
+        cloud.stop()
+
+
+def calls_during(cloud, name, work):
+    """Return the names of the calls that the host's agent runs."""
+    agent, names = cloud.agents[name], []
+    run = agent._run
+    agent._run = lambda session, request, cancel: names.append(request.name) or run(session, request, cancel)
+    try:
+        work()
+    finally:
+        del agent._run
+    return names
+
+
+def test_the_calls_of_an_inventory_do_not_grow_with_the_hosts_devices(cloud):
+    def calls():
+        cloud.agent("h0").inventory()
+        return calls_during(cloud, "h0", cloud.agent("h0").inventory)
+
+    few = calls()
+    cloud.reload(hardware(8))
+    assert calls() == few
+    assert "batch.read" in few
+
+
+def test_each_scan_reads_afresh_and_an_agent_without_batches_serves_it_too(cloud):
+    files = FilesProxy(link := cloud.service.joined.sessions["h1"].link)
+
+    def scan():
+        snapshot = read_ahead(files, "test")
+        return [each for each in snapshot.list_dir(CARDS) if snapshot.read_text(f"{CARDS}/{each}/vendor")]
+
+    cloud.reload(hardware(3))
+    before = scan()
+    assert calls_during(cloud, "h1", scan) == ["batch.read"]
+    cloud.reload(hardware(4))
+    assert set(after := scan()) - set(before) == {"0000:13:00.0"}
+    hello, link.hello = link.hello, link.hello.model_copy(update={"calls": link.hello.calls - {"batch.read"}})
+    assert scan() == after
+    link.hello = hello
+
+
+def test_all_sessions_together_hold_a_few_database_connections(cloud):
+    holding, release = threading.Semaphore(0), threading.Event()
+
+    def read(name):
+        database = cloud.agent(name).host.database
+        with database.read(), database.read():
+            holding.release()
+            release.wait(60)
+
+    with ThreadPoolExecutor(len(NAMES)) as threads:
+        done = threads.map(read, NAMES)
+        admitted = sum(holding.acquire(timeout=60) for _ in range(TRANSACTIONS_AT_ONCE)) + holding.acquire(timeout=0.3)
+        release.set()
+        list(done)
+    assert admitted == TRANSACTIONS_AT_ONCE
+
+
+def test_a_host_has_heartbeats_while_it_waits_for_its_turn_to_start(cloud):
+    joined = cloud.service.joined
+    cloud.stop_host("h2")
+    for _ in range(hosts.STARTS_AT_ONCE):
+        joined._starts.acquire()
+    try:
+        cloud.start_host("h2")
+        cloud.until(
+            lambda: cloud.sql("SELECT 1 FROM services WHERE host = 'h2' AND owner IS NOT NULL"), "it has an owner"
+        )
+        cloud.change("UPDATE services SET last_seen_up = NULL WHERE host = 'h2'")
+        joined.tick()
+        assert cloud.agent("h2") is None
+        assert cloud.sql("SELECT 1 FROM services WHERE host = 'h2' AND last_seen_up IS NOT NULL")
+    finally:
+        joined._starts.release(hosts.STARTS_AT_ONCE)
+    cloud.connected("h2")
+
+
+def test_a_controller_raises_its_limit_on_open_files_when_it_opens_the_port(cloud):
+    resources = cloud.service._agent_resources(lambda names: None)
+    settings = replace(cloud.settings, hosts_port=0)
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    another = hosts.JoinedHosts(resources, settings, None, lambda name: False)
+    try:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (1024, hard))
+        another.listen()
+        assert resource.getrlimit(resource.RLIMIT_NOFILE)[0] == min(hard, MIN_DESCRIPTORS)
+    finally:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
+        another.stop()
