@@ -20,6 +20,7 @@ from lab.machine import START_SECONDS, Machine, free_ports, wait_for_socket
 RELEASES = {"debian12": "bookworm", "debian13": "trixie"}
 GPU_IDS = "1002:5046"
 """QEMU's ATI Rage 128: the one emulated display with a GPU vendor's ID."""
+CONTROLLER = "10.0.2.100:8773"
 
 _KERNEL_OPTIONS = (
     "root=/dev/vda rw console=ttyS0 quiet intel_iommu=on",
@@ -42,9 +43,13 @@ def install(release: str, packages: Sequence[str], wheel: Path, commands: str, f
 
 
 @contextlib.contextmanager
-def stock_host(installed: Path, folder: Path) -> Iterator[Machine]:
-    """Run a fresh copy of an installed machine. ``Machine.port`` leads to its API."""
+def stock_host(installed: Path, folder: Path, controller_port: int | None = None) -> Iterator[Machine]:
+    """Run a fresh copy of an installed machine. ``Machine.port`` leads to its API.
+
+    Inside, ``CONTROLLER`` leads to ``controller_port`` on this machine's loopback address.
+    """
     (port,) = free_ports(1)
+    outward = f",guestfwd=tcp:{CONTROLLER}-cmd:busybox nc 127.0.0.1 {controller_port}" if controller_port else ""
     command = [
         *("qemu-system-x86_64", "-name", "jetbridge-lab-stock", "-nodefaults", "-display", "none"),
         *("-machine", "q35", "-accel", "tcg", "-cpu", CPU, "-m", "2048"),
@@ -56,7 +61,7 @@ def stock_host(installed: Path, folder: Path) -> Iterator[Machine]:
         *("-device", "VGA,addr=1,romfile=", "-device", "ati-vga,addr=2,romfile="),  # a BMC's display, then the GPU
         *("-device", "virtio-serial-pci,addr=3", "-device", "virtserialport,chardev=agent,name=lab"),
         *("-chardev", f"socket,id=agent,path={folder}/agent.sock,server=on,wait=off"),
-        *("-netdev", f"user,id=api,restrict=on,hostfwd=tcp:127.0.0.1:{port}-:18774"),
+        *("-netdev", f"user,id=api,restrict=on,hostfwd=tcp:127.0.0.1:{port}-:18774{outward}"),
         *("-device", "virtio-net-pci,netdev=api,addr=4,romfile=", "-device", "virtio-rng-pci"),
     ]
     for disk in ("host", "data"):

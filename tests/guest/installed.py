@@ -2,6 +2,7 @@
 
 import base64
 import ctypes
+import re
 import shlex
 import shutil
 import sys
@@ -12,7 +13,9 @@ from pathlib import Path
 
 import httpx
 import yaml
+from websockets.sync.client import connect
 
+from jetbridge.api.console_proxy import SOCKET
 from lab.cache import PROJECT, run
 
 CLONE_NEWNET = 0x40000000
@@ -39,9 +42,9 @@ def build_wheel(folder):
 class Machine:
     """The host has no route to a package index, so the wheel uses the dependencies of the test environment."""
 
-    def __init__(self, host):
+    def __init__(self, host, wheel=None):
         self.host = host
-        wheel = build_wheel(host.folder)
+        self.wheel = wheel = wheel or build_wheel(host.folder)
         self._mount()
         host.run(
             f"""{sys.executable} -m venv --without-pip /opt/jetbridge
@@ -57,12 +60,12 @@ class Machine:
             f"mkdir -p opt/dependencies; mount --bind -o ro {DEPENDENCIES} opt/dependencies; mount --rbind opt /opt"
         )
 
-    def power_cycle(self):
+    def power_cycle(self, unit="jetbridge"):
         self.host.power_off()
-        del self._client
+        vars(self).pop("_client", None)
         self.host.power_on()
         self._mount()
-        self.shell("systemctl enable --now jetbridge")
+        self.shell(f"systemctl enable --now {unit}")
 
     def shell(self, command):
         """Exported variables are kept between commands."""
@@ -151,6 +154,14 @@ class Guest:
 
         self.machine.until(lambda: wait_for in read())
         return read()
+
+    def console(self, protocol, kind):
+        body = {"remote_console": {"protocol": protocol, "type": kind}}
+        offered = self.machine.compute(f"{self.path}/remote-consoles", body)["remote_console"]["url"]
+        token = re.search(r"token(?:=|%3D)([\w-]+)", offered)[1]
+        url = f"ws://127.0.0.1:{self.machine._client.base_url.port}{SOCKET}?token={token}"
+        options = {"subprotocols": ["binary"], "proxy": None, "open_timeout": 1800, "ping_interval": None}
+        return self.machine.inside(lambda: connect(url, **options))
 
     def virsh(self, command):
         return self.machine.host.run(f"virsh {command} {self.id}")

@@ -7,9 +7,7 @@ import time
 import warnings
 
 import pytest
-from websockets.sync.client import connect
 
-from jetbridge.api.console_proxy import SOCKET
 from jetbridge.image import tiny
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS, reboot
@@ -36,15 +34,6 @@ def snapshot(server, guest):
     guest.wait("ACTIVE")
     assert server.request("GET", f"/image/v2/images/{image}").json()["status"] == "active"
     return image
-
-
-def console(server, guest, protocol, kind):
-    body = {"remote_console": {"protocol": protocol, "type": kind}}
-    token = re.search(
-        r"token(?:=|%3D)([\w-]+)", server.compute(f"{guest.path}/remote-consoles", body)["remote_console"]["url"]
-    )
-    url = f"ws://127.0.0.1:{server.host.port}{SOCKET}?token={token[1]}"
-    return connect(url, subprotocols=["binary"], proxy=None, open_timeout=SECONDS, ping_interval=None)
 
 
 def boot_log(guest, earlier_boots=0):
@@ -128,9 +117,9 @@ class TestTutorial:
         server.assert_confined(linux)
 
     def test_both_consoles_answer(self, server, linux):
-        with console(server, linux, "vnc", "novnc") as display:
+        with linux.console("vnc", "novnc") as display:
             assert display.recv(300).startswith(b"RFB ")
-        with console(server, linux, "serial", "serial") as serial:
+        with linux.console("serial", "serial") as serial:
             serial.send(b"echo answer=$((6 * 7))\n")
             output = b""
             while b"answer=42" not in output:
