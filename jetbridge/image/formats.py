@@ -6,8 +6,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from oslo_utils.imageutils import format_inspector
-
 from jetbridge.errors import Invalid
 
 _CHUNK = 1024 * 1024
@@ -69,6 +67,8 @@ def detect(path: Path) -> str | None:
 
 
 def _inspectors(path: Path) -> list[Any]:
+    from oslo_utils.imageutils import format_inspector  # 7 MB, which a host needs only once it downloads an image
+
     with path.open("rb") as source:
         wrapper = format_inspector.InspectWrapper(source)
         while wrapper.read(_CHUNK) and wrapper.formats is None:
@@ -78,6 +78,8 @@ def _inspectors(path: Path) -> list[Any]:
 
 
 def _refuse_unsafe(inspector: Any) -> None:
+    from oslo_utils.imageutils import format_inspector
+
     try:
         inspector.safety_check()
     except format_inspector.SafetyCheckFailed as error:

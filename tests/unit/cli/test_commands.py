@@ -174,6 +174,14 @@ def test_the_cli_imports_no_heavy_modules_at_start() -> None:
     )
 
 
+def test_a_joined_hosts_agent_imports_no_library_of_the_control_plane() -> None:
+    """This keeps its memory below half of that of an agent with the database."""
+    modules = "cli.main cli.configuration service.host_process hostlink.host virt.libvirt.connection virt.libvirt.files"
+    code = f"import sys, {', '.join(f'jetbridge.{name}' for name in modules.split())}; print(*sys.modules)"
+    heavy = {"sqlalchemy", "fastapi", "kombu", "keystoneauth1", "requests", "httpx", "opentelemetry", "cryptography"}
+    assert not heavy.intersection(in_python(code).split())
+
+
 def test_the_embedded_placement_does_not_import_fastapi() -> None:
     """Its import time delays every start of the service."""
     loaded = in_python("import sys, jetbridge.service.placement_child; print(*sys.modules)").split()
