@@ -6,6 +6,7 @@ A message to the topic ``compute`` names its host as ``server``.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from contextvars import ContextVar
 from typing import Any, Protocol
 
 from jetbridge.model.context import RequestContext
@@ -13,6 +14,17 @@ from jetbridge.model.context import RequestContext
 Payload = Mapping[str, Any]
 Handler = Callable[[RequestContext, Any], Payload | None]
 """Takes the payload type that ``payloads.METHODS`` declares for its method."""
+
+reply_timeout: ContextVar[float | None] = ContextVar("reply_timeout")
+"""In a handler: how many seconds the sender waits for the reply, or None if the message is a cast."""
+
+
+def run_handler(handler: Handler, context: RequestContext, payload: Payload, timeout: float | None) -> Payload | None:
+    token = reply_timeout.set(timeout)
+    try:
+        return handler(context, payload)
+    finally:
+        reply_timeout.reset(token)
 
 
 class Bus(Protocol):

@@ -17,7 +17,7 @@ from jetbridge.errors import JetbridgeError, MessageTimeout, ServiceUnavailable,
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
-from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.rpc.bus import Handler, Payload, run_handler
 from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
 
 logger = logging.getLogger(__name__)
@@ -108,7 +108,7 @@ class InProcessBus:
         started = time.monotonic()
         try:
             with sent(self._hops, HopKind.CALL, context, target, method, message, source):
-                reply = self._run_inside(handler, context, message)
+                reply = self._run_inside(handler, context, message, timeout)
         except JetbridgeError:
             raise
         except Exception as error:
@@ -171,10 +171,12 @@ class InProcessBus:
         finally:
             self._ended()
 
-    def _run_inside(self, handler: Handler, context: RequestContext, message: dict[str, Any]) -> Payload | None:
+    def _run_inside(
+        self, handler: Handler, context: RequestContext, message: dict[str, Any], timeout: float | None = None
+    ) -> Payload | None:
         self._inside.depth = getattr(self._inside, "depth", 0) + 1
         try:
-            return handler(context, message)
+            return run_handler(handler, context, message, timeout)
         finally:
             self._inside.depth -= 1
 

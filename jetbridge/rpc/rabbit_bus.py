@@ -18,7 +18,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
 from jetbridge.rpc import wire
 from jetbridge.rpc.broker import Broker
-from jetbridge.rpc.bus import Handler, Payload
+from jetbridge.rpc.bus import Handler, Payload, run_handler
 from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
 from jetbridge.rpc.queues import QueueOptions
 from jetbridge.rpc.rabbit import Delivery, Receiver, Sender
@@ -243,7 +243,7 @@ class RabbitBus:
         self._inside.depth, self._inside.deadline = before[0] + 1, envelope.deadline
         try:
             with self._hops.continued(envelope.trace):
-                reply = handler(envelope.context, envelope.payload)
+                reply = run_handler(handler, envelope.context, envelope.payload, self._left() if called else None)
             return wire.encode_reply(plain_message(reply or {}, f"answer of {target}.{envelope.method}"))
         except JetbridgeError as error:
             if not called:

@@ -14,7 +14,7 @@ from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.db import host_credentials
 from jetbridge.db.clock import utcnow
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.hostlink import credentials
 from jetbridge.hostlink.host import host_agent
 from jetbridge.service.fleet_agents import fleet_settings
@@ -111,7 +111,7 @@ class JoinedCloud(Cloud):
                 self.stop_host(name)
                 self.start_host(name)
         for name in removed:
-            self.stop_host(name)
+            self._remove_host(name)
         for name in added:
             self.start_host(name)
         self._wait_for_sessions(*self._running)
@@ -125,6 +125,14 @@ class JoinedCloud(Cloud):
 
     def hypervisor(self, host_name):
         return self._hypervisors[host_name]
+
+    def _remove_host(self, name):
+        """Stop the host, let its heartbeat time out, and delete its service unless it has servers or volumes."""
+        self.stop_host(name)
+        self.change("UPDATE services SET last_seen_up = NULL WHERE host = :name", name=name)
+        (service,) = self.client.get("/os-services", params={"host": name}).json()["services"]
+        if self.client.delete(f"/os-services/{service['id']}").is_success:
+            del self.credentials[name]
 
     def _stored_token(self, name):
         """Issue a token without the API, which may require a login."""
@@ -147,7 +155,7 @@ class JoinedCloud(Cloud):
                 return True
             for name, problem in self.sql("SELECT host, problem FROM host_credentials WHERE problem IS NOT NULL"):
                 if name in names and self.agents[name].state.endswith(problem):
-                    raise JetbridgeError(problem)
+                    raise InvalidConfiguration(problem)
             return False
 
         self.until(connected, "the hosts are connected", states)

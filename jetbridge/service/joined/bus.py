@@ -13,12 +13,10 @@ from typing import Any
 from jetbridge.errors import MessageTimeout, ServiceUnavailable
 from jetbridge.hostlink.link import LinkLost
 from jetbridge.model.context import RequestContext
-from jetbridge.rpc.bus import Bus, Handler, Payload
+from jetbridge.rpc.bus import Bus, Handler, Payload, reply_timeout
 
 logger = logging.getLogger(__name__)
 
-CASTS = ("run_operation", "external_event")
-CALL_SECONDS = 60.0
 MAX_CALLERS, CALLER_WAIT_SECONDS = 4, 5.0
 """How many shared threads may wait for one host's replies, and how long another waits for its turn."""
 
@@ -32,10 +30,14 @@ class SessionBus:
         self.withdraw, self.cast, self.call, self.stop = bus.withdraw, bus.cast, bus.call, bus.stop
 
     def serve(self, topic: str, methods: Mapping[str, Handler], *, server: str | None = None) -> None:
-        moved = {
-            name: partial(self._cast if name in CASTS else self._call, name, each) for name, each in methods.items()
-        }
+        moved = {name: partial(self._handle, name, each) for name, each in methods.items()}
         self._bus.serve(topic, moved, server=server)
+
+    def _handle(self, name: str, handler: Handler, context: RequestContext, payload: Any) -> Payload | None:
+        if (timeout := reply_timeout.get()) is not None:
+            return self._call(name, handler, context, payload, timeout)
+        self._cast(name, handler, context, payload)
+        return None
 
     def _cast(self, name: str, handler: Handler, context: RequestContext, payload: Any) -> None:
         def run() -> None:
@@ -49,7 +51,9 @@ class SessionBus:
         except RuntimeError:
             logger.info("Host %s has lost its link. Its next session handles %s", self._host, name)
 
-    def _call(self, name: str, handler: Handler, context: RequestContext, payload: Any) -> Payload | None:
+    def _call(
+        self, name: str, handler: Handler, context: RequestContext, payload: Any, timeout: float
+    ) -> Payload | None:
         if not self._callers.acquire(timeout=CALLER_WAIT_SECONDS):
             raise ServiceUnavailable(f"Host {self._host} has not answered earlier requests yet. Retry later.")
         try:
@@ -57,10 +61,10 @@ class SessionBus:
                 reply = self._calls.submit(copy_context().run, handler, context, payload)
             except RuntimeError:
                 raise LinkLost from None
-            return reply.result(CALL_SECONDS)
+            return reply.result(timeout)
         except TimeoutError:
             reply.cancel()
-            raise MessageTimeout(topic=f"compute:{self._host}", method=name, seconds=f"{CALL_SECONDS:g}") from None
+            raise MessageTimeout(topic=f"compute:{self._host}", method=name, seconds=f"{timeout:.0f}") from None
         except (LinkLost, CancelledError):
             raise ServiceUnavailable(f"The link to host {self._host} was lost. Retry when it is back.") from None
         finally:

@@ -11,6 +11,7 @@ from tests.system.access.table import (
     gets,
     provides,
 )
+from tests.system.cloud import DEPLOYMENT, JOINED
 
 SERVICE = {"host": f"{HOST}-2", "binary": "nova-compute"}
 
@@ -51,7 +52,7 @@ ROWS = [
     Row(f"POST {J}/hosts/{HOST}/devices/0000:10:00.0/clean", ADMIN),
     Row(f"POST {J}/hosts/nowhere/drain", ADMIN, {}, ok=404),
     Row(f"DELETE {J}/hosts/{HOST}/drain", ADMIN),
-    Row(f"POST {J}/fleet/reload", ADMIN),
+    Row(f"POST {J}/fleet/reload", ADMIN, **({"ok": 400} if DEPLOYMENT == JOINED else {})),
     Row("GET /placement/resource_providers", ADMIN),
     Row("POST /placement/resource_providers", ADMIN, {"name": "<unique>"}),
     Row("PUT /placement/traits/CUSTOM_A", ADMIN, headers={"OpenStack-API-Version": "placement 1.6"}),
