@@ -31,6 +31,8 @@ from jetbridge.virt.libvirt.disks import QcowDisks
 
 UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service")
 _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_ENTRY_POINTS = ".cache/python-entrypoints"
+"""The cache of the library stevedore. The state folder is the service user's home."""
 _STATE_FILE = re.compile(
     r"(jetbridge|placement)\.(sqlite3(-wal|-shm|-journal)?|log(\.\d+)?)"
     r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|ballast|host-name\.[0-9a-f]{8}"
@@ -144,13 +146,15 @@ class Installation:
     def _folders(self) -> list[Path]:
         """Return the folders that hold our files, the inner ones first."""
         inner = (self.folders.root, self.images, self.volumes, self.config / "tls", self.root / KEPT_UNITS)
-        return [*inner, self.state, self.config]
+        return [*inner, (self.state / _ENTRY_POINTS).parent, self.state, self.config]
 
     def _our_paths(self) -> Iterator[Path]:
         owned = self.owned()
         owners = self.folders.owners()
         yield from (self.folders.path(name) for name, owner in owners.items() if re.fullmatch(_UUID, owner or ""))
-        yield from _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID])
+        yield from _existing(
+            [self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID, self.state / _ENTRY_POINTS]
+        )
         images = [self.images / image for image in owned.images]
         yield from _existing([*images, *map(notes.path_of, images), self.images / BUILTIN_MARKER])
         noted = (each.stem for each in self.volumes.glob("*.json") if re.fullmatch(_UUID, each.stem))

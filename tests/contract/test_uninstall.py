@@ -4,6 +4,7 @@ import json
 import shutil
 import sqlite3
 import subprocess
+import sys
 import uuid
 from contextlib import closing
 from pathlib import Path
@@ -97,6 +98,8 @@ def test_a_purge_after_an_uninstall_leaves_nothing(machine):
     machine.run("init", "--yes", "--listen", "127.0.0.3")
     for name in (ballast.FILE, f"images/{BUILTIN_MARKER}", f"instances/{STORAGE_ID}", notes.path_of(machine.image)):
         (machine.state / name).touch()  # a running service creates these
+    load_plugins = "import stevedore; stevedore.ExtensionManager('jetbridge.none')"
+    subprocess.run([sys.executable, "-c", load_plugins], env={"HOME": str(machine.state)}, check=True)
     machine.run("uninstall")
     machine.run("uninstall", "--purge", "--yes")
     assert (machine.files(), machine.domains(), machine.state.exists()) == (set(), {}, False)
