@@ -19,7 +19,7 @@ from websockets.asyncio.server import broadcast
 from websockets.exceptions import InvalidStatus, WebSocketException
 
 from jetbridge.errors import JetbridgeError, NotSupported
-from jetbridge.hostlink import streams, wire
+from jetbridge.hostlink import frames, streams, wire
 from jetbridge.hostlink.calls import CALLS, FIRMWARE_REPLY_BYTES, Call
 from jetbridge.hostlink.credentials import CONNECT_SECONDS, Credential
 from jetbridge.hostlink.wire import Hello, Message
@@ -109,6 +109,7 @@ class HostAgent:
             additional_headers={"Authorization": f"Bearer {secret}"},
             proxy=None,
             compression=None,
+            extensions=[frames.Offer()],
             open_timeout=CONNECT_SECONDS,
             ping_interval=pings,
             ping_timeout=pings and 2 * pings,

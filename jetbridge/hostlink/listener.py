@@ -20,7 +20,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
 
 from jetbridge.errors import Forbidden, JetbridgeError
-from jetbridge.hostlink import streams, wire
+from jetbridge.hostlink import frames, streams, wire
 from jetbridge.hostlink.calls import FIRMWARE_REPLY_BYTES
 from jetbridge.hostlink.credentials import CONNECT_SECONDS, digest
 from jetbridge.hostlink.link import Link, Ticket
@@ -64,6 +64,7 @@ class Listener:
                 process_request=self._admit,
                 server_header=None,
                 compression=None,
+                extensions=[frames.Acceptance()],
                 ping_interval=None,
                 open_timeout=CONNECT_SECONDS,
                 close_timeout=2,
@@ -91,11 +92,12 @@ class Listener:
         """Authenticate a request before it can send any message."""
         secret = digest("".join(request.headers.get_all("Authorization")).removeprefix("Bearer "))
         new_credential = "".join(request.headers.get_all(wire.DIGEST_HEADER))
+        limited = request.headers.get_all("Sec-WebSocket-Extensions") == [frames.NAME]
         try:
-            if request.path == wire.SESSION_PATH:
+            if request.path == wire.SESSION_PATH and limited:
                 host = await self._loop.run_in_executor(self._lookups, self._credentials.host_of, secret)
                 self._admitted[connection] = (host, secret)
-            elif request.path == wire.STREAM_PATH and secret in self._tickets:
+            elif request.path == wire.STREAM_PATH and limited and secret in self._tickets:
                 self._admitted[connection] = ticket = self._tickets.pop(secret)
                 ticket.used = True
             elif request.path == wire.JOIN_PATH and re.fullmatch("[0-9a-f]{64}", new_credential):

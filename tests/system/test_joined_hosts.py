@@ -1,7 +1,9 @@
 """Hosts that hold only their own credential, and serve the control plane over one outbound connection."""
 
+import asyncio
 import re
 import shutil
+import socket
 import subprocess
 import sys
 import threading
@@ -16,9 +18,11 @@ import yaml
 from jetbridge.cli.main import run
 from jetbridge.compute.agent import SCAN_SECONDS
 from jetbridge.config.settings import Settings
-from jetbridge.errors import Forbidden, ServiceUnavailable
+from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable
+from jetbridge.hostlink.frames import CONTROL_FRAMES
 from jetbridge.hostlink.wire import Message
 from jetbridge.service.joined.bus import SessionBus
+from jetbridge.service.joined.hosts import JoinedHosts
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
@@ -106,7 +110,9 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, scri
     cloud.connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     assert guest.attempt("pause") == "ACTIVE"
-    assert "agent on host h2 is too old" in cloud.sql("SELECT reason FROM builds WHERE kind = 'pause'")[0][0]
+    actions = f"/servers/{guest.id}/os-instance-actions"
+    request = cloud.client.get(actions).json()["instanceActions"][0]["request_id"]
+    assert "agent on host h2 is too old" in cloud.client.get(f"{actions}/{request}").text
     assert guest.do("os-stop") == "SHUTOFF"
     links = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["links"]
     assert (links["other_versions"], links["on_database"]) == ({"0.1": ["h2"]}, 0)
@@ -270,6 +276,30 @@ def test_a_flood_of_events_causes_few_scans(cloud, scripted):
         agent.notify(HypervisorEvent("device-added", "pci_0000_01_00_0"))
         time.sleep(0.02)
     assert scans[-1] - began >= SCAN_SECONDS
+
+
+def test_a_flood_of_pings_ends_the_session(cloud):
+    agent, link = cloud.agents["h2"], cloud.service.joined.sessions["h2"].link
+
+    async def flood(websocket):
+        for _ in range(2 * CONTROL_FRAMES):
+            await websocket.ping()
+
+    asyncio.run_coroutine_threadsafe(flood(agent._session.websocket), agent._loop)
+    cloud.until(link.ended.is_set, "the session has ended")
+    cloud.until(lambda: not agent.state.startswith("connected"), "the host has noticed")
+    cloud.connected("h2")
+
+
+def test_a_second_conductor_of_a_machine_issues_tokens_for_the_port_of_the_first(cloud):
+    first = cloud.service.joined
+    second = JoinedHosts(first._shared, cloud.settings, first._images, lambda host: False)
+    assert second.accept(None, {}) == first.accept(None, {})
+    with socket.create_server(("127.0.0.1", 0)) as stranger:
+        threading.Thread(target=lambda: stranger.accept()[0].close()).start()
+        taken = replace(cloud.settings, hosts_port=stranger.getsockname()[1])
+        with pytest.raises(InvalidConfiguration, match="cannot accept hosts"):
+            JoinedHosts(first._shared, taken, first._images, lambda host: False).listen()
 
 
 def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud, scripted):

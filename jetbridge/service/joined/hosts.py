@@ -22,6 +22,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Forbidden, InvalidConfiguration
+from jetbridge.hostlink.credentials import fingerprint
 from jetbridge.hostlink.link import Link
 from jetbridge.hostlink.listener import Listener
 from jetbridge.image.files import ImageStore
@@ -78,12 +79,21 @@ class JoinedHosts:
         self.port = 0
 
     def listen(self) -> KeyPair:
-        """Open the port, unless it is open, and return the certificate. Raises ``InvalidConfiguration``."""
+        """Open the port, unless it is open, and return the certificate. Raises ``InvalidConfiguration``.
+
+        If another conductor of this machine has the port, this one stands by, and takes it over when that one ends.
+        """
         with self._opening:
             pair = self._shared.database.write(partial(host_credentials.certificate, create=new_authority))
             if self._listener is None and not self._stopped:
                 raise_limit()  # each host has a connection, and one more for each transfer
-                port = _bind(self._settings)
+                try:
+                    port = _bind(self._settings)
+                except InvalidConfiguration:
+                    if not _is_served_with(pair, self._settings):
+                        raise
+                    self.port = self._settings.hosts_port
+                    return pair
                 self.port = port.getsockname()[1]
                 self._listener = Listener(port, _tls(pair), self._credentials, self._on_link)
                 self._listener.start()
@@ -199,6 +209,16 @@ def _bind(settings: Settings) -> socket.socket:
     except (OSError, ValueError) as error:
         reason = f"cannot accept hosts at [hosts]listen={address} and port={port}: {error}. Choose another"
         raise InvalidConfiguration(reason=reason) from error
+
+
+def _is_served_with(pair: KeyPair, settings: Settings) -> bool:
+    address = "127.0.0.1" if settings.hosts_listen in ("::", "0.0.0.0") else settings.hosts_listen
+    try:
+        return fingerprint(ssl.get_server_certificate((address, settings.hosts_port), timeout=2)) == fingerprint(
+            pair.certificate
+        )
+    except OSError:
+        return False
 
 
 def _tls(pair: KeyPair) -> ssl.SSLContext:
