@@ -17,6 +17,7 @@ from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.space import GIB
 from jetbridge.service.agents import image_files
 from jetbridge.space import measure
+from jetbridge.virt import disk_stream
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
@@ -230,3 +231,24 @@ def test_a_copy_that_differs_from_its_source_is_refused(tmp_path):
         copy_verified(
             str(source), None, tmp_path / "copy", lambda percent: percent == 100 and source.write_bytes(b"b" * 4096)
         )
+
+
+@pytest.mark.parametrize("hosts", ["shared"], indirect=True)
+def test_a_joined_source_cannot_have_a_file_of_the_destination_merged_into_its_disk(hosts, tmp_path):
+    secret, sent = tmp_path / "secret", tmp_path / "sent"
+    secret.write_bytes(b"\1" * 512)
+    sent.write_bytes(b"\2" * 512)
+    hosts.source.connection.disks.qemu_img("rebase", "-u", "-b", secret, "-F", "raw", hosts.disk)
+
+    def open_disk(context, payload):
+        port, password = disk_stream.offer([hosts.disk, sent], "127.0.0.1")
+        return {"address": "127.0.0.1", "port": port, "secret": password}
+
+    handlers = {
+        "export_disks": partial(disks.handle_export, replace(hosts.source, joined=True)),
+        "open_disk": open_disk,
+    }
+    hosts.source.bus.serve("compute", handlers, server="h1")
+    hosts.copy()
+    assert hosts.is_marked(hosts.copied)
+    assert qemu_io(hosts.copied, "read -P 2 0 512")
