@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 import sys
 import time
 from collections.abc import Sequence
@@ -79,6 +80,11 @@ def join(
         account = (machine.find_account() or machine.create_account(state)) if is_system else None
         if not credential_only and machine.is_unused(state):
             machine.create_state(state, None, account)
+        if account and state.stat().st_uid != account.pw_uid:
+            raise CliError(
+                f"the agent runs as {plan.ACCOUNT}, but another user owns {state}. Run"
+                f" `chown -R {plan.ACCOUNT}: {shlex.quote(str(state))}` and repeat the command. The token is still valid"
+            )
         if not state.is_dir():  # otherwise it would add files of root's to the agent's folder
             make_state_dir(state)
         _exchange(issued, credential, state)

@@ -11,7 +11,6 @@ from collections.abc import Callable, Mapping
 from concurrent.futures import Executor, Future
 from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import cycle
 from typing import Any
 
 from websockets.asyncio.client import ClientConnection, connect
@@ -70,16 +69,28 @@ class HostAgent:
         self._loop = asyncio.get_running_loop()
         pause, longest = RETRY_SECONDS
         addresses = random.sample(self._credential.addresses, len(self._credential.addresses))
-        for address in cycle(addresses):
-            began = self._loop.time()
-            try:
-                await self._serve(address)
-            except InvalidStatus as refusal:
-                self._report(f"refused by {address}: {bytes(refusal.response.body).decode(errors='replace').strip()}")
-            except (OSError, WebSocketException, JetbridgeError, ValueError) as error:
-                self._report(f"no link to {address}: {error}")
-            pause = RETRY_SECONDS[0] if self._loop.time() - began > 2 * longest else min(pause * 1.5, longest)
+        while True:
+            # A token lists all of a controller's addresses, and most may be unreachable. Pause only between rounds.
+            problems, pause = [], min(pause * 1.5, longest)
+            for address in addresses:
+                began = self._loop.time()
+                problems.append(await self._attempt(address))
+                if self.state.startswith("connected"):
+                    problems, addresses = problems[-1:], [address, *(each for each in addresses if each != address)]
+                    pause = RETRY_SECONDS[0] if self._loop.time() - began > 2 * longest else pause
+                    break
+            self._report("; ".join(problems))
             await asyncio.sleep(pause * random.uniform(0.5, 1))
+
+    async def _attempt(self, address: str) -> str:
+        """Serve one session, and return why it ended or did not begin."""
+        try:
+            await self._serve(address)
+        except InvalidStatus as refusal:
+            return f"refused by {address}: {bytes(refusal.response.body).decode(errors='replace').strip()}"
+        except (OSError, WebSocketException, JetbridgeError, ValueError) as error:
+            return f"no link to {address}: {error}"
+        return f"no link to {address}"
 
     def notify(self, event: HypervisorEvent) -> None:
         """Pass an event on, from any thread. Without a session it is dropped: a new session reads the whole host."""

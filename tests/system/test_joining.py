@@ -4,6 +4,7 @@ import json
 import os
 import re
 import signal
+import socket
 import subprocess
 import sys
 from contextlib import ExitStack, contextmanager
@@ -110,6 +111,28 @@ def test_join_keeps_an_agents_files_and_lists_its_old_credentials(launch, tmp_pa
 
     assert run(["join", token(cloud, "gpu4"), "--credential-only", "--state-dir", str(state)]) == 0
     assert host_process.own_credential(state).name == "credential-gpu2.json"  # as in a folder that two machines share
+
+
+@pytest.mark.all_in_one
+def test_a_host_tries_all_addresses_of_its_token_before_it_pauses(tmp_path):
+    cloud = JoinedCloud(tmp_path)
+    cloud.write_fleet(fleet(host("h1", [])))
+    try:
+        cloud.start()
+        cloud.stop_host("h1")
+        with ExitStack() as stack:
+            closed = [stack.enter_context(socket.socket()) for _ in range(8)]
+            for each in closed:
+                each.bind(("127.0.0.1", 0))
+            unreachable = tuple(f"127.0.0.1:{each.getsockname()[1]}" for each in closed)
+            credential = cloud.credentials["h1"]
+            cloud.credentials["h1"] = credential.model_copy(update={"addresses": (*unreachable, *credential.addresses)})
+            states = []
+            cloud.start_host("h1", lambda agent: setattr(agent, "_on_change", states.append))
+            cloud.until(lambda: states, "the host reports its link")
+            assert states[0] == f"connected to {credential.addresses[0]}"
+    finally:
+        cloud.stop()
 
 
 @pytest.mark.slow
