@@ -17,7 +17,7 @@ from jetbridge.service.host_process import link_state_path
 
 
 def host_options(folder: Path, name: str) -> list[str]:
-    file = folder / f"{name}.conf"
+    file = folder / f"jetbridge-{name}.conf"
     file.write_text(
         f"[DEFAULT]\nhost = {name}\n[libvirt]\nconnection_uri = test:///default\n"
         f"[os_vif_ovs]\novsdb_connection = unix:{folder}/no-switch.sock\n"

@@ -63,7 +63,7 @@ class JoinedFleet:
         client = Client(service.url)
         for name in self._names:
             client.join(name, self._state)
-        (config := self._folder / "hosts.conf").touch()
+        (config := self._folder / "jetbridge.conf").touch()
         options = ("--fleet", str(self._fleet), "--config-file", str(config))
         service.pids["hosts"] = self._ends.enter_context(agent_process(self._state, *options))
         self._await_links()

@@ -10,8 +10,6 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Any
 
-import yaml
-
 from jetbridge.errors import JetbridgeError
 
 DATABASE_NOTE = "database.url"
@@ -210,6 +208,8 @@ def write_clouds(
     The cloud ``jetbridge`` uses tokens and the catalog. ``jetbridge-direct`` uses neither, for outside services that do
     not accept our tokens. Its endpoint is Placement's, because osc-placement ignores overrides.
     """
+    import yaml  # a joined host's agent does not need it
+
     direct = {
         "auth_type": auth_strategy,
         "auth": {"endpoint": placement_url or base_url},
