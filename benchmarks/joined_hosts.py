@@ -52,7 +52,8 @@ class JoinedFleet:
         self._fleet.write_text(fleet := fleet_of(hosts))
         self._names = [host.name for host in load_fleet(self._fleet).hosts]
         self._own_fleet = (  # a fleet file needs one host. This one has no devices, so it gets no server
-            f"hosts: [{{name: controller}}]\nconfig:{fleet.rpartition('config:')[2]}"
+            "hosts: [{name: controller, config: {pci: {device_spec: []}}}]\n"
+            f"config:{fleet.rpartition('config:')[2]}"
             f"  hosts: {{listen: 127.0.0.1, port: {free_port()}}}\n"
         )
         self._controller = ends.enter_context(ExitStack())

@@ -16,6 +16,7 @@ from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.device_state import device_state
 from jetbridge.virt.interfaces import Interfaces
 from jetbridge.virt.open_devices import DeviceUsers
+from jetbridge.virt.read_ahead import read_ahead
 
 _DEVICE_FOLDERS = {
     "drm": "/dev/dri",
@@ -36,6 +37,7 @@ def read_facts(addresses: Collection[str], reports: Reports, files: HostFiles) -
 
 def read_usage(addresses: Iterable[str], files: HostFiles) -> dict[str, Usage]:
     """Return the usage of each function. A PF counts the uses of its VFs, which disappear with its driver."""
+    files = read_ahead(files, "usage")
     disks, interfaces = BlockDevices(files), Interfaces(files)
     wanted = {address: _Function(address, files, disks, interfaces) for address in addresses}
     vfs = {vf for function in wanted.values() for vf in function.vfs} - wanted.keys()
