@@ -71,7 +71,8 @@ class AllInOne(Process):
         embeds = not is_configured(settings, PLACEMENT)
         if embeds and self._port and self._port == self._placement_port:
             raise JetbridgeError(
-                f"--port and --placement-port are both {self._port}: give them different ones (without --placement-port it is 8778)"
+                f"--port and --placement-port are both {self._port}: use different ports (--placement-port defaults"
+                " to 8778)"
             )
         with naming_origin(settings, "pci", "alias"):
             aliases = parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement)
@@ -145,8 +146,10 @@ class AllInOne(Process):
         if not (self._fleet or self._runs_guests):
             source = "only joined hosts, because of [hosts]controller_only"
         logger.warning(
-            "Serving %s. Hosts in the database but missing from the fleet: %s. They count as down and keep their providers in Placement. Remove one"
-            " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or keep installations"
+            "Serving %s. Hosts in the database but missing from the fleet: %s. They count as down and keep their"
+            " providers in Placement. Remove one"
+            " that has no servers by `openstack compute service delete ID` (IDs: openstack compute service list), or"
+            " keep installations"
             " apart by --state-dir",
             source,
             some(left, MAX_NAMED),

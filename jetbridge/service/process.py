@@ -120,7 +120,7 @@ class Process:
         alias, device_spec or fleet file, another program's database, or an unreachable hypervisor or message bus.
         """
         if self._started:
-            raise JetbridgeError(f"This {type(self).__name__} was started before: make a new one")
+            raise JetbridgeError(f"This {type(self).__name__} was already started: create a new one")
         self._started = True
         try:
             return self._start()

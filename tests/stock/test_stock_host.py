@@ -129,11 +129,11 @@ class TestTutorial:
         download = server.request("GET", f"/image/v2/images/{snapshot(server, linux)}/file")
         assert b"written\n" in download.content
 
-    def test_resize(self, server, linux):
+    def test_a_resize_keeps_the_gpu_and_the_data(self, server, linux):
         act(linux, "resize", {"flavorRef": server.flavor("two", server.gpu, disk=2)}, "VERIFY_RESIZE")
         server.assert_confined(act(linux, "confirmResize"))
 
-    def test_shelve(self, server, linux):
+    def test_a_shelve_keeps_the_data_and_the_unshelve_gets_the_gpu(self, server, linux):
         act(linux, "shelve", status="SHELVED_OFFLOADED")
         server.assert_confined(act(linux, "unshelve"))
         assert_has_gpu_and_data(boot_log(linux))
