@@ -19,6 +19,7 @@ from jetbridge.hostlink import agent, credentials
 from jetbridge.hostlink.link import LinkLost
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.host_process import HostProcess, credential_path, write_credential
+from jetbridge.service.joined import hosts
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Moment, no_observer
 from tests.servers.ports import free_port
@@ -37,6 +38,12 @@ def cut(link):
     """Drop the connections without a word to either end."""
     for connection in (link._websocket, *link.streams):
         link._loop.call_soon_threadsafe(connection.transport.abort)
+
+
+def reconnect_at_once(assign=setattr):
+    """Shorten the pauses between sessions. A test has many faults in a row, and would mostly wait."""
+    assign(agent, "RETRY_SECONDS", (0.05, 0.1))
+    assign(hosts, "SESSION_SECONDS", 0.0)
 
 
 def own_host():
@@ -58,6 +65,7 @@ class Outage(Death):
     of_peer: bool
 
     def strike(self, service, moment):
+        reconnect_at_once()
         own = own_host()
         sessions = list(service.joined.sessions.items())
         links = {host: each.link for host, each in sessions if own is None or (host == own) != self.of_peer}
@@ -113,9 +121,9 @@ class KillableJoinedCloud(KillableCloud):
             super().wait_killed()
             return
         assert self._alarm.poll(DEADLINE), f"the kill point was not reached:\n{self.log()[-3000:]}"
-        self._struck, hosts = True, self._alarm.recv()
+        self._struck, names = True, self._alarm.recv()
         if self.fault is Fault.AGENT:
-            self._kill_hosts(hosts)
+            self._kill_hosts(names)
 
     def stop(self):
         try:
@@ -181,6 +189,6 @@ def _strike_now(outage, service):
 
 
 def _serve_host(settings, state, fleet):
-    agent.RETRY_SECONDS = (0.1, 0.2)  # a test has many faults in a row, and each would lengthen the pause
+    reconnect_at_once()
     HostProcess(settings, state, fleet).start()
     multiprocessing.connection.wait([multiprocessing.parent_process().sentinel])

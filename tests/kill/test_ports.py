@@ -10,6 +10,7 @@ import pytest
 
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
+from tests.kill.joined import Outage
 from tests.kill.steps import AROUND, kill_points
 from tests.system.child import SENT, KillableCloud, KillPoint
 from tests.system.cloud import VF_CARD, VF_SPEC, host
@@ -69,7 +70,8 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     journals.killed()
     cloud.start()
     # Its caller got no response, so the attach is undone unless it was complete.
-    there = kill_point == KillPoint("keep", Moment.CHANGED)
+    # The last part needs only the database, so a controller that survives completes it.
+    there = kill_point.step == "keep" and (kill_point.moment is Moment.CHANGED or isinstance(cloud.death, Outage))
     check(cloud, server_id, port_id, there=there)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)

@@ -41,6 +41,8 @@ logger = logging.getLogger(__name__)
 STARTS_AT_ONCE, START_SECONDS = 8, 5.0
 """How many agents start at a time. One that takes longer gives up its place, so a slow host delays no other."""
 REPORTS_AT_ONCE = 4
+SESSION_SECONDS = 1.0
+"""The least time between the starts of a host's sessions, which limits the cost of one that reconnects in a loop."""
 STOP_SECONDS = 30.0
 
 
@@ -182,7 +184,7 @@ class JoinedHosts:
                 link.ended.wait()
             finally:
                 session.finish()
-            time.sleep(max(began + 1 - time.monotonic(), 0))  # limits the cost of a host that reconnects in a loop
+            time.sleep(max(began + SESSION_SECONDS - time.monotonic(), 0))
             with self._lock:
                 del self.sessions[link.host]
                 if self._next[link.host] is link:

@@ -1,0 +1,130 @@
+"""Faults that only joined hosts have: a lost reply, a lost peer, and a long outage of the controller."""
+
+from __future__ import annotations
+
+import threading
+from contextlib import suppress
+
+import httpx
+import pytest
+
+from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.steps.observer import Moment
+from jetbridge.steps.runner import Runner
+from tests.kill.joined import Fault, KillableJoinedCloud, cut, reconnect_at_once
+from tests.kill.test_moves import argument
+from tests.system.child import SENT, KillPoint
+from tests.system.invariants import Journals
+from tests.system.joined import JoinedCloud
+from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, prepare
+from tests.system.volumes import Volume, check_attachments
+
+# name: the flavor's further extra specs, and the actions with the status after each
+STORIES = {
+    "power": ({}, {"os-stop": "SHUTOFF", "os-start": "ACTIVE", "pause": "PAUSED", "unpause": "ACTIVE"}),
+    "release": ({"jetbridge:release_on_stop": "true"}, {"os-stop": "SHUTOFF", "os-start": "ACTIVE"}),
+    "migrate": ({}, {"migrate": "VERIFY_RESIZE", "confirmResize": "ACTIVE"}),
+    "resize": ({}, {"resize": "VERIFY_RESIZE", "revertResize": "ACTIVE"}),
+    "rebuild": ({}, {"createImage": "ACTIVE", "rebuild": "ACTIVE"}),
+    "shelve": ({}, {"shelve": "SHELVED_OFFLOADED", "unshelve": "ACTIVE"}),
+    "volume": ({}, {}),
+}
+LOST = set()
+"""The pairs of step and call whose reply has been lost. The stories share many steps, so each pair is tried once."""
+
+
+@pytest.fixture
+def lossy(tmp_path, monkeypatch):
+    """Yield a cloud that cuts the link after the host has run a step's call, and before the step gets the reply."""
+    run_step, call, here = Runner._run_step, Link.call, threading.local()
+
+    def naming_step(runner, job):
+        here.step = job.operation.step
+        try:
+            return run_step(runner, job)
+        finally:
+            here.step = None
+
+    def losing_reply(link, declared, *positional, **named):
+        result, pair = call(link, declared, *positional, **named), (getattr(here, "step", None), declared.name)
+        if pair[0] is None or pair in LOST:
+            return result
+        LOST.add(pair)
+        cut(link)
+        link.ended.wait()
+        raise LinkLost
+
+    monkeypatch.setattr(Runner, "_run_step", naming_step)
+    monkeypatch.setattr(Link, "call", losing_reply)
+    reconnect_at_once(monkeypatch.setattr)
+    cloud = JoinedCloud(tmp_path)
+    cloud.write_fleet(every_kind())
+    cloud.start()
+    prepare(cloud)
+    yield cloud
+    cloud.stop()
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("story", STORIES)
+def test_operations_complete_although_the_reply_to_each_call_of_each_step_is_lost(lossy, story):
+    (specs, actions), journals, before = STORIES[story], Journals(lossy), len(LOST)
+    guest = Guest.boot(lossy, EVERYTHING | specs, "port")
+    for action, status in actions.items():
+        assert guest.do(action, argument(lossy, action, ())) == status
+    if story == "volume":
+        volume = Volume.marked(guest)
+        assert volume.read_in(guest) == volume.id
+        volume.detach(guest)
+        check_attachments(lossy)
+    check_agreement(lossy)
+    assert (guest.read(), len(guest.devices), guest.running_on) == (guest.id, 4, [guest.host])
+    delete_all(lossy)
+    journals.check()
+    assert lossy.sql("SELECT kind, reason FROM builds WHERE state != 'done' OR attempts > 0") == []
+    assert len(LOST) > before
+
+
+@pytest.fixture
+def cloud(request, tmp_path):
+    cloud = KillableJoinedCloud(tmp_path, request.param, of_peer=True)
+    cloud.write_fleet(every_kind())
+    cloud.start()
+    prepare(cloud)
+    yield cloud
+    cloud.stop()
+
+
+@pytest.mark.parametrize("cloud", [Fault.LINK, Fault.AGENT], indirect=True)
+def test_a_move_completes_although_the_other_host_is_lost_in_each_step(cloud):
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    first, *rest = [
+        *(KillPoint(step, Moment.RECORDED) for step in ("reserve", "shut-down", "copy-disks")),
+        *(KillPoint(call, SENT) for call in ("open_disk", "fetch_disk")),
+        *(KillPoint(step, Moment.RECORDED) for step in ("switch", "spawn")),
+    ]
+    cloud.arm(first)
+    with suppress(httpx.TransportError):
+        cloud.act(guest.id, "migrate")
+    for kill_point in (*rest, None):
+        cloud.wait_killed()
+        cloud.start(kill_point=kill_point)
+    assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id), guest.message
+    check_agreement(cloud)
+
+
+@pytest.mark.parametrize("cloud", [Fault.CONTROLLER], indirect=True)
+@pytest.mark.parametrize("step", ["select-host", "prepare", "copy-disks"])
+def test_operations_resume_after_the_controller_was_down_for_an_hour(cloud, step):
+    guest = Guest.boot(cloud, EVERYTHING)
+    cloud.arm(KillPoint(step, Moment.RECORDED))
+    with suppress(httpx.TransportError):
+        cloud.act(guest.id, "migrate") if step == "copy-disks" else cloud.boot(flavor(cloud, {}))
+    cloud.wait_killed()
+    assert guest.running_on == ([] if step == "copy-disks" else ["h1"])
+    for table, column in (("services", "last_seen_up"), ("builds", "heartbeat")):
+        cloud.change(f"UPDATE {table} SET {column} = datetime({column}, '-1 hour')")
+    cloud.start()
+    check_agreement(cloud)
+    states = [("resized",)] if step == "copy-disks" else [("active",)] * 2
+    assert cloud.sql("SELECT vm_state FROM instances") == states
