@@ -1,0 +1,28 @@
+"""`uninstall --purge` after the service has run as its own user, with real libvirt."""
+
+import pytest
+
+from jetbridge.image import tiny
+from jetbridge.image.store import TINY_ID
+from tests.guest.installed import Machine
+from tests.stock.server import CONFIG
+
+
+@pytest.mark.timeout(900)
+def test_a_purge_leaves_no_guest_file_or_user(host):
+    machine = Machine(host)
+    machine.shell(
+        f"""export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes
+        sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}; systemctl enable --now jetbridge"""
+    )
+    volume = {"source_type": "blank", "destination_type": "volume", "volume_size": 1, "boot_index": -1}
+    guest = machine.boot("vm", machine.flavor("tiny", {}, ram=64), TINY_ID, block_device_mapping_v2=[volume])
+    guest.log(tiny.MESSAGE.decode().strip())
+    assert "<host " in host.run("virsh net-dumpxml default")
+    machine.shell("systemctl stop jetbridge jetbridge-helper; jetbridge uninstall")  # the host has no systemd
+    assert "delete the system user jetbridge" in (output := machine.shell("jetbridge uninstall --purge --yes")), output
+    left = host.run(
+        "virsh list --all --name; find /etc/jetbridge /var/lib/jetbridge 2>/dev/null || true; getent passwd jetbridge || true"
+    )
+    assert left.strip() == "", left
+    assert "<host " not in host.run("virsh net-dumpxml default")
