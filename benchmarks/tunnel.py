@@ -109,6 +109,7 @@ def measure(folder: Path, cloud: Cloud, size_mb: int, repeat: int) -> dict[str, 
                     Path("/run/copy").unlink()
                     copy = partial(shell, f"{command} {files.format(nic['addr'])}", Path.cwd())
                     seconds[name].append(timed(cloud, copy, latencies[name], large))
+                    print(f"{direction}, {name}: {seconds[name][-1]:.1f} s", file=sys.stderr, flush=True)
                     shell("cmp /run/large /run/copy", folder)
             median = {name: statistics.median(each) for name, each in seconds.items()}
             result |= {f"{direction}_{name}_s": round(value, 2) for name, value in median.items()}
