@@ -62,8 +62,8 @@ class JoinedFleet:
     def start(self) -> Service:
         service = self._start_controller()
         client = Client(service.url)
-        for name in self._names:
-            client.join(name, self._state)
+        with ThreadPoolExecutor(4) as threads:
+            list(threads.map(lambda name: client.join(name, self._state), self._names))
         (config := self._folder / "jetbridge.conf").touch()
         options = ("--fleet", str(self._fleet), "--config-file", str(config))
         service.pids["hosts"] = self._ends.enter_context(agent_process(self._state, *options))

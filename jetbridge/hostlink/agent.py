@@ -62,6 +62,7 @@ class HostAgent:
         self._trust = credential.trust()
         self._session: _Session | None = None
         self._tasks: set[asyncio.Task[None]] = set()
+        self._handshake_seconds = CONNECT_SECONDS
         self.state = "connecting"
 
     async def run(self) -> None:
@@ -111,22 +112,41 @@ class HostAgent:
 
         asyncio.run_coroutine_threadsafe(start(), self._loop).result()
 
-    def _connect(self, address: str, path: str, secret: str, max_size: int) -> connect:
+    async def _connect(self, address: str, path: str, secret: str, max_size: int) -> ClientConnection:
+        """A controller that accepts the connection but does not finish the handshake gets twice the time next.
+
+        It may be busy with all other hosts. If they all gave up and tried again, none would ever finish.
+        """
+        deadline, patience = asyncio.timeout(CONNECT_SECONDS), self._handshake_seconds
+
+        def accepted(*positional: Any, **named: Any) -> ClientConnection:
+            deadline.reschedule(self._loop.time() + patience)
+            self._handshake_seconds = min(2 * patience, wire.HANDSHAKE_SECONDS)
+            return ClientConnection(*positional, **named)
+
         # A stream's reader may pause for long, and then reads no pong either.
         pings = wire.PING_SECONDS if path == wire.SESSION_PATH else None
-        return connect(
+        connecting = connect(
             f"wss://{address}{path}",
             ssl=self._trust,
             additional_headers={"Authorization": f"Bearer {secret}"},
             proxy=None,
             compression=None,
             extensions=[frames.Offer()],
-            open_timeout=CONNECT_SECONDS,
+            open_timeout=None,
+            create_connection=accepted,  # type: ignore[arg-type]  # any factory will do
             ping_interval=pings,
             ping_timeout=pings and 2 * pings,
             max_size=max_size,
             max_queue=4,
         )
+        try:
+            async with deadline:
+                websocket = await connecting
+        except TimeoutError:
+            raise TimeoutError("timed out") from None
+        self._handshake_seconds = CONNECT_SECONDS
+        return websocket
 
     async def _serve(self, address: str) -> None:
         websocket = await self._connect(address, wire.SESSION_PATH, self._credential.secret, 2 * FIRMWARE_REPLY_BYTES)

@@ -22,7 +22,7 @@ from websockets.http11 import Request, Response
 from jetbridge.errors import Forbidden, JetbridgeError
 from jetbridge.hostlink import frames, streams, wire
 from jetbridge.hostlink.calls import FIRMWARE_REPLY_BYTES
-from jetbridge.hostlink.credentials import CONNECT_SECONDS, digest
+from jetbridge.hostlink.credentials import digest
 from jetbridge.hostlink.link import Link, Ticket
 from jetbridge.hostlink.wire import Hello, Message
 from jetbridge.virt.relay import keep_alive
@@ -66,7 +66,7 @@ class Listener:
                 compression=None,
                 extensions=[frames.Acceptance()],
                 ping_interval=None,
-                open_timeout=CONNECT_SECONDS,
+                open_timeout=wire.HANDSHAKE_SECONDS,
                 close_timeout=2,
                 max_size=FIRMWARE_REPLY_BYTES,
                 max_queue=2,
@@ -125,7 +125,7 @@ class Listener:
             earlier.transport.abort()
         self._greeting[host] = connection
         try:
-            first = Message.decode(await asyncio.wait_for(connection.recv(), CONNECT_SECONDS))
+            first = Message.decode(await asyncio.wait_for(connection.recv(), wire.HANDSHAKE_SECONDS))
             if len(first.body) > wire.HELLO_BYTES:
                 raise ValueError(f"more than {wire.HELLO_BYTES} bytes")
             link = Link(host, credential, Hello.model_validate_json(first.body), connection, self._tickets)

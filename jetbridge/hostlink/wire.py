@@ -23,6 +23,8 @@ SESSION_PATH, STREAM_PATH, JOIN_PATH = "/session", "/stream", "/join"
 DIGEST_HEADER = "X-Jetbridge-Credential-Digest"
 PING_SECONDS = 10.0
 """A connection is dropped if a ping, sent at this interval, has no answer within twice this time."""
+HANDSHAKE_SECONDS = 80.0
+"""The longest wait for a handshake. When all hosts connect at once, theirs share one thread and end only together."""
 HELLO_BYTES = 1 << 20
 ERROR_CHARACTERS = 4096
 

@@ -1,8 +1,11 @@
 """What keeps many joined hosts cheap. The tests count calls, threads and connections; benchmarks/joined_hosts.py measures."""
 
 import resource
+import socket
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import replace
 
 import pytest
@@ -12,6 +15,7 @@ from jetbridge.service.joined import hosts
 from jetbridge.service.joined.database import TRANSACTIONS_AT_ONCE
 from jetbridge.service.open_files import MIN_DESCRIPTORS
 from jetbridge.virt.read_ahead import read_ahead
+from jetbridge.virt.relay import copy_both_ways
 from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
 
@@ -124,3 +128,24 @@ def test_a_controller_raises_its_limit_on_open_files_when_it_opens_the_port(clou
     finally:
         resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
         another.stop()
+
+
+def test_a_host_reaches_a_controller_whose_handshakes_take_longer_than_its_first_timeout(cloud, monkeypatch):
+    def relay_late(port):
+        with suppress(OSError):
+            while True:
+                with port.accept()[0] as agent:
+                    time.sleep(0.3)
+                    with socket.create_connection(("127.0.0.1", cloud.service.joined.port)) as controller:
+                        copy_both_ways(agent, controller)
+
+    monkeypatch.setattr("jetbridge.hostlink.agent.CONNECT_SECONDS", 0.2)
+    cloud.stop_host("h3")
+    with socket.create_server(("127.0.0.1", 0)) as port:
+        threading.Thread(target=relay_late, args=(port,), daemon=True).start()
+        slow = {"addresses": (f"127.0.0.1:{port.getsockname()[1]}",)}
+        cloud.credentials["h3"] = cloud.credentials["h3"].model_copy(update=slow)
+        cloud.start_host("h3")
+        cloud.connected("h3")
+        assert cloud.agent("h3") is not None
+        port.shutdown(socket.SHUT_RDWR)
