@@ -217,6 +217,13 @@ class Cloud:
         self.write_fleet(content)
         return self._ok(self.client.post(f"{self.url}/jetbridge/v1/fleet/reload"))
 
+    def refused_reload(self, content: Mapping[str, Any]) -> str:
+        """Apply a fleet whose options must be refused, and return the error."""
+        self.write_fleet(content)
+        response = self.client.post(f"{self.url}/jetbridge/v1/fleet/reload")
+        assert response.status_code == 400, response.text
+        return response.text
+
     def update_resources(self, host_name: str) -> None:
         """Run one pass of inventory and reconciliation now."""
         from jetbridge.model.context import ADMIN_ID, RequestContext

@@ -10,6 +10,8 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
+import pytest
+
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.db import host_credentials
@@ -115,7 +117,12 @@ class JoinedCloud(Cloud):
         for name in added:
             self.start_host(name)
         self._wait_for_sessions(*self._running)
-        return {"added": added, "removed": removed, "changed": changed}
+        return {"added": added, "removed": removed, "changed": changed, "unserved": [], "kept": [], "waiting": []}
+
+    def refused_reload(self, content):
+        with pytest.raises(InvalidConfiguration) as refusal:
+            self.reload(content)
+        return refusal.value.message
 
     def settle_reports(self, seconds):
         return all(each._agents.settle_reports(seconds) for each in list(self.service.joined.sessions.values()))

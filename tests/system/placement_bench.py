@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -63,12 +62,9 @@ class Bench:
         """Reload with options that must be refused, restore the old ones, and return the error."""
         before = self.hosts[name]
         pci = {"device_spec": [dict(spec) for spec in specs], "report_in_placement": report}
-        self.cloud.write_fleet(self.content({**self.hosts, name: {**before, "config": {"pci": pci}}}))
-        response = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
-        assert response.status_code == 400, response.text
+        message = self.cloud.refused_reload(self.content({**self.hosts, name: {**before, "config": {"pci": pci}}}))
         self.cloud.reload(self.content())
         self.settle(name)
-        message: str = json.dumps(response.json())
         return message
 
     def settle(self, name: str) -> None:

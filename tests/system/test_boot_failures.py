@@ -35,7 +35,7 @@ def test_a_spawn_that_fails_goes_to_the_next_host_and_leaves_nothing_on_the_firs
     assert (server["status"], server["OS-EXT-SRV-ATTR:host"]) == ("ACTIVE", "good")
     assert cloud.statuses("bad") == ["available"]
     assert cloud.domains("bad") == {}
-    assert list((cloud.state / "sim" / "bad").glob("guests/*/*")) == []
+    assert list((cloud.state / "sim" / "bad").glob("guests/[!_]*/*")) == []  # _base is the image cache
     assert "failed on host bad" in cloud.log()
 
 
@@ -242,6 +242,7 @@ def test_a_pf_whose_vfs_stay_is_refused_with_the_reason_and_the_next_host_is_tri
 
 
 @pytest.mark.all_in_one
+@pytest.mark.direct_hosts("a joined host's error ends its link, not the start")
 def test_a_wrong_device_spec_stops_the_start_and_names_the_host(launch: Launch) -> None:
     with pytest.raises(PciConfigInvalidSpec, match=r"Host h1: .*vendor_id"):
         launch(fleet(host("h1", []), pci={"device_spec": [{"vendor_id": "GPU!"}]}))
@@ -262,6 +263,7 @@ def test_a_wrong_device_spec_stops_the_start_and_names_the_host(launch: Launch) 
     ],
     ids=["no address", "one address for two types"],
 )
+@pytest.mark.direct_hosts("a joined host's error ends its link, not the start")
 def test_wrong_vgpu_options_stop_the_start(launch: Launch, options: dict[str, Any], words: str) -> None:
     with pytest.raises(InvalidLibvirtMdevConfig, match=words):
         launch(fleet(host("h1", [gpu(0x3B)], config={"devices": {"enabled_mdev_types": ["a", "b"]}, **options})))

@@ -164,6 +164,7 @@ def test_a_restart_keeps_servers_devices_and_flavors(launch: Launch) -> None:
         ),
     ],
 )
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_reload_with_wrong_options_of_a_host_changes_nothing(
     launch: Launch, config: dict[str, object], names: list[str]
 ) -> None:
@@ -182,12 +183,14 @@ def test_a_reload_with_wrong_options_of_a_host_changes_nothing(
     assert len(cloud.devices("h1")) == 2
 
 
+@pytest.mark.direct_hosts("a joined host's error ends its link, not the start")
 def test_wrong_aliases_of_one_host_are_refused_at_start(launch: Launch) -> None:
     twice = [{**T4, "name": "GPU", "device_type": word} for word in ("type-PF", "type-VF")]
     with pytest.raises(PciInvalidAlias, match=r"Host h1: .*alias GPU: device type mismatch: type-PF and type-VF"):
         launch(fleet(host("h1", [gpu(1)], config={"pci": {"alias": twice}})))
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_changed_aliases_apply_after_a_restart_and_reload_says_so(launch: Launch) -> None:
     other = {"alias": [{"name": "OTHER", **T4, "device_type": "type-PCI"}]}
     cloud = launch(fleet(host("h1", [gpu(1)])))
@@ -204,6 +207,7 @@ def test_changed_aliases_apply_after_a_restart_and_reload_says_so(launch: Launch
     assert boot(cloud, "OTHER:1")
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     response = cloud.reload(fleet(host("h2", [gpu(1), gpu(2)])))
@@ -214,6 +218,7 @@ def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
     assert cloud.show(server_id)["OS-EXT-SRV-ATTR:host"] == "h2"
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_host_removed_from_the_fleet_is_down_and_keeps_its_servers(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)]), host("h2", [])))
     server_id = boot(cloud)
@@ -229,6 +234,7 @@ def test_a_host_removed_from_the_fleet_is_down_and_keeps_its_servers(launch: Lau
     cloud.wait(server_id, "ACTIVE")
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_wrong_fleet_file_changes_nothing(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     before = cloud.resource_snapshot()

@@ -196,6 +196,7 @@ def test_scan_of_a_host_prints_lines_that_work(cloud: Cloud, capsys: pytest.Capt
     assert scanned["0000:3c:00.0"]["numa_node"] == 1
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_fleet_reload_brings_new_hardware(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
     assert lines(capsys, "fleet", "reload") == ["nothing has changed"]
     cloud.write_fleet(fleet(host("h1", [gpu(0x3B, 0), gpu(0x3C, 1), gpu(0x3D, 1)]), host("h2", [gpu(0x3B)])))

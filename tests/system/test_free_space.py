@@ -4,6 +4,7 @@ import shutil
 import subprocess
 import sys
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -17,15 +18,21 @@ from tests.system.moves import Guest, check_agreement, flavor, post
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
+HOSTS = (host("h1", [gpu(1)]), host("h2", [gpu(1)]))
+
 
 @pytest.fixture
 def full(launch):
     """A cloud whose reserve is larger than its disk."""
-    return launch(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), Settings(min_free_disk_mb=2**30))
+    return launch(fleet(*HOSTS), Settings(min_free_disk_mb=2**30))
 
 
-def test_copies_without_disk_space_are_refused_before_the_guest_stops(full):
+def test_copies_without_disk_space_are_refused_before_the_guest_stops(launch):
+    full = launch(fleet(*HOSTS))
     guest = Guest.boot(full, {"pci_passthrough:alias": "GPU:1"})
+    full.stop()
+    full.settings = replace(full.settings, min_free_disk_mb=2**30)
+    full.start()
     full.events.clear()
     actions = {"shelve": None, "migrate": None, "resize": {"flavorRef": flavor(full, {})}, "createImage": {"name": "x"}}
     for action, argument in actions.items():

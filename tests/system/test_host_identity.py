@@ -19,6 +19,7 @@ def forget_names(state):
         path.unlink()
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_simulated_machine_under_another_name_is_refused_and_keeps_its_guests(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)]))) as cloud:
         guest = Guest.boot(cloud, GPU)

@@ -383,6 +383,7 @@ def test_revoking_a_host_ends_its_session(cloud, scripted, capsys):
 
 
 @pytest.mark.slow
+@pytest.mark.direct_hosts("starts with a host of the controller's own")
 def test_a_token_is_all_that_another_process_needs_to_exchange_servers_with_the_controller(launch, tmp_path, capsys):
     cloud = launch(fleet(host("h1", [gpu(1)])), Settings(hosts_listen="127.0.0.1", hosts_port=0))
     assert cloud.service.joined.port == 0  # no port is open yet

@@ -46,6 +46,7 @@ def provider_names(cloud: Cloud) -> list[str]:
     return [each["name"] for each in response.json()["resource_providers"]]
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_host_of_another_fleet_is_logged_at_start_and_removed_with_its_service(tmp_path: Any) -> None:
     with running(tmp_path, FIRST, SETTINGS) as cloud:
         cloud.until(lambda: "a2_0000:02:00.0" in str(provider_names(cloud)).lower(), "a2 is reported")
@@ -72,6 +73,7 @@ def test_a_host_of_another_fleet_is_logged_at_start_and_removed_with_its_service
         assert cloud.statuses("a2") == ["available", "available"]
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_deleting_a_hosts_service_deletes_its_providers(tmp_path: Any) -> None:
     """The providers are deleted at once, without a periodic pass."""
     with running(tmp_path, FIRST, replace(SETTINGS, update_resources_interval=3600)) as cloud:

@@ -145,11 +145,8 @@ def test_a_device_spec_conflict_that_arises_at_runtime_is_logged_and_changes_not
         bench.settle("grown")
     assert bench.totals("grown") == before
     expected = "The report of host grown to Placement failed: Failed to report PCI devices to Placement: [pci]device_spec offers 0000:3b:00.1"
-    assert bench.cloud.service is not None
-    agents = bench.cloud.service.agents
-    assert agents is not None
-    agents["grown"].periodic()
-    assert agents.settle_reports(60)
+    bench.cloud.agent("grown").periodic()
+    assert bench.cloud.settle_reports(60)
     assert expected in bench.cloud.log()
     server = bench.boot("grown", "GPU")
     bench.host("grown", [nic(0), gpu(0x17)], lines)
