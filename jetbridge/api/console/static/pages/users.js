@@ -86,7 +86,7 @@ function membership(user) {
   return [
     field("Project", h("input", { name: "project", list: "projects", required: Boolean(user), value: user?.project }), [
       "Choose a project, or type a new name.",
-      !user && " If it is empty, the user gets a project of their own.",
+      !user && " If it is empty, the project has the name of the user.",
     ]),
     field("Role", select("roles", Object.entries({ [roles]: roles, ...ROLES }), roles)),
   ];
