@@ -98,6 +98,7 @@ def test_a_build_survives_the_removal_of_its_host_before_the_claim(tmp_path: Pat
         cloud.stop()
 
 
+@pytest.mark.direct_hosts("tests the fleet file")
 def test_a_host_that_is_removed_and_added_during_builds_loses_no_guest(launch: Launch) -> None:
     """A build is running on the host each time, and the host's next agent must know about it."""
     other = host("h2", [])
