@@ -233,6 +233,11 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.rpc.rabbit_bus": {"OsloBus": "RabbitBus", "anyone": "serves_all"},
     "jetbridge.scheduler.allocation": {"Placing": "Allocator"},
     "jetbridge.scheduler.cache": {"Memo": "FilterCache"},
+    "jetbridge.scheduler.filters.load": {
+        "OWN": "IMPLEMENTED",
+        "OTHERS": "NOT_IMPLEMENTED",
+        "BUILT_IN": "ALWAYS_APPLIED",
+    },
     "jetbridge.scheduler.pending": {"InFlight": "PendingServers"},
     "jetbridge.scheduler.select": {"Choosing": "SelectionOptions"},
     "jetbridge.service.allinone": {

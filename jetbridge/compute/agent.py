@@ -13,7 +13,7 @@ from functools import partial
 
 from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.devices.base import Background, Cleans, Connects, FollowUp, having
+from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, having
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import export, power, recovery, resume
@@ -111,7 +111,7 @@ class ComputeAgent:
 
     def _run_start_checks(self) -> None:
         self._follow_paused_guests()
-        for driver in having(Connects, self.host.drivers):
+        for driver in having(WaitsForConnection, self.host.drivers):
             driver.check_connections()
 
     def inventory(self, *, starting: bool = False) -> None:
@@ -165,11 +165,11 @@ class ComputeAgent:
 
     def _clean(self) -> None:
         """Start the cleaner for released devices."""
-        for driver in having(Cleans, self.host.drivers):
+        for driver in having(CleansDevices, self.host.drivers):
             driver.clean_waiting(self._cleaning, self._report_providers)
 
     def _resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:
-        for driver in having(Cleans, self.host.drivers):
+        for driver in having(CleansDevices, self.host.drivers):
             driver.resume_cleaning(dead_owners, starting=starting)
 
     def _report_providers(self) -> None:
@@ -282,7 +282,7 @@ class ComputeAgent:
 
     def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> replies.Cleaning:
         address, by_hand = payload["address"], payload["by_hand"]
-        for driver in having(Cleans, self.host.drivers):
+        for driver in having(CleansDevices, self.host.drivers):
             with suppress(NotFound):
                 return {"state": driver.clean(address, self._cleaning, self._report_providers, by_hand=by_hand)}
         raise NotFound(noun="Device", key=f"{address} of host {self.host.name}")

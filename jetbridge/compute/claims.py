@@ -7,7 +7,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from jetbridge.compute import firmware, ownership, shares, store
-from jetbridge.compute.devices.base import DeviceDriver, Fit, HostTransaction, Plans, Shares, having
+from jetbridge.compute.devices.base import (
+    DeviceDriver,
+    Fit,
+    HostTransaction,
+    KeepsDevicesOnResize,
+    PlansReservation,
+    having,
+)
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
@@ -48,7 +55,9 @@ def reserve(
     current claim no longer waits for a host.
     """
     shares.check_claim(host, wanted)
-    planned = {driver.kind: driver.plan(context, wanted, selection) for driver in having(Plans, host.drivers)}
+    planned = {
+        driver.kind: driver.plan(context, wanted, selection) for driver in having(PlansReservation, host.drivers)
+    }
     uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
 
     def write(tx: HostTransaction) -> Claim:
@@ -84,7 +93,9 @@ def grow(
     in_transaction: InTransaction,
 ) -> None:
     """Give the reduced claim ``held`` the CPUs, memory and devices of ``wanted``. Raises like ``reserve``."""
-    planned = {driver.kind: driver.plan(context, wanted, selection) for driver in having(Plans, host.drivers)}
+    planned = {
+        driver.kind: driver.plan(context, wanted, selection) for driver in having(PlansReservation, host.drivers)
+    }
 
     def write(tx: HostTransaction) -> None:
         fit = fit_claim(host, tx.conn, wanted.spec, selection, held)
@@ -122,7 +133,7 @@ def exchange(
     host: AgentHost, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]
 ) -> None:
     """Move the devices that two claims on this host share."""
-    for driver in having(Shares, host.drivers):
+    for driver in having(KeepsDevicesOnResize, host.drivers):
         driver.exchange(tx, leaving, entering, shared)
 
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 
 from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, shares, space, store, volumes
-from jetbridge.compute.devices.base import Connects, DeviceDriver, FollowsPower, having
+from jetbridge.compute.devices.base import DeviceDriver, HasPowerHooks, WaitsForConnection, having
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
@@ -183,7 +183,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
     with ExitStack() as undo:
         undo.callback(ownership.after_stop, host, claim.server.uuid)
-        for driver in having(FollowsPower, drivers):
+        for driver in having(HasPowerHooks, drivers):
             driver.before_start(claim)
         try:
             _start(host, context, claim, tries)
@@ -197,7 +197,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
 
 def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None]) -> None:
     """Wait until other services have connected the devices of a new guest."""
-    for driver in having(Connects, host.drivers_of(claim)):
+    for driver in having(WaitsForConnection, host.drivers_of(claim)):
         driver.wait_ready(claim, check_cancelled)
 
 
@@ -235,7 +235,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
                 host.connection.start_domain(ownership.own_domain(host, server))
         except HypervisorError as error:
-            drivers = having(FollowsPower, host.drivers_of(claim))
+            drivers = having(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
             if explanations:
                 # Put the actionable explanation first, because a fault's message is truncated.

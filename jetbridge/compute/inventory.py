@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.accelerator.ownership import check_one_owner
 from jetbridge.compute import shares
-from jetbridge.compute.devices.base import Discovers, Scan, having
+from jetbridge.compute.devices.base import DiscoversDevices, Scan, having
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.settings import Settings
@@ -45,7 +45,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
 
     Raises the drivers' configuration errors, and ``HostNotFound`` if the host was removed.
     """
-    drivers = sorted(having(Discovers, host.drivers), key=lambda driver: driver.precedence)
+    drivers = sorted(having(DiscoversDevices, host.drivers), key=lambda driver: driver.precedence)
     probe = _probe(host, drivers)
     if starting:
         check_one_owner(host.name, [driver.configured(probe.scan.reports or ()) for driver in drivers])
@@ -62,7 +62,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
     return node
 
 
-def _probe(host: AgentHost, drivers: Sequence[Discovers]) -> Probe:
+def _probe(host: AgentHost, drivers: Sequence[DiscoversDevices]) -> Probe:
     """Query the hypervisor. Change nothing."""
     try:
         node = _read_node(host)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import FollowUp, HostTransaction, Replaces, having
+from jetbridge.compute.devices.base import FollowUp, HostTransaction, ReplacesDevices, having
 from jetbridge.compute.fitting import require_discovered
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
@@ -54,12 +54,12 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
         raise Conflict(f"Server {server_uuid} is running or busy. Stop it first: openstack server stop {server_uuid}")
     drivers, unhealthy = host.drivers_of(claim), problems(host).keys()
     for driver in drivers:
-        if not isinstance(driver, Replaces) and (fixed := unhealthy & set(driver.functions(claim).values())):
+        if not isinstance(driver, ReplacesDevices) and (fixed := unhealthy & set(driver.functions(claim).values())):
             raise Conflict(
                 f"{min(fixed)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
                 " Shelve and unshelve the server, or migrate it."
             )
-    return [pair for each in having(Replaces, drivers) for pair in each.replace_unhealthy(context, claim)]
+    return [pair for each in having(ReplacesDevices, drivers) for pair in each.replace_unhealthy(context, claim)]
 
 
 def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:

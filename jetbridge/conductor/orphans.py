@@ -84,12 +84,12 @@ def delete_images(database: Database, snapshots: Snapshots, running_since: datet
     An import without a heartbeat is abandoned only if the conductor ran for the whole timeout. After a restore of the database, its
     image may be under a guest that the hosts have yet to report.
     """
-    silent_since = utcnow() - IMPORT_TIMEOUT
+    heartbeat_cutoff = utcnow() - IMPORT_TIMEOUT
     with database.read() as conn:
-        waited = running_since is not None and running_since < silent_since
+        waited = running_since is not None and running_since < heartbeat_cutoff
         images = [
             *servers.unneeded_shelved_images(conn),
-            *imported_images.unneeded(conn, silent_since if waited else None),
+            *imported_images.unneeded(conn, heartbeat_cutoff if waited else None),
         ]
         keys = shelved_firmware.unneeded(conn)
     for image_id in keys:

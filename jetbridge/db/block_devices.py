@@ -40,7 +40,7 @@ def add(conn: Connection, server_uuid: str, devices: Iterable[BlockDevice]) -> N
 
 
 def save(conn: Connection, device: BlockDevice, *fields: str) -> None:
-    """Store only the named fields. The API and the steps change different ones at the same time."""
+    """Store only the named fields. The API and workflow steps change different ones at the same time."""
     columns = _columns(device)
     conn.execute(block_devices.update().where(_t.uuid == device.uuid).values({name: columns[name] for name in fields}))
 

@@ -118,7 +118,7 @@ def folders(conn: Connection, server_uuids: Collection[str]) -> set[tuple[str, s
 
 
 def retained(conn: Connection) -> list[Claim]:
-    """Return the claims that only keep a disk of a living server."""
+    """Return the claims that only keep a disk of a server that is not deleted."""
     query = sa.select(_t.instance_uuid).where(_t.role == Role.RETAINED.value).distinct()
     owners = servers.get_many(conn, list(conn.execute(query).scalars())).values()
     return [claim for server in owners for claim in of_server(conn, server) if claim.role is Role.RETAINED]

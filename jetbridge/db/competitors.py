@@ -6,14 +6,14 @@ import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
 from jetbridge.db.kinds import KINDS
-from jetbridge.db.tables import LIVING, instances
+from jetbridge.db.tables import NOT_DELETED, instances
 from jetbridge.model.server import Footprint, VmState
 
 _i = instances.c
 _HAS_DEVICES = sa.or_(*(sa.exists().where(kind.owner == _i.uuid) for kind in KINDS if kind.owner is not None))
 _HOLDING = (
     sa.select(_i.uuid)
-    .where(LIVING, _i.host.is_not(None), sa.func.coalesce(_i.footprint, "") != Footprint.DISKS_ONLY.value)
+    .where(NOT_DELETED, _i.host.is_not(None), sa.func.coalesce(_i.footprint, "") != Footprint.DISKS_ONLY.value)
     .order_by(sa.case((_i.vm_state == VmState.STOPPED.value, 0), else_=1), _i.id)
 )
 

@@ -11,7 +11,7 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import Rows, one_of
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import LIVING, builds, claims, instances, placement_consumers
+from jetbridge.db.tables import NOT_DELETED, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.server import TaskState
@@ -48,7 +48,9 @@ def abandoned(conn: Connection) -> tuple[str, ...]:
     """Return the recorded consumers whose allocation, if any, is orphaned, oldest first."""
     query = (
         sa.select(_c.instance_uuid)
-        .where(_c.instance_uuid.not_in(_living().where(LIVING)), _c.instance_uuid.not_in(_MOVING_CLAIMS))
+        .where(
+            _c.instance_uuid.not_in(_placed_or_building().where(NOT_DELETED)), _c.instance_uuid.not_in(_MOVING_CLAIMS)
+        )
         .order_by(_c.created_at)
     )
     return tuple(conn.execute(query).scalars())
@@ -64,7 +66,7 @@ def deleted_since(conn: Connection, since: datetime) -> dict[str, int]:
     return {row.uuid: row.compute_node_id for row in conn.execute(_LEFT, {"since": since})}
 
 
-def _living() -> sa.Select[Any]:
+def _placed_or_building() -> sa.Select[Any]:
     on_a_host_or_soon = sa.or_(instances.c.compute_node_id.is_not(None), instances.c.uuid.in_(_building()))
     return sa.select(instances.c.uuid).where(instances.c.deleted == 0, on_a_host_or_soon)
 
@@ -85,7 +87,7 @@ _FORGET = placement_consumers.delete().where(_c.instance_uuid == sa.bindparam("s
 _FORGET_UNLESS_BUILDING = _FORGET.where(_c.instance_uuid.not_in(_building()))
 _SINCE = sa.bindparam("since", type_=instances.c.updated_at.type)
 _LEAVING = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
-    LIVING,
+    NOT_DELETED,
     instances.c.compute_node_id.is_not(None),
     instances.c.task_state == TaskState.DELETING.value,
     instances.c.updated_at >= _SINCE,
@@ -94,4 +96,4 @@ _LEFT = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     instances.c.deleted_at >= _SINCE, instances.c.compute_node_id.is_not(None)
 )
 _MOVING_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_((Role.INCOMING, Role.OUTGOING)))
-_ENTITLED = Rows(_living(), instances.c.uuid)
+_ENTITLED = Rows(_placed_or_building(), instances.c.uuid)

@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import COMPUTE, alive_since
 from jetbridge.db.tables import compute_nodes, instances, pci_devices, provider_reports, services
-from jetbridge.db.tables.servers import LIVING
+from jetbridge.db.tables.servers import NOT_DELETED
 
 _n, _s, _d, _r = compute_nodes.c, services.c, pci_devices.c, provider_reports.c
 
@@ -44,7 +44,7 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         devices[status] += reachable
         conditions[condition] += total
 
-    paused = sa.select(instances.c.host, sa.func.count()).where(LIVING, instances.c.paused_on_full_disk)
+    paused = sa.select(instances.c.host, sa.func.count()).where(NOT_DELETED, instances.c.paused_on_full_disk)
     report_errors = sa.select(_n.host, _r.error).where(exists, _r.compute_node_id == _n.id, _r.error.is_not(None))
     probe_errors = sa.select(_n.host, _n.probe_error).where(exists, _n.probe_error.is_not(None))
     return FleetHealth(

@@ -13,14 +13,14 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.holdings import PORT
-from jetbridge.db.tables import LIVING, builds, device_holdings, flavor_extra_specs, instances, time_limits
+from jetbridge.db.tables import NOT_DELETED, builds, device_holdings, flavor_extra_specs, instances, time_limits
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
 
 _t, _b, _h, _i = time_limits.c, builds.c, device_holdings.c, instances.c
 _TIMERS = sa.select(_t.instance_uuid, _t.started_at, _t.extended_seconds, _t.extended_for).where(
-    _i.uuid == _t.instance_uuid, LIVING, _i.host.is_not(None)
+    _i.uuid == _t.instance_uuid, NOT_DELETED, _i.host.is_not(None)
 )
 _PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)
 _USE = sa.select(_h.project_id, _h.started_at, _h.ended_at).where(_h.kind != PORT)

@@ -15,7 +15,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.image_use import ImageUser, Use, images_of
 
 _i, _c, _s = instances.c, claims.c, request_specs.c
-_LIVING = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.deleted == 0).order_by(_i.id)
+_EXISTING_SERVERS = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.deleted == 0).order_by(_i.id)
 
 
 def find(conn: Connection, image_id: str) -> list[ImageUser]:
@@ -33,25 +33,29 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
         _user(row, Use.SNAPSHOT if each.kind == "snapshot" else Use.DISK, each.details.get("source"))
         for each in undecided
         if each.details.get("image_id") == image_id
-        for row in conn.execute(_LIVING.where(_i.uuid == each.instance_uuid))
+        for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
     ]
-    return users + [_user(row, Use.DISK) for row in conn.execute(_LIVING.where(_i.shelved_image == image_id, off_host))]
+    return users + [
+        _user(row, Use.DISK) for row in conn.execute(_EXISTING_SERVERS.where(_i.shelved_image == image_id, off_host))
+    ]
 
 
 def _readers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
-    for row in conn.execute(_LIVING.where(_i.image_ref == image_id)):
+    for row in conn.execute(_EXISTING_SERVERS.where(_i.image_ref == image_id)):
         yield _user(row, Use.BASE)
     kept = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
     for query, spec in (
-        (_LIVING.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
-        (_LIVING.join(claims, _c.instance_uuid == _i.uuid).where(kept), _c.request_spec),
+        (_EXISTING_SERVERS.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
+        (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(kept), _c.request_spec),
     ):
         for row in conn.execute(query.add_columns(spec.label("spec")).where(spec.contains(image_id, autoescape=True))):
             if _needs(decoded(row.spec), image_id):
                 yield _user(row, Use.BASE)
     for each in operations.unfinished(conn):
         if _needs(each.details.get("spec") or {}, image_id):
-            yield from (_user(row, Use.BASE) for row in conn.execute(_LIVING.where(_i.uuid == each.instance_uuid)))
+            yield from (
+                _user(row, Use.BASE) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
+            )
 
 
 def _lost_folders(conn: Connection, image_id: str) -> Iterator[ImageUser]:

@@ -20,7 +20,7 @@ def add(conn: Connection, image_id: str) -> None:
     conn.execute(imported_images.insert(), {"image_id": image_id, "heartbeat": utcnow()})
 
 
-def keep(conn: Connection, image_ids: Collection[str], server_uuid: str | None = None) -> None:
+def renew(conn: Connection, image_ids: Collection[str], server_uuid: str | None = None) -> None:
     """Record the import's heartbeat, or its new server.
 
     Raises ``Conflict`` if the conductor has abandoned the import.
@@ -30,10 +30,10 @@ def keep(conn: Connection, image_ids: Collection[str], server_uuid: str | None =
         raise Conflict("The import stalled for too long, and its images were deleted. Import the file again.")
 
 
-def unneeded(conn: Connection, silent_since: datetime | None) -> list[str]:
+def unneeded(conn: Connection, heartbeat_cutoff: datetime | None) -> list[str]:
     """Return the images of imports without a recent heartbeat, and those that a server no longer reads."""
     copied = sa.and_(_i.vm_state != VmState.BUILDING.value, sa.or_(_i.image_ref.is_(None), _i.image_ref != _t.image_id))
-    abandoned = sa.and_(_t.instance_uuid.is_(None), _t.heartbeat < silent_since) if silent_since else sa.false()
+    abandoned = sa.and_(_t.instance_uuid.is_(None), _t.heartbeat < heartbeat_cutoff) if heartbeat_cutoff else sa.false()
     purged = sa.and_(_t.instance_uuid.is_not(None), _i.uuid.is_(None))
     query = sa.select(_t.image_id).outerjoin(instances, _i.uuid == _t.instance_uuid)
     return list(conn.scalars(query.where(sa.or_(_i.deleted != 0, copied, abandoned, purged))))

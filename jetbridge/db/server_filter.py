@@ -12,7 +12,7 @@ import sqlalchemy as sa
 
 from jetbridge.db import aggregates, server_labels
 from jetbridge.db.batches import one_of
-from jetbridge.db.tables import LIVING, instances
+from jetbridge.db.tables import NOT_DELETED, instances
 from jetbridge.errors import Invalid
 from jetbridge.model.aggregate import DEFAULT_ZONE
 from jetbridge.model.server import PowerState, TaskState, VmState
@@ -98,7 +98,7 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
         of_host = sa.func.coalesce(aggregates.zone_of(_t.host), DEFAULT_ZONE)
         found.append(sa.case((_t.host.is_(None), _t.availability_zone), else_=of_host) == wanted.availability_zone)
     if wanted.deleted is False and wanted.uuids is None and wanted.project_id is None:
-        found.append(LIVING)
+        found.append(NOT_DELETED)
     elif wanted.deleted is not None:
         found.append(_t.deleted != 0 if wanted.deleted else _t.deleted == 0)
     if wanted.name is not None:

@@ -32,7 +32,7 @@ from jetbridge.db.paging import EVERYTHING, Page, paged
 from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, name_matcher
 from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
 from jetbridge.db.server_filter import ServerFilter as ServerFilter
-from jetbridge.db.tables import LIVING, claims, instance_extra, instances
+from jetbridge.db.tables import NOT_DELETED, claims, instance_extra, instances
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
@@ -172,7 +172,7 @@ def waiting(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
 
 def by_name(conn: Connection, name: str, *, project_id: str | None = None) -> tuple[Server, ...]:
     """Return the non-deleted servers with exactly this name."""
-    query = _select().where(_t.display_name == name, LIVING)
+    query = _select().where(_t.display_name == name, NOT_DELETED)
     if project_id is not None:
         query = query.where(_t.project_id == project_id)
     return _load(conn, query.order_by(_t.id))
@@ -225,7 +225,7 @@ def _ordered(conn: Connection, query: Select[Any], page: Page) -> Select[Any]:
 
 def counts_by_state(conn: Connection) -> dict[VmState, int]:
     """Count the non-deleted servers in each state."""
-    query = sa.select(_t.vm_state, sa.func.count().label("servers")).where(LIVING).group_by(_t.vm_state)
+    query = sa.select(_t.vm_state, sa.func.count().label("servers")).where(NOT_DELETED).group_by(_t.vm_state)
     return {VmState(row.vm_state): row.servers for row in conn.execute(query)}
 
 
@@ -372,7 +372,7 @@ _CHANGE_EXTRA = instance_extra.update().where(_x.instance_uuid == sa.bindparam("
 _EXTRA = sa.select(instance_extra).where(_x.instance_uuid == sa.bindparam("uuid"))
 _CHANGE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
-_OF_HOST = _select().where(_t.host == sa.bindparam("on"), LIVING).order_by(_t.id)
+_OF_HOST = _select().where(_t.host == sa.bindparam("on"), NOT_DELETED).order_by(_t.id)
 _WAITING = Rows(
     sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state == VmState.BUILDING.value),
     _t.uuid,

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import servers
-from jetbridge.db.tables import LIVING, instances, time_limits
+from jetbridge.db.tables import NOT_DELETED, instances, time_limits
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, limit_seconds
@@ -43,7 +43,7 @@ def of_server(conn: Connection, server: Server) -> Timer | None:
 
 
 def running(conn: Connection, project_id: str | None = None) -> list[tuple[Server, Timer]]:
-    query = sa.select(time_limits).join(instances, _i.uuid == _t.instance_uuid).where(LIVING, _i.host.is_not(None))
+    query = sa.select(time_limits).join(instances, _i.uuid == _t.instance_uuid).where(NOT_DELETED, _i.host.is_not(None))
     rows = conn.execute(query if project_id is None else query.where(_i.project_id == project_id))
     timers = {row.instance_uuid: Timer(row.started_at, row.extended_seconds, row.extended_for) for row in rows}
     return [(server, timers[uuid]) for uuid, server in servers.get_many(conn, timers).items()]

@@ -79,8 +79,8 @@ def attachments_by_volume(conn: Connection, **equal: str) -> dict[str, list[Atta
 
 def orphaned_attachments(conn: Connection, **equal: str) -> list[Attachment]:
     """Return the attachments whose server is deleted, of the volumes that have these column values."""
-    living = sa.exists().where(instances.c.uuid == _a.instance_uuid, instances.c.deleted == 0)
-    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal)), ~living)
+    server_exists = sa.exists().where(instances.c.uuid == _a.instance_uuid, instances.c.deleted == 0)
+    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal)), ~server_exists)
     return [_attachment(row) for row in conn.execute(query)]
 
 

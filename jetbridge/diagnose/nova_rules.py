@@ -12,7 +12,7 @@ from oslo_config import types
 from jetbridge.config.ini import Entry, read_entries
 from jetbridge.findings import INFO, WARNING, Finding
 from jetbridge.pci.parsing import nearest
-from jetbridge.scheduler.filters.load import OTHERS, OWN
+from jetbridge.scheduler.filters.load import IMPLEMENTED, NOT_IMPLEMENTED
 from jetbridge.scheduler.filters.unsupported import intended_filter
 
 Entries = Mapping[tuple[str, str], Sequence[Entry]]
@@ -27,7 +27,7 @@ _REMOVED_FILTERS = {
         for kind in ("Core", "Ram", "Disk")
     },
 }
-FILTERS = frozenset({*OWN, *OTHERS, "AllHostsFilter"} - _REMOVED_FILTERS.keys())
+FILTERS = frozenset({*IMPLEMENTED, *NOT_IMPLEMENTED, "AllHostsFilter"} - _REMOVED_FILTERS.keys())
 _ALL_FILTERS = "nova.scheduler.filters.all_filters"
 
 WEIGHERS = tuple(

@@ -71,21 +71,21 @@ class NeutronPorts:
             # Neutron stores a port before it binds it, so a request that timed out may have done only the first.
             bound = port.host == binding.host and port.vif_type != "unbound"
             return port if bound else self.bind(port.id, binding)
-        wanted = {**same, **_held(binding)}
+        wanted = {**same, **_ownership_fields(binding)}
         if new.fixed_ips:
             wanted["fixed_ips"] = [{"ip_address": address} for address in new.fixed_ips]
         if new.security_groups:
             wanted["security_groups"] = new.security_groups
-        with _binding(f"a new one on network {new.network_id}", binding.host):
+        with _as_binding_failure(f"a new one on network {new.network_id}", binding.host):
             return _port(self._client.request("POST", "ports", json={"port": wanted})["port"])
 
     @retried
     def bind(self, port_id: str, binding: Binding) -> Port:
-        with _binding(port_id, binding.host):
+        with _as_binding_failure(port_id, binding.host):
             found = self._on_port("GET", port_id)
             if found["device_id"] not in (None, "", binding.server_uuid):
                 raise PortInUse(port=port_id, server=found["device_id"])
-            changes = _held(binding) | _profile(found, binding.device)
+            changes = _ownership_fields(binding) | _profile(found, binding.device)
             if binding.mac is not None:
                 changes["mac_address"] = binding.mac
             return _port(self._update(found, changes))
@@ -113,9 +113,11 @@ class NeutronPorts:
     def groups_of(self, server_uuids: Sequence[str]) -> Mapping[str, Sequence[Resource]]:
         """Return the security groups of the servers' ports, by server."""
         used: dict[str, set[str]] = {}
-        for port in self._among("ports", "device_id", server_uuids):
+        for port in self._list_matching("ports", "device_id", server_uuids):
             used.setdefault(port["device_id"], set()).update(port.get("security_groups") or ())
-        groups = list(self._among("security-groups", "id", sorted({each for ids in used.values() for each in ids})))
+        groups = list(
+            self._list_matching("security-groups", "id", sorted({each for ids in used.values() for each in ids}))
+        )
         return {server: [group for group in groups if group["id"] in ids] for server, ids in used.items()}
 
     @retried
@@ -130,7 +132,7 @@ class NeutronPorts:
             self._update(port, {"security_groups": [*others, group] if member else others})
         return bool(ports)
 
-    def _among(self, collection: str, field: str, values: Sequence[str]) -> Iterator[Resource]:
+    def _list_matching(self, collection: str, field: str, values: Sequence[str]) -> Iterator[Resource]:
         for start in range(0, len(values), IDS_PER_REQUEST):
             yield from self._client.list(collection, None, **{field: values[start : start + IDS_PER_REQUEST]})
 
@@ -152,7 +154,7 @@ class NeutronPorts:
 
 
 @contextmanager
-def _binding(port: str, host: str) -> Iterator[None]:
+def _as_binding_failure(port: str, host: str) -> Iterator[None]:
     """Report Neutron's refusal of the port, as opposed to a refusal of the service user, as ``PortBindingFailed``."""
     try:
         yield
@@ -162,7 +164,7 @@ def _binding(port: str, host: str) -> Iterator[None]:
         raise
 
 
-def _held(binding: Binding) -> dict[str, Any]:
+def _ownership_fields(binding: Binding) -> dict[str, Any]:
     return {"device_id": binding.server_uuid, "device_owner": DEVICE_OWNER, "binding:host_id": binding.host}
 
 

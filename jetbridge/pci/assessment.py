@@ -1,4 +1,4 @@
-"""The one assessment of a device for passthrough, shared by ``scan``, ``init``, ``doctor``, ``lint`` and the agent. Pure.
+"""Assesses whether a device can be passed through, for ``scan``, ``init``, ``doctor``, ``lint`` and the agent. Pure.
 
 The agent withholds a device that has an error, and honours ``device_spec`` otherwise. ``scan`` and ``init`` also leave out
 a device that has a caution.

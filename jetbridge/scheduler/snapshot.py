@@ -184,13 +184,13 @@ class SnapshotCache:
     def _read_agents(self, conn: Connection) -> _Agents:
         """Return the agents' status, as the same object if nothing changed. Costs one query while all are healthy."""
         now = self._now()
-        silent_since = now - timedelta(seconds=self._service_down_time)
-        counts = services.counts(conn, services.COMPUTE, silent_since)
+        heartbeat_cutoff = now - timedelta(seconds=self._service_down_time)
+        counts = services.counts(conn, services.COMPUTE, heartbeat_cutoff)
         hosts = self._agents.hosts
         if (counts.services, counts.newest) != self._registered:
             self._registered = counts.services, counts.newest
             hosts = services.hosts_of(conn, services.COMPUTE)
-        rows = services.unavailable(conn, services.COMPUTE, silent_since) if counts.unavailable else {}
+        rows = services.unavailable(conn, services.COMPUTE, heartbeat_cutoff) if counts.unavailable else {}
         unavailable = {
             host: (not service.disabled, service.is_alive(now, self._service_down_time), service.disabled_reason)
             for host, service in rows.items()

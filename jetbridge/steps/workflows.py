@@ -324,7 +324,8 @@ def send(
 ) -> None:
     """Like ``announce``, but a short workflow does not wait for a host that has no agent.
 
-    It does wait for a joined host, which has none while it reconnects, unless it has been silent for ``down_time``.
+    It does wait for a joined host, which has no agent while it reconnects, unless it has sent no heartbeat for
+    ``down_time`` seconds.
     """
     error = announce(bus, context, operation, source)
     if isinstance(error, UnknownDestination) and operation.host and not WORKFLOWS[operation.kind].long:

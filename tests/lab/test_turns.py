@@ -37,7 +37,7 @@ def counting_image(cloud: Cloud, tmp_path: Path) -> Iterator[None]:
     images.delete_image(image)
 
 
-def has_turn(guest: Guest, boots: int) -> str:
+def check_guest_uses_device(guest: Guest, boots: int) -> str:
     """Wait until the guest has used the device by DMA, and has found its earlier boots on its disk."""
     guest.cloud.state_is(guest.id, "ACTIVE")
     guest.wait_ready()
@@ -63,10 +63,10 @@ def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenar
     """release on stop: two servers take turns on one device, and each finds its own disk"""
     scenario.device = EDU.name
     mine = Guest(cloud, cloud.create("edu-turns", "mine", "counting-guest"))
-    has_turn(mine, 1)
+    check_guest_uses_device(mine, 1)
     stop(mine)
     yours = Guest(cloud, cloud.create("edu-turns", "yours", "counting-guest"))
-    has_turn(yours, 1)
+    check_guest_uses_device(yours, 1)
     before = disks(cloud)
     assert len(before) == 2
     with pytest.raises(ConflictException, match=f"openstack server stop {yours.id}"):
@@ -74,12 +74,12 @@ def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenar
 
     stop(yours)
     cloud.sdk.compute.start_server(mine.id)
-    scenario.evidence.append(has_turn(mine, 2))
+    scenario.evidence.append(check_guest_uses_device(mine, 2))
     cloud.machine.run(f"virsh shutdown {mine.domain}")  # the guest powers off without a request to Jetbridge
     wait_for("the device is free", lambda: cloud.devices()[EDU.address]["status"] == "available" or None)
     cloud.state_is(mine.id, "SHUTOFF")
     cloud.sdk.compute.start_server(yours.id)
-    scenario.evidence.append(has_turn(yours, 2))
+    scenario.evidence.append(check_guest_uses_device(yours, 2))
 
     cloud.machine.run(f"kill -9 $(cat /run/libvirt/qemu/{yours.domain}.pid)")
     cloud.state_is(yours.id, "SHUTOFF")
@@ -91,17 +91,17 @@ def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) 
     """preemption: the guest gets the power button, and runs again on its disk when the device is free"""
     scenario.device = EDU.name
     spare = Guest(cloud, cloud.create("edu-preemptible", "spare", "counting-guest"))
-    has_turn(spare, 1)
+    check_guest_uses_device(spare, 1)
     urgent = Guest(cloud, cloud.create("edu-turns", "urgent", "counting-guest"))
-    scenario.evidence.append(has_turn(urgent, 1))
+    scenario.evidence.append(check_guest_uses_device(urgent, 1))
     assert "guest: power button" in spare.console()
     assert hostdevs_of(spare.xml()) == ()
     before = disks(cloud)
 
     stop(urgent)
-    scenario.evidence.append(has_turn(spare, 2))
+    scenario.evidence.append(check_guest_uses_device(spare, 2))
     cloud.sdk.compute.start_server(urgent.id)
-    scenario.evidence.append(has_turn(urgent, 2))
+    scenario.evidence.append(check_guest_uses_device(urgent, 2))
     assert disks(cloud) == before
 
 

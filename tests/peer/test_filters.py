@@ -10,7 +10,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import UNCONSTRAINED
 from jetbridge.scheduler.cache import FilterPass
-from jetbridge.scheduler.filters.load import NEED_POOLS, OWN, prefilters
+from jetbridge.scheduler.filters.load import IMPLEMENTED, NEED_POOLS, prefilters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, filter_hosts, rank_hosts
 from jetbridge.scheduler.weighers import WeigherOptions
@@ -18,7 +18,7 @@ from tests.peer.process import peer
 from tests.peer.scheduling import NOVA_FILTERS, host_for_nova, request_for_nova
 from tests.unit.scheduler.generated import MULTIPLIERS, random_fleet, random_request
 
-NAMES = sorted(OWN.keys() - NEED_POOLS - {"AvailabilityZoneFilter", "ComputeFilter"})
+NAMES = sorted(IMPLEMENTED.keys() - NEED_POOLS - {"AvailabilityZoneFilter", "ComputeFilter"})
 
 
 @pytest.fixture(scope="module")
@@ -46,7 +46,7 @@ def test_each_filter_passes_the_same_hosts(nova):
     for rng, fleet, spec, case in cases(1000):
         options = {"max_instances_per_host": rng.randint(1, 5), "max_io_ops_per_host": rng.randint(0, 4)}
         settings = Settings(**options)
-        ours = {name: passing([OWN[name](settings)], fleet, spec) for name in NAMES}
+        ours = {name: passing([IMPLEMENTED[name](settings)], fleet, spec) for name in NAMES}
         assert ours == nova.ask("ask_passing", names=NAMES, options=options, **case), case
         selective.update(name for name in NAMES if 0 < len(ours[name]) < len(fleet))
     assert min(selective[name] for name in NAMES) >= 30, selective

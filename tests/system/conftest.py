@@ -35,8 +35,8 @@ on_both_deployments = pytest.mark.parametrize("deployment", [ALL_IN_ONE, SEPARAT
 def pytest_runtest_setup(item: pytest.Item) -> None:
     if DEPLOYMENT == JOINED and (marker := item.get_closest_marker("direct_hosts")):
         pytest.skip(marker.args[0])
-    many = DEPLOYMENT == SEPARATE
-    if many and "deployment" not in getattr(item, "fixturenames", ()) and item.get_closest_marker("all_in_one"):
+    separate = DEPLOYMENT == SEPARATE
+    if separate and "deployment" not in getattr(item, "fixturenames", ()) and item.get_closest_marker("all_in_one"):
         pytest.skip("needs one process")
 
 
@@ -47,26 +47,26 @@ def deployed(request: pytest.FixtureRequest, folder: Path, content: Mapping[str,
         with running(folder, content) as cloud:
             yield cloud
         return
-    many = SeparateCloud(folder, request.getfixturevalue("rabbit"))
-    many.write_fleet(content)
+    services = SeparateCloud(folder, request.getfixturevalue("rabbit"))
+    services.write_fleet(content)
     try:
-        many.start()
-        yield many
+        services.start()
+        yield services
     finally:
-        many.stop()
+        services.stop()
 
 
 @pytest.fixture(scope="package", autouse=True)
-def host_faults() -> Iterator[list[str]]:
-    """Check the host calls of every service that runs in this process."""
+def boundary_violations() -> Iterator[list[str]]:
+    """Collect the host calls in this process that would not work on a joined host. See ``host_boundary``."""
     with host_boundary.watching() as faults:
         yield faults
 
 
 @pytest.fixture(autouse=True)
-def _fail_on_host_faults(host_faults: list[str]) -> Iterator[None]:
+def _fail_on_boundary_violations(boundary_violations: list[str]) -> Iterator[None]:
     yield
-    found, host_faults[:] = set(host_faults), []
+    found, boundary_violations[:] = set(boundary_violations), []
     assert not found, "\n".join(found)
 
 
@@ -75,7 +75,7 @@ def deployment(request: pytest.FixtureRequest) -> str:
     """Return the deployment that ``launch`` uses. JETBRIDGE_TEST_DEPLOYMENT sets the default."""
     chosen: str = getattr(request, "param", DEPLOYMENT)
     if chosen == SEPARATE and request.node.get_closest_marker("all_in_one"):
-        pytest.skip("looks into the process")
+        pytest.skip("needs one process")
     return chosen
 
 

@@ -67,7 +67,10 @@ def test_exactly_ten_of_forty_concurrent_boots_get_the_ten_devices(launch: Launc
 
 
 def check_journals(cloud: Cloud) -> None:
-    """Check in the hypervisors' journals that no call failed and no domain got a device that another one held."""
+    """Check in the hypervisors' journals that no call failed and no domain got a device that another one held.
+
+    A ``give`` entry assigns devices to a domain, and a ``take-back`` entry releases them.
+    """
     journals = list((cloud.state / "sim").glob("*/journal.jsonl"))
     assert journals
     for path in journals:

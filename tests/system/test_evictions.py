@@ -15,14 +15,14 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE, RELEASE, gpus, limit
 from tests.system.test_release import domain, hypervisor
-from tests.system.test_reservations import Booking, allowing
+from tests.system.test_reservations import ReservationClient, reservation_settings
 from tests.system.volumes import Volume
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
-class Busy(Booking):
-    """A cloud in which a test can keep a server busy."""
+class BusyServerClient(ReservationClient):
+    """Keeps a server busy by pausing the attachment of a volume."""
 
     def __init__(self, cloud):
         self.reached, self.may_continue = threading.Event(), threading.Event()
@@ -59,96 +59,96 @@ class Busy(Booking):
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_client(tmp_path_factory):
     folder = tmp_path_factory.mktemp("evictions")
-    with running(folder, fleet(host("h1", [gpu(1)])), allowing(folder)) as cloud:
-        yield Busy(cloud)
+    with running(folder, fleet(host("h1", [gpu(1)])), reservation_settings(folder)) as cloud:
+        yield BusyServerClient(cloud)
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    for server in started.listed():
-        started.remove(server)
-    started.clear()
+def client(shared_client):
+    yield shared_client
+    for server in shared_client.listed():
+        shared_client.remove(server)
+    shared_client.clear()
 
 
-def test_a_busy_server_begins_no_task_after_its_reservation(teams):
-    flavor = teams.flavor(gpus(1))
-    reservation, server = teams.reserve(flavor), teams.run(flavor)
-    with teams.attaching(server) as volume:
-        teams.move(reservation, end_at=utcnow())
-        assert all("end of its reservation" in text for text in teams.refused_tasks(server, volume))
-    teams.released(server)
-    teams.ok("POST", f"/servers/{server}/action", {"os-start": None}, "ana")
-    teams.active(server)
+def test_a_busy_server_begins_no_task_after_its_reservation(client):
+    flavor = client.flavor(gpus(1))
+    reservation, server = client.reserve(flavor), client.run(flavor)
+    with client.attaching(server) as volume:
+        client.set_times(reservation, end_at=utcnow())
+        assert all("end of its reservation" in text for text in client.refused_tasks(server, volume))
+    client.released(server)
+    client.ok("POST", f"/servers/{server}/action", {"os-start": None}, "ana")
+    client.active(server)
 
 
-def test_a_busy_server_begins_no_task_while_it_is_being_preempted(teams):
-    spot = teams.run(teams.flavor(gpus(1) | PREEMPTIBLE))
-    with teams.attaching(spot) as volume:
-        regular = teams.request(teams.flavor(gpus(1)), "bo")
-        teams.cloud.until(lambda: teams.cloud.sql("SELECT 1 FROM instances WHERE preempted_at IS NOT NULL"), "notice")
-        assert all("being preempted" in text for text in teams.refused_tasks(spot, volume))
-    teams.active(regular)
-    teams.remove(regular)
-    teams.active(spot)
-    teams.ok("POST", f"/servers/{spot}/action", {"reboot": {"type": "HARD"}}, "ana")
+def test_a_busy_server_begins_no_task_while_it_is_being_preempted(client):
+    spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE))
+    with client.attaching(spot) as volume:
+        regular = client.request(client.flavor(gpus(1)), "bo")
+        client.cloud.until(lambda: client.cloud.sql("SELECT 1 FROM instances WHERE preempted_at IS NOT NULL"), "notice")
+        assert all("being preempted" in text for text in client.refused_tasks(spot, volume))
+    client.active(regular)
+    client.remove(regular)
+    client.active(spot)
+    client.ok("POST", f"/servers/{spot}/action", {"reboot": {"type": "HARD"}}, "ana")
 
 
-def test_a_preemption_aborts_an_export(teams):
-    spot = teams.run(teams.flavor(gpus(1) | PREEMPTIBLE))
-    teams.act(spot, "os-stop")
-    teams.cloud.wait(spot, "SHUTOFF")
+def test_a_preemption_aborts_an_export(client):
+    spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE))
+    client.act(spot, "os-stop")
+    client.cloud.wait(spot, "SHUTOFF")
     path = f"/jetbridge/v1/servers/{spot}/exports"
-    export = teams.ok("POST", path, {}, "ana")["export"]["id"]
-    teams.run(teams.flavor(gpus(1)), "bo")
-    assert "being preempted" in teams.ok("GET", f"{path}/{export}")["export"]["error"]
+    export = client.ok("POST", path, {}, "ana")["export"]["id"]
+    client.run(client.flavor(gpus(1)), "bo")
+    assert "being preempted" in client.ok("GET", f"{path}/{export}")["export"]["error"]
 
 
-def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(teams):
-    spot = teams.run(teams.flavor(gpus(1) | PREEMPTIBLE | RELEASE, ram=200_000))
-    teams.act(spot, "os-stop")
-    teams.released(spot)
-    teams.act(spot, "jetbridge:startWithoutGpus")
-    teams.active(spot)
-    regular = teams.run(teams.flavor({}, ram=200_000), "bo")
-    assert teams.waiting(spot)["devices"] == 0
-    teams.remove(regular)
-    assert teams.active(spot)["jetbridge:footprint"] == "without_gpus"
+def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(client):
+    spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE | RELEASE, ram=200_000))
+    client.act(spot, "os-stop")
+    client.released(spot)
+    client.act(spot, "jetbridge:startWithoutGpus")
+    client.active(spot)
+    regular = client.run(client.flavor({}, ram=200_000), "bo")
+    assert client.waiting(spot)["devices"] == 0
+    client.remove(regular)
+    assert client.active(spot)["jetbridge:footprint"] == "without_gpus"
 
 
-def test_a_reservation_preempts_a_server_whose_flavor_was_deleted(teams):
-    spot = teams.run(teams.flavor(gpus(1) | PREEMPTIBLE), "bo")
-    regular = teams.flavor(gpus(1))
-    teams.cloud.change("DELETE FROM flavor_extra_specs WHERE \"key\" = 'jetbridge:preemptible'")
-    teams.reserve(regular)
-    teams.run(regular)
-    teams.waiting(spot)
+def test_a_reservation_preempts_a_server_whose_flavor_was_deleted(client):
+    spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE), "bo")
+    regular = client.flavor(gpus(1))
+    client.cloud.change("DELETE FROM flavor_extra_specs WHERE \"key\" = 'jetbridge:preemptible'")
+    client.reserve(regular)
+    client.run(regular)
+    client.waiting(spot)
 
 
-def test_a_guest_that_powers_off_during_an_attachment_is_released_afterwards(teams):
-    server = teams.run(teams.flavor(gpus(1) | RELEASE))
-    with teams.attaching(server) as volume:
-        hypervisor(teams.cloud).guest_poweroff(domain(Guest(teams.cloud, server)))
-        teams.cloud.update_resources("h1")
+def test_a_guest_that_powers_off_during_an_attachment_is_released_afterwards(client):
+    server = client.run(client.flavor(gpus(1) | RELEASE))
+    with client.attaching(server) as volume:
+        hypervisor(client.cloud).guest_poweroff(domain(Guest(client.cloud, server)))
+        client.cloud.update_resources("h1")
     volume.wait("in-use")
-    teams.audit()
-    teams.cloud.update_resources("h1")
-    teams.released(server)
+    client.audit()
+    client.cloud.update_resources("h1")
+    client.released(server)
 
 
-def test_an_images_shutdown_timeout_is_cut_short_only_for_promised_devices(teams):
-    def promised_in(flavor):
-        server, now = teams.run(flavor), utcnow()
-        with teams.cloud.service.database.read() as conn:
+def test_an_images_shutdown_timeout_is_cut_short_only_if_the_server_can_be_evicted(client):
+    def hours_until_eviction(flavor):
+        server, now = client.run(flavor), utcnow()
+        with client.cloud.service.database.read() as conn:
             time = evictions.promised_from(conn, servers.get(conn, server), now)
-        teams.remove(server)
+        client.remove(server)
         return time and round((time - now) / timedelta(hours=1))
 
-    plain, limited = teams.flavor(gpus(1)), teams.flavor(gpus(1) | limit("4h"))
-    assert (promised_in(plain), promised_in(limited)) == (None, None)
-    assert promised_in(teams.flavor(gpus(1) | limit("4h") | RELEASE)) == 4
-    assert promised_in(teams.flavor(gpus(1) | PREEMPTIBLE)) == 0
-    teams.reserve(plain, duration="2h")
-    assert promised_in(plain) == 2
+    plain, limited = client.flavor(gpus(1)), client.flavor(gpus(1) | limit("4h"))
+    assert (hours_until_eviction(plain), hours_until_eviction(limited)) == (None, None)
+    assert hours_until_eviction(client.flavor(gpus(1) | limit("4h") | RELEASE)) == 4
+    assert hours_until_eviction(client.flavor(gpus(1) | PREEMPTIBLE)) == 0
+    client.reserve(plain, duration="2h")
+    assert hours_until_eviction(plain) == 2

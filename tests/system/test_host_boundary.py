@@ -32,18 +32,18 @@ def test_every_host_call_is_declared_with_plain_data():
                 assert not {Any, object, Path, RequestContext} & set(types_in(annotation)), call.name
 
 
-def test_a_host_call_inside_a_transaction_is_reported(bench, host_faults):
+def test_a_host_call_inside_a_transaction_is_reported(bench, boundary_violations):
     host = bench().host
     uptime_message(host)
-    assert host_faults == []
+    assert boundary_violations == []
     with host.database.read():
         uptime_message(host)
     host.database.write(lambda conn: lost_disks.guest_on(host, "unknown", "folder"))
-    assert {fault.splitlines()[0] for fault in host_faults} == {
+    assert {fault.splitlines()[0] for fault in boundary_violations} == {
         "files.read_text was called inside a transaction:",
         "connection.domain_by_uuid was called inside a transaction:",
     }
-    host_faults.clear()
+    boundary_violations.clear()
 
 
 def test_compute_opens_no_file():

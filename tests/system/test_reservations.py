@@ -30,7 +30,7 @@ def parsed(text):
     return datetime.fromisoformat(text).replace(tzinfo=None)
 
 
-class Booking(Queue):
+class ReservationClient(Queue):
     """Sends reservation requests as a user, and moves reservations in time."""
 
     def ask(self, flavor, user="ana", **fields):
@@ -49,13 +49,13 @@ class Booking(Queue):
     def shown(self, reservation, user="ana"):
         return self.ok("GET", f"{PATH}/{reservation['id']}", user=user)["reservation"]
 
-    def inside(self, reservation):
+    def servers_in(self, reservation):
         return {each["id"] for each in self.shown(reservation, "admin")["servers"]}
 
     def cancel(self, reservation):
         self.ok("DELETE", f"{PATH}/{reservation['id']}")
 
-    def move(self, reservation, **times):
+    def set_times(self, reservation, **times):
         """Change a reservation's times, as if time had passed."""
         for column, time in {**times, "updated_at": utcnow()}.items():
             statement = f"UPDATE reservations SET {column} = :time WHERE uuid = :id"
@@ -77,7 +77,7 @@ class Booking(Queue):
         self.cloud.change("DELETE FROM quotas")
 
 
-def allowing(folder):
+def reservation_settings(folder):
     return replace(with_users(folder), reservations_enabled=True)
 
 
@@ -85,8 +85,8 @@ def allowing(folder):
 def two_hosts(tmp_path_factory):
     """Two hosts with one GPU each."""
     folder = tmp_path_factory.mktemp("reservations")
-    with running(folder, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), allowing(folder)) as cloud:
-        yield Booking(cloud)
+    with running(folder, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), reservation_settings(folder)) as cloud:
+        yield ReservationClient(cloud)
 
 
 @pytest.fixture
@@ -98,8 +98,8 @@ def teams(two_hosts):
 @pytest.mark.slow
 @pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
 def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_path, models):
-    with running(tmp_path, one_of_each(in_placement="placement" in models), allowing(tmp_path)) as cloud:
-        teams = Booking(cloud)
+    with running(tmp_path, one_of_each(in_placement="placement" in models), reservation_settings(tmp_path)) as cloud:
+        teams = ReservationClient(cloud)
         post(cloud, "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
         flavors = [teams.flavor(MODELS[model]) for model in models]
         reservations = [teams.reserve(flavor, start=in_hours(1)) for flavor in flavors]
@@ -108,12 +108,12 @@ def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_p
             assert "promised to a reservation" in teams.refusal(flavor, "bo")
             earliest = teams.refused(409, flavor, "bo", start=in_hours(2))["earliest"]
             assert parsed(earliest) == parsed(reservation["end"]) + TURNOVER
-            teams.move(reservation, start_at=utcnow())
+            teams.set_times(reservation, start_at=utcnow())
             guests.append(guest := Guest(cloud, teams.run(flavor, "ali")))
             guest.write("results")
-            assert (teams.inside(reservation), teams.shown(reservation)["at_risk"]) == ({guest.id}, False)
+            assert (teams.servers_in(reservation), teams.shown(reservation)["at_risk"]) == ({guest.id}, False)
         for reservation in reservations:
-            teams.move(reservation, end_at=utcnow())
+            teams.set_times(reservation, end_at=utcnow())
         for flavor, reservation, guest in zip(flavors, reservations, guests, strict=True):
             teams.released(guest.id)
             assert (teams.shown(reservation)["status"], guest.read()) == ("ended", "results")
@@ -132,8 +132,8 @@ def test_flavors_of_different_models_compete_for_one_card(tmp_path):
     sizes = {"1": {"name": "A40-4Q", "max_instance": 2}, "2": {"name": "A40-8Q", "max_instance": 2}}
     mixed = gpu(0x3B, product_id="2235", driver="nvidia", pf={"vfs": 2, "max_vfs": 2}, vgpu_types=sizes)
     content = fleet(BOTH_WAYS, host("v1", [mixed], config=config), pci={"alias": ALIASES})
-    with running(tmp_path, content, allowing(tmp_path)) as cloud:
-        teams = Booking(cloud)
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        teams = ReservationClient(cloud)
         post(cloud, "/accelerator/v2/device_profiles", [{"name": "part", "groups": [{"resources:CUSTOM_SLICE": "1"}]}])
         whole, part = {"pci_passthrough:alias": "CARD:1"}, {"accel:device_profile": "part"}
         for reserved, rival in (
@@ -147,14 +147,14 @@ def test_flavors_of_different_models_compete_for_one_card(tmp_path):
             assert teams.refused(409, other, "bo", start=in_hours(2))["earliest"]
             teams.remove(short)
             assert "promised to a reservation" in teams.refusal(other, "bo")
-            teams.move(reservation, start_at=utcnow())
-            assert {teams.run(flavor)} == teams.inside(reservation)
+            teams.set_times(reservation, start_at=utcnow())
+            assert {teams.run(flavor)} == teams.servers_in(reservation)
             teams.clear()
 
 
 def test_reservations_are_off_by_default(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)])), with_users(tmp_path)) as cloud:
-        teams = Booking(cloud)
+        teams = ReservationClient(cloud)
         assert "[reservations]enabled" in teams.refused(403, teams.flavor(gpus(1)), "admin")["message"]
         assert teams.ok("GET", PATH)["enabled"] is False
 
@@ -234,7 +234,7 @@ def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):
     assert "promised to a reservation" in teams.refusal(flavor, "bo")
     teams.act(server, "os-start")
     teams.active(server)
-    assert teams.inside(reservation) == {server}
+    assert teams.servers_in(reservation) == {server}
 
     teams.cancel(reservation)
     teams.released(server)
@@ -249,10 +249,10 @@ def test_only_the_reserved_number_of_servers_enter_and_a_hint_keeps_one_out(team
     reservation = teams.reserve(flavor)
     assert teams.create(flavor, hints={"jetbridge:reservation": reservation["id"]}).status_code == 400
     outside = teams.run(flavor, hints={"jetbridge:reservation": "none"})
-    assert teams.inside(reservation) == set()
+    assert teams.servers_in(reservation) == set()
     teams.remove(outside)
     first, _ = teams.run(flavor), teams.run(flavor)
-    assert teams.inside(reservation) == {first}
+    assert teams.servers_in(reservation) == {first}
     teams.remove(first)
     assert "promised to a reservation" in teams.refusal(flavor, "bo")
 
@@ -264,9 +264,9 @@ def test_a_waiting_request_starts_with_its_reservation_and_preempts(teams):
     reservation = teams.reserve(flavor, start=in_hours(1))
     victim, server = teams.run(spot, "bo"), teams.join(flavor)
     assert (teams.waiting(server)["expected_start"], teams.status(victim)) == (reservation["start"], "ACTIVE")
-    teams.move(reservation, start_at=utcnow())
+    teams.set_times(reservation, start_at=utcnow())
     teams.active(server)
-    assert (teams.inside(reservation), teams.status(victim)) == ({server}, "SHUTOFF")
+    assert (teams.servers_in(reservation), teams.status(victim)) == ({server}, "SHUTOFF")
 
 
 def test_quotas_count_overlapping_reservations_and_servers_that_stay(teams):

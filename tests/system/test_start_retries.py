@@ -20,7 +20,7 @@ CARD = {
     "mdev_types": {"nvidia-222": {"available": "4"}},
 }
 VGPU = {"devices": {"enabled_mdev_types": ["nvidia-222"]}}
-HELD = "internal error: qemu unexpectedly closed the monitor: vfio 4b20d080: error getting device from group 12: Device or resource busy"
+GROUP_BUSY = "internal error: qemu unexpectedly closed the monitor: vfio 4b20d080: error getting device from group 12: Device or resource busy"
 HARD = {"type": "HARD"}
 
 
@@ -28,7 +28,7 @@ def failing(error: str, times: int) -> dict[str, Any]:
     return {"simulate": {"fail": {"start_domain": {"times": times, "error": error}}}}
 
 
-def content(**more: Any) -> dict[str, Any]:
+def fleet_with_vgpu(**more: Any) -> dict[str, Any]:
     return fleet(host("h1", [gpu(1), CARD], config=VGPU, **more))
 
 
@@ -55,7 +55,7 @@ def last_action(cloud: Cloud, server_id: str) -> dict[str, Any]:
     return action
 
 
-def after(cloud: Cloud, server_id: str, action: str, argument: Any = None) -> dict[str, Any]:
+def run_action(cloud: Cloud, server_id: str, action: str, argument: Any = None) -> dict[str, Any]:
     """Run an action to its end and return the server."""
     cloud.act(server_id, action, argument)
 
@@ -69,11 +69,11 @@ def after(cloud: Cloud, server_id: str, action: str, argument: Any = None) -> di
 
 @on_both_deployments
 def test_a_hard_reboot_retries_the_start_once_if_the_iommu_group_is_busy(launch: Launch) -> None:
-    cloud = launch(content())
+    cloud = launch(fleet_with_vgpu())
     server_id = boot(cloud)
     held = cloud.sql("SELECT uuid, instance_uuid FROM vgpus")
-    cloud.reload(content(**failing(HELD, 1)))
-    assert after(cloud, server_id, "reboot", HARD)["status"] == "ACTIVE"
+    cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
+    assert run_action(cloud, server_id, "reboot", HARD)["status"] == "ACTIVE"
     assert starts(cloud) == [True, False, True]
     assert last_action(cloud, server_id)["events"][0]["result"] == "Success"
     assert cloud.sql("SELECT uuid, instance_uuid FROM vgpus") == held
@@ -81,14 +81,14 @@ def test_a_hard_reboot_retries_the_start_once_if_the_iommu_group_is_busy(launch:
 
 
 def test_the_end_of_a_stop_start_and_reboot_is_in_the_log(launch: Launch) -> None:
-    cloud = launch(content())
+    cloud = launch(fleet_with_vgpu())
     server_id = boot(cloud)
     for action, argument, kind in (
         ("os-stop", None, "stop"),
         ("os-start", None, "start"),
         ("reboot", HARD, "hard-reboot"),
     ):
-        after(cloud, server_id, action, argument)
+        run_action(cloud, server_id, action, argument)
         path = f"/servers/{server_id}/os-instance-actions"
         request_id = cloud.client.get(path).json()["instanceActions"][0]["request_id"]
         line = f"[{request_id}] [instance: {server_id}] The {kind} of server {server_id} has ended: done"
@@ -96,20 +96,20 @@ def test_the_end_of_a_stop_start_and_reboot_is_in_the_log(launch: Launch) -> Non
 
 
 def test_a_start_is_retried_only_if_the_iommu_group_is_busy(launch: Launch) -> None:
-    cloud = launch(content())
+    cloud = launch(fleet_with_vgpu())
     server_id = boot(cloud)
     held = cloud.sql("SELECT uuid, instance_uuid FROM vgpus")
-    assert after(cloud, server_id, "os-stop")["status"] == "SHUTOFF"
-    cloud.reload(content(**failing(HELD, 2)))
-    assert after(cloud, server_id, "os-start")["status"] == "SHUTOFF"
+    assert run_action(cloud, server_id, "os-stop")["status"] == "SHUTOFF"
+    cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 2)))
+    assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
     assert starts(cloud) == [True, False, False]
     [event] = last_action(cloud, server_id)["events"]
     assert (event["result"], "error getting device from group 12" in event["details"]) == ("Error", True)
-    cloud.reload(content(**failing("internal error: qemu unexpectedly closed the monitor", 1)))
-    assert after(cloud, server_id, "os-start")["status"] == "SHUTOFF"
+    cloud.reload(fleet_with_vgpu(**failing("internal error: qemu unexpectedly closed the monitor", 1)))
+    assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
     assert starts(cloud) == [True, False, False, False]
-    cloud.reload(content(**failing(HELD, 1)))
-    assert after(cloud, server_id, "os-start")["status"] == "ACTIVE"
+    cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
+    assert run_action(cloud, server_id, "os-start")["status"] == "ACTIVE"
     assert starts(cloud) == [True, False, False, False, False, True]
     assert cloud.sql("SELECT uuid, instance_uuid FROM vgpus") == held
 
@@ -124,13 +124,13 @@ def test_a_start_that_needs_an_operators_fix_is_not_retried(launch: Launch) -> N
     cloud = launch(driven_by("vfio-pci"))
     server_id = boot(cloud)
     cloud.reload(driven_by("snd_hda_intel"))
-    assert after(cloud, server_id, "reboot", HARD)["status"] == "SHUTOFF"
+    assert run_action(cloud, server_id, "reboot", HARD)["status"] == "SHUTOFF"
     assert starts(cloud) == [True, False]
     [event] = last_action(cloud, server_id)["events"]
     assert "also holds 0000:01:00.1 [10de:10f0] on driver snd_hda_intel" in event["details"]
 
 
 def test_a_build_does_not_retry_a_busy_iommu_group_on_the_same_host(launch: Launch) -> None:
-    cloud = launch(content(**failing(HELD, 1)))
+    cloud = launch(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
     server = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ACTIVE", "ERROR")
     assert (server["status"], starts(cloud)) == ("ERROR", [False])

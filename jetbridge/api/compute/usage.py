@@ -63,10 +63,10 @@ class UsageQuery(BaseModel):
 def _servers(call: Call, query: UsageQuery, period: Period, project: str | None) -> Sequence[Server]:
     """Return the servers that existed during the period, paginated from ``PAGES_SINCE``."""
     with call.services.database.read() as conn:
-        living = servers.find(conn, ServerFilter(project_id=project))
+        existing = servers.find(conn, ServerFilter(project_id=project))
         deleted = servers.find(conn, ServerFilter(project_id=project, deleted=True, changes_since=period.start))
     found = sorted(
-        (server for server in (*living, *deleted) if period.hours_of(server)), key=lambda server: server.uuid
+        (server for server in (*existing, *deleted) if period.hours_of(server)), key=lambda server: server.uuid
     )
     if not call.at_least(PAGES_SINCE):
         return found

@@ -1,7 +1,8 @@
 """/jetbridge/v1/imports: creates a server from an export.
 
-Each disk becomes a private image, which inspects it and counts it in the quota. The server is created only after the
-whole file has been verified. The images are recorded first, so that the conductor deletes them if this process dies.
+Each disk is uploaded as a private image, so the image service inspects it and counts it in the quota. The server is
+created only after the whole file has been verified. The images are recorded first, so that the conductor deletes them
+if this process dies.
 """
 
 from __future__ import annotations
@@ -151,11 +152,11 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
         for piece in data:
             if time.monotonic() - last > _HEARTBEAT_SECONDS:
                 last = time.monotonic()
-                database.write(partial(imported_images.keep, image_ids=made))
+                database.write(partial(imported_images.renew, image_ids=made))
             yield piece
 
     def record(conn: Connection, server: Server) -> None:
-        imported_images.keep(conn, made, server.uuid)
+        imported_images.renew(conn, made, server.uuid)
         shelved_firmware.save(conn, server.uuid, server.uuid, firmware)
 
     try:

@@ -228,7 +228,7 @@ def having(ability: type[T], drivers: Iterable[DeviceDriver]) -> list[T]:
     return [cast(T, driver) for driver in drivers if ability in type(driver).__mro__]
 
 
-class Discovers(Protocol):
+class DiscoversDevices(Protocol):
     """A kind whose devices are found on the host."""
 
     precedence: ClassVar[int] = 100
@@ -272,7 +272,7 @@ class HasProviders(Protocol):
 Reservation = Callable[[HostTransaction, Claim, Fit], None]
 
 
-class Plans(Protocol):
+class PlansReservation(Protocol):
     """A kind that must read the host or Placement before it can reserve."""
 
     kind: ClassVar[str]
@@ -281,14 +281,14 @@ class Plans(Protocol):
         """Read outside the transaction, and return the function that runs in place of ``reserve``."""
 
 
-class Shares(Protocol):
+class KeepsDevicesOnResize(Protocol):
     """A kind whose devices a server keeps in a resize on the same host."""
 
     def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
         """Move the shared devices between the claims. Update ``shared`` so that a revert can move them back."""
 
 
-class FollowsPower(Protocol):
+class HasPowerHooks(Protocol):
     """A kind that takes part in the guest's start and stop."""
 
     def before_start(self, claim: Claim) -> None:
@@ -301,7 +301,7 @@ class FollowsPower(Protocol):
         """Return causes and fixes for the hypervisor's refusal to start the guest."""
 
 
-class Connects(Protocol):
+class WaitsForConnection(Protocol):
     """A kind whose devices another service connects."""
 
     def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
@@ -319,7 +319,7 @@ class CarriesTunnels(Protocol):
 
 
 @runtime_checkable
-class Replaces(Protocol):
+class ReplacesDevices(Protocol):
     """A kind whose unhealthy devices can be exchanged while the server is stopped."""
 
     def replace_unhealthy(self, context: RequestContext, claim: Claim) -> Sequence[tuple[str | None, str | None]]:
@@ -330,7 +330,7 @@ Background = Callable[[Callable[[], None]], None]
 """Submits a task to the process's worker pool."""
 
 
-class Cleans(Protocol):
+class CleansDevices(Protocol):
     """A kind whose devices are wiped between guests. ``changed`` must be called when a device becomes clean."""
 
     def resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:

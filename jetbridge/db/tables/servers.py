@@ -59,12 +59,12 @@ instances = Table(
     Index("ix_instances_created", "created_at", "id"),
     Index("ix_instances_project_created", "project_id", "deleted", "created_at", "id"),
     Index("ix_instances_node", "compute_node_id", "deleted"),
-    Index("ix_instances_living", "deleted_at", "created_at", "id"),  # see LIVING
+    Index("ix_instances_living", "deleted_at", "created_at", "id"),  # see NOT_DELETED
     Index("ix_instances_task", "task_state", "deleted_at"),
 )
 
-LIVING = and_(instances.c.deleted == 0, instances.c.deleted_at.is_(None))
-"""The condition for queries over all living servers. Its index skips the deleted ones, which can be many more.
+NOT_DELETED = and_(instances.c.deleted == 0, instances.c.deleted_at.is_(None))
+"""The condition for queries over all existing servers. Its index skips the deleted ones, which can be many more.
 
 An index on ``deleted`` would do so for every query, but SQLite would prefer it to a lookup by several UUIDs.
 """

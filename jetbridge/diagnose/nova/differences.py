@@ -15,7 +15,7 @@ from jetbridge.findings import INFO, WARNING, Finding
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.scheduler.filters.aggregate import SCOPE
-from jetbridge.scheduler.filters.load import BUILT_IN, OWN
+from jetbridge.scheduler.filters.load import ALWAYS_APPLIED, IMPLEMENTED
 from jetbridge.scheduler.select import PLACEMENT
 
 _FROM_FILTER = "There are not enough hosts available"
@@ -78,7 +78,7 @@ def _differences(conf: NovaConf, spec: RequestSpec, refused_by: str | None) -> I
 
 
 def _unchecked(conf: NovaConf, server: Row, spec: RequestSpec) -> Iterator[str]:
-    yield from (name for name in conf.settings.enabled_filters if name and name not in {*OWN, *BUILT_IN})
+    yield from (name for name in conf.settings.enabled_filters if name and name not in {*IMPLEMENTED, *ALWAYS_APPLIED})
     for option in ("image_metadata_prefilter", "query_placement_for_routed_network_aggregates"):
         if conf.enabled("scheduler", option):
             yield f"[scheduler]{option}"

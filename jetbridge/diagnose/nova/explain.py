@@ -27,7 +27,7 @@ from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.explain import refusal_finding
 from jetbridge.scheduler.filters.base import HostFilter
 from jetbridge.scheduler.filters.host import AvailabilityZoneFilter
-from jetbridge.scheduler.filters.load import OWN, prefilters
+from jetbridge.scheduler.filters.load import IMPLEMENTED, prefilters
 from jetbridge.scheduler.select import PLACEMENT
 
 
@@ -66,7 +66,9 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
         notes += _unattached_devices(spec, candidates.pci_classes())
     except PlacementUnavailable as error:
         notes.append(placement_unchecked(error))
-    filters = [OWN[name](settings) for name in settings.enabled_filters if name in OWN and not spec.force_host]
+    filters = [
+        IMPLEMENTED[name](settings) for name in settings.enabled_filters if name in IMPLEMENTED and not spec.force_host
+    ]
 
     def verdict_of(node: Node, state: HostState) -> HostVerdict:
         if spec.force_host not in (None, state.host, state.hypervisor_hostname):

@@ -20,7 +20,7 @@ logger = logging.getLogger(__name__)
 
 ENTRY_POINTS = "jetbridge.filters"
 
-OWN: Mapping[str, FilterFactory] = {
+IMPLEMENTED: Mapping[str, FilterFactory] = {
     "ComputeFilter": lambda settings: ComputeFilter(),
     "PciPassthroughFilter": lambda settings: PciPassthroughFilter(),
     "NUMATopologyFilter": lambda settings: NUMATopologyFilter(settings.packing_host_numa_cells_allocation_strategy),
@@ -45,9 +45,9 @@ NEED_POOLS = frozenset({"PciPassthroughFilter", "NUMATopologyFilter"})
 """Device pools are read when one of these is enabled, or devices are scheduled by Placement."""
 
 # Nova filters that Jetbridge does not implement. ``require_filters`` decides which of them prevent a start.
-OTHERS = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
+NOT_IMPLEMENTED = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter", "SimpleCIDRAffinityFilter"})
 
-BUILT_IN = frozenset({ResourceFilter.name, DeviceFilter.name, "RetryFilter", "AllHostsFilter"})
+ALWAYS_APPLIED = frozenset({ResourceFilter.name, DeviceFilter.name, "RetryFilter", "AllHostsFilter"})
 """Names that change nothing when listed: the scheduler always behaves this way."""
 
 ON_REBUILD = frozenset({"ImagePropertiesFilter", "AggregateImagePropertiesIsolation"})
@@ -81,14 +81,14 @@ def load_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> 
 
     An ``installed`` filter replaces a built-in one of the same name. Unknown names are skipped with a warning.
     """
-    known = {**OWN, **installed}
+    known = {**IMPLEMENTED, **installed}
     filters: list[HostFilter] = [ResourceFilter()]
     for name in dict.fromkeys(settings.enabled_filters):
         if name in known:
             filters.append(known[name](settings))
-        elif name in OTHERS:
+        elif name in NOT_IMPLEMENTED:
             logger.warning("[filter_scheduler]enabled_filters: %s does not exist in Jetbridge and is left out", name)
-        elif name not in BUILT_IN:
+        elif name not in ALWAYS_APPLIED:
             near = nearest(name, sorted(known))
             logger.warning(
                 "[filter_scheduler]enabled_filters: unknown filter %r is left out; %s",
@@ -140,7 +140,7 @@ def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -
 
 def skipped_filters(settings: Settings, installed: Collection[str]) -> list[str]:
     """Return the enabled filters that do not exist."""
-    return sorted(set(settings.enabled_filters) - {"", *OWN, *BUILT_IN, *installed})
+    return sorted(set(settings.enabled_filters) - {"", *IMPLEMENTED, *ALWAYS_APPLIED, *installed})
 
 
 def ignored_properties(keys: Collection[str], active: Collection[str]) -> dict[str, str]:

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.parsing import nearest
-from jetbridge.scheduler.filters.load import BUILT_IN, OTHERS, OWN
+from jetbridge.scheduler.filters.load import ALWAYS_APPLIED, IMPLEMENTED, NOT_IMPLEMENTED
 
 REQUEST_DRIVEN = frozenset({"JsonFilter", "SimpleCIDRAffinityFilter"})
 """Nova's filters that pass every host unless the request asks for something. They enforce no rule of the operator."""
@@ -15,13 +15,13 @@ REQUEST_DRIVEN = frozenset({"JsonFilter", "SimpleCIDRAffinityFilter"})
 
 def missing_filters(settings: Settings, installed: Collection[str]) -> list[str]:
     """List the enabled filters that Jetbridge lacks and that the operator has not agreed to run without."""
-    accepted = {"", *BUILT_IN, *OWN, *installed, *REQUEST_DRIVEN, *settings.ignored_filters}
+    accepted = {"", *ALWAYS_APPLIED, *IMPLEMENTED, *installed, *REQUEST_DRIVEN, *settings.ignored_filters}
     return [name for name in dict.fromkeys(settings.enabled_filters) if name not in accepted]
 
 
 def intended_filter(name: str) -> str | None:
     """Return the filter that ``name`` is a misspelling of."""
-    near = nearest(name, (*OWN, *OTHERS), cutoff=0.85)
+    near = nearest(name, (*IMPLEMENTED, *NOT_IMPLEMENTED), cutoff=0.85)
     return None if near == name else near
 
 

@@ -1,4 +1,4 @@
-"""The database as the sessions of joined hosts see it. Each has its own threads, but they share a few connections."""
+"""Limits the concurrent transactions of all joined hosts, so that their many threads need few connections."""
 
 from __future__ import annotations
 
@@ -16,11 +16,14 @@ TRANSACTIONS_AT_ONCE = 4
 
 
 class SharedDatabase:
-    """Stands for a ``Database``. No host call runs inside a transaction, so a silent host cannot keep its turn."""
+    """Wraps a ``Database`` in a semaphore. Each transaction holds one slot.
+
+    No host call runs inside a transaction, so an unresponsive host cannot hold a slot.
+    """
 
     def __init__(self, database: Database) -> None:
         self._database = database
-        self._turns = threading.Semaphore(TRANSACTIONS_AT_ONCE)
+        self._slots = threading.Semaphore(TRANSACTIONS_AT_ONCE)
         self._thread = threading.local()
 
     def __getattr__(self, name: str) -> Any:
@@ -28,21 +31,21 @@ class SharedDatabase:
 
     @contextmanager
     def read(self) -> Iterator[Connection]:
-        with self._turn(), self._database.read() as conn:
+        with self._slot(), self._database.read() as conn:
             yield conn
 
     def write(self, fn: Callable[[Connection], T]) -> T:
-        with self._turn():
+        with self._slot():
             return self._database.write(fn)
 
     @contextmanager
-    def _turn(self) -> Iterator[None]:
-        if getattr(self._thread, "has_turn", False):  # a nested transaction that waited could deadlock
+    def _slot(self) -> Iterator[None]:
+        if getattr(self._thread, "has_slot", False):  # a nested transaction that waited could deadlock
             yield
             return
-        with self._turns:
-            self._thread.has_turn = True
+        with self._slots:
+            self._thread.has_slot = True
             try:
                 yield
             finally:
-                self._thread.has_turn = False
+                self._thread.has_slot = False

@@ -1,4 +1,4 @@
-"""Threads that belong to one host's session, so that a silent host occupies no shared worker."""
+"""Threads that belong to one host's session, so that an unresponsive host occupies no shared worker."""
 
 from __future__ import annotations
 

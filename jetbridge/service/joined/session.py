@@ -1,4 +1,4 @@
-"""One session of a joined host. It stands for an agent process: it has its own owner name, threads and recovery."""
+"""One session of a joined host. Like an agent process, it has its own owner name, threads and recovery."""
 
 from __future__ import annotations
 

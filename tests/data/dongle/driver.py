@@ -3,7 +3,7 @@
 from collections import Counter
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import AuditFinding, Contribution, DeviceDriver, Discovers, HasProviders
+from jetbridge.compute.devices.base import AuditFinding, Contribution, DeviceDriver, DiscoversDevices, HasProviders
 from jetbridge.db.tables import dongles
 from jetbridge.errors import ComputeResourcesUnavailable
 from jetbridge.model.provider import Inventory, Provider
@@ -13,7 +13,7 @@ from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
 _t = dongles.c
 
 
-class DongleDriver(DeviceDriver, Discovers, HasProviders):
+class DongleDriver(DeviceDriver, DiscoversDevices, HasProviders):
     kind = "dongle"
 
     def discover(self, node, scan, *, starting):

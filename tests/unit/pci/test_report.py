@@ -10,7 +10,7 @@ from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from jetbridge.pci.report import create_device, identity_mismatch, update_device
 from tests.unit.pci.build import device, report, specs
 
-(PLAIN,) = specs("{}")
+(UNTAGGED_SPEC,) = specs("{}")
 VF = report(
     "0000:3b:00.4",
     "10de:26ba",
@@ -65,8 +65,8 @@ def test_a_report_creates_an_available_device() -> None:
     )
 
 
-def test_defaults_of_a_line_without_tags() -> None:
-    new = create_device(report("0:17:0.0"), PLAIN, 7, lambda: "u1")
+def test_defaults_of_a_device_spec_without_tags() -> None:
+    new = create_device(report("0:17:0.0"), UNTAGGED_SPEC, 7, lambda: "u1")
     assert (new.address, new.managed, new.one_time_use, new.pool_tags, new.extra_info) == (
         "0000:17:00.0",
         True,
@@ -80,33 +80,33 @@ def test_defaults_of_a_line_without_tags() -> None:
     assert create_device(report("0:17:0.0"), once, 7, str).one_time_use is True
 
 
-def test_tags_removed_from_the_line_are_removed_from_the_device() -> None:
+def test_tags_removed_from_the_device_spec_are_removed_from_the_device() -> None:
     (tagged,) = specs('{"managed":"no","live_migratable":"no","resource_class":"R"}')
     before = create_device(VF, tagged, 7, str)
-    after = update_device(before, VF, PLAIN)
+    after = update_device(before, VF, UNTAGGED_SPEC)
     assert after.extra_info == {
         name: value for name, value in before.extra_info.items() if name not in ("managed", "live_migratable")
     }
     assert (after.managed, after.resource_class, after.pool_tags) == (True, None, {"remote_managed": "false"})
 
 
-def test_tags_of_the_report_itself_dont_count() -> None:
+def test_tags_in_a_report_are_ignored() -> None:
     after = update_device(
-        device("0000:17:00.0"), report("0000:17:00.0", managed="false", live_migratable="true"), PLAIN
+        device("0000:17:00.0"), report("0000:17:00.0", managed="false", live_migratable="true"), UNTAGGED_SPEC
     )
     assert (after.extra_info, after.managed) == ({}, True)
 
 
 def test_update_drops_unreported_extra_info_but_keeps_rp_uuid() -> None:
-    full = create_device({**VF, "mac_address": "02:00:00:00:00:01"}, PLAIN, 7, str)
+    full = create_device({**VF, "mac_address": "02:00:00:00:00:01"}, UNTAGGED_SPEC, 7, str)
     assert set(full.extra_info) == {"capabilities", "parent_ifname", "iommu_group", "driver", "mac_address"}
     before = replace(full, extra_info={**full.extra_info, "rp_uuid": "p1"})
-    after = update_device(before, report("0000:3b:00.4", "10de:26ba", "type-VF"), PLAIN)
+    after = update_device(before, report("0000:3b:00.4", "10de:26ba", "type-VF"), UNTAGGED_SPEC)
     assert after.extra_info == {"rp_uuid": "p1"}
     assert after.parent_addr is None
 
 
-def test_a_report_never_touches_the_rows_own_fields() -> None:
+def test_a_report_cannot_change_the_owner_status_or_tags() -> None:
     before = device(
         "0000:17:00.0",
         status=Status.ALLOCATED,
@@ -116,7 +116,7 @@ def test_a_report_never_touches_the_rows_own_fields() -> None:
         condition=Condition.UNKNOWN,
         stale_update={"x": 1},
     )
-    sly = {"id": 9, "status": "available", "traits": "T"} | report(
+    with_row_fields = {"id": 9, "status": "available", "traits": "T"} | report(
         "0000:18:00.0",
         status="available",
         id=9,
@@ -133,12 +133,14 @@ def test_a_report_never_touches_the_rows_own_fields() -> None:
         traits="T",
         one_time_use=True,
     )
-    after = update_device(before, sly, PLAIN)
+    after = update_device(before, with_row_fields, UNTAGGED_SPEC)
     assert after == replace(before, dev_id="pci_0000_18_00_0", label="label_10de_1eb8")
 
 
 def test_an_update_takes_the_new_type_ids_and_node() -> None:
-    after = update_device(device("0000:17:00.0"), report("0000:17:00.0", "10de:1eb9", "type-PF", numa_node=1), PLAIN)
+    after = update_device(
+        device("0000:17:00.0"), report("0000:17:00.0", "10de:1eb9", "type-PF", numa_node=1), UNTAGGED_SPEC
+    )
     assert (after.vendor_id, after.product_id, after.dev_type, after.numa_node) == ("10de", "1eb9", DeviceType.PF, 1)
     assert after.dev_type is DeviceType.PF
     assert after.pool_tags == {"remote_managed": "false"}

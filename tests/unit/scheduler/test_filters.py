@@ -16,7 +16,7 @@ from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
 from jetbridge.scheduler.filters.devices import PciPassthroughFilter
 from jetbridge.scheduler.filters.host import ComputeFilter, ResourceFilter
-from jetbridge.scheduler.filters.load import OWN, load_filters, needs_pools
+from jetbridge.scheduler.filters.load import IMPLEMENTED, load_filters, needs_pools
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import gpus, pool, request, spec, state
@@ -170,7 +170,7 @@ def test_the_default_filters_in_order_resources_first() -> None:
         "PciPassthroughFilter",
         "NUMATopologyFilter",
     ]
-    assert all(OWN[name](Settings()).name == name for name in OWN)
+    assert all(IMPLEMENTED[name](Settings()).name == name for name in IMPLEMENTED)
 
 
 def test_unknown_filter_names_are_skipped_with_a_warning(caplog: pytest.LogCaptureFixture) -> None:
@@ -182,7 +182,7 @@ def test_unknown_filter_names_are_skipped_with_a_warning(caplog: pytest.LogCaptu
     assert len(texts) == 3
     assert "JsonFilter does not exist in Jetbridge" in texts[0]
     assert "did you mean PciPassthroughFilter?" in texts[1]
-    assert f"known are {', '.join(sorted(OWN))}" in texts[2]
+    assert f"known are {', '.join(sorted(IMPLEMENTED))}" in texts[2]
 
 
 class OddHosts:

@@ -338,9 +338,9 @@ def test_host_subset_size_picks_randomly_among_the_best() -> None:
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
         reasons_by_host.setdefault(hosts(outcome)[0], set()).add(why.text)
-    less = "chosen; the next best host ranks lower by free memory, CPUs and disk"
-    turns = "chosen; the next best host is better, but the scheduler picks at random among the best"
-    assert reasons_by_host == {"h0": {less}, "h1": {turns}, "h2": {turns}}
+    best = "chosen; the next best host ranks lower by free memory, CPUs and disk"
+    random_pick = "chosen; the next best host is better, but the scheduler picks at random among the best"
+    assert reasons_by_host == {"h0": {best}, "h1": {random_pick}, "h2": {random_pick}}
     order = ranking(states, spec(), host_subset_size=99)
     assert sorted(order) == ["h0", "h1", "h2", "h3", "h4"]
 

@@ -9,7 +9,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.conditions import satisfies
-from jetbridge.scheduler.filters.load import OWN, active_filters
+from jetbridge.scheduler.filters.load import IMPLEMENTED, active_filters
 from jetbridge.scheduler.fleet import Fleet, positions_of
 from tests.unit.scheduler.build import FLAVOR, spec, state
 from tests.unit.scheduler.generated import random_fleet, random_host, random_request
@@ -23,7 +23,7 @@ def first_refusal(filters, host, request):
 def test_the_first_refusing_filter_is_named_while_hosts_and_projects_change(seed):
     rng = random.Random(seed)
     settings = Settings(
-        enabled_filters=tuple(rng.sample(sorted(OWN), 12)),
+        enabled_filters=tuple(rng.sample(sorted(IMPLEMENTED), 12)),
         limit_tenants_to_placement_aggregate=seed < 3,
         enable_isolated_aggregate_filtering=seed > 6,
     )
@@ -55,7 +55,7 @@ def test_an_uncached_plugin_sees_the_current_project():
 
 def test_unscoped_keys_with_their_own_meaning_need_no_aggregate():
     flavor = replace(FLAVOR, extra_specs={"group_policy": "none", "hide_hypervisor_id": "true"})
-    assert OWN["AggregateInstanceExtraSpecsFilter"](Settings()).check(state(), spec(flavor=flavor)) is None
+    assert IMPLEMENTED["AggregateInstanceExtraSpecsFilter"](Settings()).check(state(), spec(flavor=flavor)) is None
 
 
 @pytest.mark.parametrize("condition", [">= 4", "<or>", "<all-in>", "", "== four"])

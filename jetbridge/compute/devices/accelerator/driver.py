@@ -18,7 +18,7 @@ from jetbridge.compute.devices.base import (
     AuditFinding,
     Contribution,
     DeviceDriver,
-    Discovers,
+    DiscoversDevices,
     Fit,
     FollowUp,
     HasProviders,
@@ -41,7 +41,7 @@ from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_add
 logger = logging.getLogger(__name__)
 
 
-class AcceleratorDriver(DeviceDriver, Discovers, HasProviders):
+class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
     kind = providers.KIND
     step = "accelerators"
     single_binding = True

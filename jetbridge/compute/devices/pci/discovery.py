@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.accelerator.ownership import Claims, pci_claims
-from jetbridge.compute.devices.base import Discovers, Scan, having
+from jetbridge.compute.devices.base import DiscoversDevices, Scan, having
 from jetbridge.compute.devices.pci import partitions, used
 from jetbridge.compute.devices.pci.one_time_use import after_renumbering
 from jetbridge.compute.host import AgentHost, log_fields
@@ -161,7 +161,7 @@ def _move_rows(host: AgentHost, conn: Connection, node_id: int, moves: Moves, re
     pci_devices.save_renumbered(conn, list(map(after_renumbering, renumbered(devices, moves, reports))), now=host.now())
     uses = used_devices.of_node(conn, node_id)
     used_devices.change(conn, node_id, save=[renumbered_use(use, moves) for use in uses.values()], drop=uses)
-    for driver in having(Discovers, host.drivers):
+    for driver in having(DiscoversDevices, host.drivers):
         driver.renumber(conn, node_id, moves)
 
 

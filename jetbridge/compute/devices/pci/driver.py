@@ -1,4 +1,4 @@
-"""The driver for PCI passthrough. It also keeps the health of all PCI functions, and cleans those of accelerators."""
+"""The driver for PCI passthrough. It also tracks the health of all PCI functions, and cleans whole accelerators."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from functools import partial
 from jetbridge.compute.devices.base import (
     AuditFinding,
     Background,
-    Cleans,
+    CleansDevices,
     Contribution,
     DeviceDriver,
-    Discovers,
+    DiscoversDevices,
     Fit,
-    FollowsPower,
+    HasPowerHooks,
     HasProviders,
     HostTransaction,
     HostView,
-    Replaces,
+    KeepsDevicesOnResize,
+    ReplacesDevices,
     Scan,
-    Shares,
 )
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.devices.pci import assignment, cleaning, discovery, orphans, partitions, providers, replacement
@@ -51,7 +51,9 @@ from jetbridge.virt.vfio import physical_functions_with_vfs
 logger = logging.getLogger(__name__)
 
 
-class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Replaces, Cleans):
+class PciDriver(
+    DeviceDriver, DiscoversDevices, HasProviders, KeepsDevicesOnResize, HasPowerHooks, ReplacesDevices, CleansDevices
+):
     kind = providers.KIND
     precedence = 0
 
@@ -76,7 +78,7 @@ class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Rep
                 tx.after_commit.append(partial(_warn_of_unknown_node, tx.context, claim, device))
 
     def exchange(self, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]) -> None:
-        """Move the shared devices.
+        """Move the devices that a server keeps in a resize from one of its claims to the other.
 
         ``shared`` maps each address to its request ID in the claim that does not hold it.
         """
@@ -127,7 +129,10 @@ class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Rep
         )
 
     def kept(self, context: RequestContext | None, claim: Claim) -> Mapping[str, str]:
-        """Keep the functions of ports, and every alias that has a drive: another drive would not have the data."""
+        """Return the devices that a released server keeps, as a map from address to request ID.
+
+        These are the devices of its ports, and of every alias that includes a drive: another drive would lack the data.
+        """
         devices = self._devices(claim)
         requests = {device.request_id for device in devices if is_drive(device.extra_info.get("class"))}
         requests.update(request.request_id for request in claim.spec.pci_requests if request.from_port)
@@ -144,9 +149,10 @@ class PciDriver(DeviceDriver, Discovers, HasProviders, Shares, FollowsPower, Rep
         )
 
     def releases_early(self) -> bool:
-        """Return whether the host has accelerators.
+        """Return whether a delete must free the devices before it removes the allocation from Placement.
 
-        Those on the same card stay reserved in Placement until a report finds it free.
+        It must on a host with accelerators. If a passed-through card is also offered as an accelerator, Placement
+        keeps that accelerator reserved until the host reports the card as free.
         """
         return bool(self.host.settings.accelerator_device_spec)
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import AuditFinding, CarriesTunnels, Connects, DeviceDriver, HostView
+from jetbridge.compute.devices.base import AuditFinding, CarriesTunnels, DeviceDriver, HostView, WaitsForConnection
 from jetbridge.compute.devices.port import addresses, binding, plugging, tunnels
 from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
@@ -20,7 +20,7 @@ from jetbridge.virt.guest import GuestDevices
 logger = logging.getLogger(__name__)
 
 
-class PortDriver(DeviceDriver, Connects, CarriesTunnels):
+class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
     kind = "port"
     step = "ports"
     single_binding = True

@@ -11,16 +11,16 @@ from jetbridge.compute.devices.base import (
     AuditFinding,
     Contribution,
     DeviceDriver,
-    Discovers,
+    DiscoversDevices,
     Fit,
     FollowUp,
     HasProviders,
     HostTransaction,
     HostView,
-    Plans,
+    KeepsDevicesOnResize,
+    PlansReservation,
     Reservation,
     Scan,
-    Shares,
 )
 from jetbridge.compute.devices.functions import function_facts
 from jetbridge.compute.devices.vgpu import cards, lifecycle
@@ -44,7 +44,7 @@ from jetbridge.virt.node_xml import pci_node_name
 from jetbridge.virt.vgpus import host_vgpus
 
 
-class VgpuDriver(DeviceDriver, Discovers, HasProviders, Plans, Shares):
+class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation, KeepsDevicesOnResize):
     kind = VGPU_CARD
     step = "vgpus"
     noun = "vGPUs"
